@@ -41,7 +41,7 @@ const assessed = listRequirements(details);
 const numbersWith = (verdict: string): string[] =>
   assessed.filter(({ cells }) => cells[0] === verdict).map(({ number }) => number);
 
-test("every requirement of levels 1 and 2 has exactly one verdict", () => {
+test("every ASVS requirement of levels 1 and 2 has exactly one verdict", () => {
   assert.equal(requirements.length, 253);
   assert.deepEqual(verdicts.flatMap(numbersWith).sort(), requirements.toSorted());
 });
@@ -53,7 +53,7 @@ test("a requirement that counts as tested names a test, and every named test exi
     assert.ok(existsSync(join(root, path)), path);
 });
 
-test("the summary counts as the details do, and gives a reason for all that is not met", () => {
+test("the ASVS summary matches the detailed table and explains each unmet requirement", () => {
   const explained = listRequirements(summary).map(({ number }) => number);
   assert.deepEqual(explained.sort(), numbersWith("not met").sort());
   for (let chapter = 1; chapter <= 17; chapter++) {

@@ -47,7 +47,7 @@ const names = [
   "global",
 ];
 
-test("each denied global is named in product code", (t) => {
+test("the linter reports each forbidden global in product code", (t) => {
   const files = Object.fromEntries(
     names.map((name) => [`daemon/printing/${name.toLowerCase()}.ts`, fileUsing(name)]),
   );
@@ -58,7 +58,7 @@ test("each denied global is named in product code", (t) => {
   );
 });
 
-test("leaves have no clock of their own, helper processes no timers, tests no sleep", (t) => {
+test("the linter forbids the clock in leaf modules, timers in helper processes and sleeping in tests", (t) => {
   const found = findDeniedGlobals(t, {
     "cluster/feed.ts": fileUsing("Date"),
     "devices/readers/serial-line/driver.ts": fileUsing("setTimeout"),
@@ -75,7 +75,7 @@ test("leaves have no clock of their own, helper processes no timers, tests no sl
   ]);
 });
 
-test("the places that are meant for it are left alone", (t) => {
+test("the linter allows the restricted globals in the files that are exempt", (t) => {
   const found = findDeniedGlobals(t, {
     "daemon/runtime/clock.ts": `${fileUsing("Date")}export const later = setTimeout;\n`,
     "daemon/main.ts": fileUsing("process"),

@@ -379,7 +379,7 @@ for (const [rule, { forbidden, allowed }] of Object.entries(planted)) {
 // Run only in the extended test run (`npm run sweeps`). An ordinary test run does not need this test, because
 // `npm run check` always reads the same import graph and fails if the graph is empty.
 if (isSweep)
-  test("the import graph of this tree is really read: its files, their types and their packages", async () => {
+  test("the import graph includes this repository's files, type imports and packages", async () => {
     const root = join(import.meta.dirname, "../..");
     const { modules } = await cruiseTree(root);
     assert.ok(

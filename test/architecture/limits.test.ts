@@ -37,7 +37,7 @@ const batchLimits = [
   "maxVouchersPerCommand",
 ];
 
-test("each limit in the table is the value of its constant, and stands there once", () => {
+test("each documented limit appears once and matches its constant in the code", () => {
   assert.ok(rows.length > 0);
   for (const { what, limit, name, file } of rows) {
     const value = read(file).match(new RegExp(`\\b${name}(?: =|:) ([\\d_]+)[;,]`))?.[1];
@@ -46,7 +46,7 @@ test("each limit in the table is the value of its constant, and stands there onc
   assert.equal(new Set(rows.map(({ name, file }) => `${name} ${file}`)).size, rows.length);
 });
 
-test("whatever a decision refuses as too many has its row in the table", () => {
+test("every limit behind a too-many refusal is documented", () => {
   const used = globSync("daemon/state/**/*.ts", { cwd: root }).flatMap((path) =>
     Array.from(read(path).matchAll(/detail: "too-many",\s+n: (\w+)/g), ([, name]) => name as string),
   );

@@ -131,7 +131,7 @@ test("every tidy rule has a planted violation, and every planted violation a rul
 });
 
 for (const [rule, { breaks, keeps, at }] of Object.entries(planted)) {
-  test(`tidy rule ${rule} reports its violation and nothing beside it`, async (t) => {
+  test(`tidy rule ${rule} reports its planted violation and nothing else`, async (t) => {
     const broken = (await tidyTree(createScratchTree(t, breaks))).broken.filter(
       (found) => found.rule === rule,
     );

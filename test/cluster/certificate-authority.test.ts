@@ -57,7 +57,7 @@ async function openssl(
 const namesOf = (certificate: string): string[] =>
   (new X509Certificate(certificate).subjectAltName ?? "").split(", ");
 
-test("openssl takes it in its strictest way, as server and as client, by each name and address", {
+test("a box's certificate passes openssl's strict check as server and client, for each name and address", {
   skip,
 }, async (t) => {
   const ca = await makeCa("House", tools);
@@ -91,7 +91,7 @@ test("openssl takes it in its strictest way, as server and as client, by each na
   );
 });
 
-test("no box gets a name of the voters, of another box or a star by calling it its address", async () => {
+test("a box cannot get a reserved name, another box's name or a wildcard into its certificate", async () => {
   const ca = await makeCa("House", tools);
   const tried = [
     votersDnsName,
@@ -119,7 +119,7 @@ test("no box gets a name of the voters, of another box or a star by calling it i
     );
 });
 
-test("what it signs is good for a clock that is off, renewed at two thirds of its year, and for decades without anybody", {
+test("certificates tolerate a wrong clock and are renewed at two thirds of their life, for decades", {
   skip,
 }, async (t) => {
   const ca = await makeCa("House", tools);
@@ -152,7 +152,7 @@ test("what it signs is good for a clock that is off, renewed at two thirds of it
   );
 });
 
-test("of a request only the key counts: any other kind, and one that is not its sender's, is refused", {
+test("the CA takes only the key from a signing request, and refuses a wrong key type or signature", {
   skip,
 }, async (t) => {
   const ca = await makeCa("House", tools);
@@ -207,7 +207,7 @@ test("of a request only the key counts: any other kind, and one that is not its 
     );
 });
 
-test("openssl turns away what the list of the removed names, and nobody else", { skip }, async (t) => {
+test("openssl rejects exactly the certificates on the revocation list", { skip }, async (t) => {
   const ca = await makeCa("House", tools);
   const gone = await signed(ca);
   const there = await signed(ca);

@@ -108,11 +108,13 @@ describe("a damaged data file", () => {
     writeFileSync(file, bytes);
   };
 
-  test("untouched, it opens", async () => {
+  test("an undamaged data file opens", async () => {
     assert.equal(await survives("untouched", () => undefined), "right");
   });
 
-  test("16 flipped bytes anywhere are named or harmless", { timeout: 60_000 }, async () => {
+  test("16 flipped bytes anywhere in the data file are detected or harmless", {
+    timeout: 60_000,
+  }, async () => {
     const runs = 16;
     let named = 0;
     const places = fc.array(
@@ -142,7 +144,7 @@ describe("a damaged data file", () => {
     );
   });
 
-  test("each byte of the two head pages that LMDB reads is named or harmless", {
+  test("a flipped byte in LMDB's two meta pages is detected or harmless", {
     timeout: 60_000,
   }, async () => {
     for (let place = 0; place < 168; place += 11) {
@@ -152,7 +154,7 @@ describe("a damaged data file", () => {
     }
   });
 
-  test("a head page that claims to be the older one cannot bring back the past", async () => {
+  test("a damaged LMDB meta page cannot silently roll the store back", async () => {
     const result = await survives("back", (file) => {
       const bytes = readFileSync(file);
       const transactions = [0, 1].map((page) => bytes.readBigUInt64LE(page * 4096 + 152));
@@ -163,7 +165,7 @@ describe("a damaged data file", () => {
     assert.equal(result, "damaged");
   });
 
-  test("an older copy put in its place is named", async () => {
+  test("replacing the data file with an older copy is detected", async () => {
     const older = join(root, "older");
     const store = await openEmbeddedStore({ directory: older });
     await store.commit({ compares: [], writes: [{ key: "/q/user/1", value: "old" }] });
@@ -174,7 +176,7 @@ describe("a damaged data file", () => {
     );
   });
 
-  test("cut off anywhere, it is named or whole", async () => {
+  test("truncating the data file anywhere is detected or loses nothing", async () => {
     for (const part of [0, 0.01, 0.3, 0.7, 0.99]) {
       const result = await survives(`cut-${part}`, (file) =>
         truncateSync(file, Math.floor(statSync(file).size * part)),
@@ -183,7 +185,7 @@ describe("a damaged data file", () => {
     }
   });
 
-  test("two pages swapped are named", async () => {
+  test("swapping two pages of the data file is detected", async () => {
     const result = await survives("swapped", (file) => {
       const bytes = readFileSync(file);
       const leaves = Array.from({ length: bytes.length / 4096 }, (_, page) => page).filter(
@@ -198,7 +200,7 @@ describe("a damaged data file", () => {
     assert.equal(result, "damaged");
   });
 
-  test("it is moved aside with the reason, and the box stays down until someone restores: an empty store would lie", async () => {
+  test("a damaged data file is moved aside, and the box refuses to start until it is restored", async () => {
     const directory = join(root, "aside");
     const store = await openEmbeddedStore({ directory });
     await fill(store, 200);
@@ -228,7 +230,7 @@ describe("a damaged data file", () => {
     await again.close();
   });
 
-  test("a data file that is gone is missed", async () => {
+  test("a missing data file is detected", async () => {
     const directory = join(root, "gone");
     const store = await openEmbeddedStore({ directory });
     await store.commit({ compares: [], writes: [{ key: "a", value: "1" }] });

@@ -7,8 +7,8 @@ import { addCommand, setUpCounterStore } from "./counter-executor.ts";
 
 const world = setUpCounterStore();
 
-describe("doubt", () => {
-  test("applied but not heard: found out, answered once, applied once", async () => {
+describe("commits with an unknown outcome", () => {
+  test("a commit whose acknowledgement was lost is detected and applied only once", async () => {
     const on = world.bent(async (commit, _, nth) => {
       const answer = await commit();
       if (nth === 1) throw new AmbiguousOutcome("the line dropped");
@@ -19,7 +19,7 @@ describe("doubt", () => {
     assert.equal(on.commits.length, 2);
   });
 
-  test("not applied: asked again under the same compares, applied once", async () => {
+  test("a commit that was lost is retried with the same conditions and applied once", async () => {
     const on = world.bent((commit, _, nth) =>
       nth === 1 ? Promise.reject(new AmbiguousOutcome("the line dropped")) : commit(),
     );
@@ -28,7 +28,7 @@ describe("doubt", () => {
     assert.deepEqual(on.commits[1]?.compares, on.commits[0]?.compares);
   });
 
-  test("not applied, and someone else wrote meanwhile: handed on as doubt, never decided again", async () => {
+  test("a lost commit followed by another writer's is reported as unknown, not run again", async () => {
     const on = world.bent(async (commit, _, nth) => {
       if (nth > 1) return commit();
       await world.store.commit({ compares: [], writes: [{ key: "a", value: "3" }] });
@@ -38,7 +38,7 @@ describe("doubt", () => {
     assert.equal(await world.value("a"), 3);
   });
 
-  test("that does not end is handed on, and the next command goes through", async () => {
+  test("a commit whose outcome stays unknown is reported, and the next command succeeds", async () => {
     const on = world.bent((commit, _, nth) =>
       nth <= 3 ? Promise.reject(new AmbiguousOutcome("the line dropped")) : commit(),
     );
@@ -47,7 +47,7 @@ describe("doubt", () => {
     assert.deepEqual(await executor.propose(addCommand("a", 1)), [1]);
   });
 
-  test("while they elect, it is asked for again until somebody leads: found out, applied once", async () => {
+  test("a commit during a leader election is retried and applied once", async () => {
     let pauses = 0;
     const on = world.bent(async (commit, _, nth) => {
       if (nth === 1) {
@@ -63,7 +63,7 @@ describe("doubt", () => {
     assert.equal(pauses, 4);
   });
 
-  test("where nobody is ever elected, it is handed on", async () => {
+  test("a commit's outcome is reported as unknown if no leader is ever elected", async () => {
     const on = world.bent(async (commit, _, nth) => {
       if (nth === 1) throw new AmbiguousOutcome("who led is gone");
       if (nth < 100) throw new StoreUnavailable("nobody leads");
@@ -76,7 +76,7 @@ describe("doubt", () => {
     assert.equal(await world.value("a"), 0);
   });
 
-  test("a store that is away refuses the whole batch, nothing is applied, and the next one goes through", async () => {
+  test("an unavailable store fails the whole batch, and the next batch succeeds", async () => {
     const on = world.bent((commit, _, nth) =>
       nth === 1 ? Promise.reject(new StoreUnavailable("away")) : commit(),
     );

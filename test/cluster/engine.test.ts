@@ -40,7 +40,7 @@ async function startWriter(
   };
 }
 
-describe("killed with −9 while it writes", () => {
+describe("a store killed with SIGKILL while it writes", () => {
   test("every acknowledged commit is there after reopening, whole, and the lock is free", {
     timeout: 60_000,
   }, async () => {
@@ -85,7 +85,7 @@ describe("a disk that fails", {
   skip: strace ? false : "needs strace to make calls fail: apt-get install strace",
 }, () => {
   for (const call of ["fdatasync", "pwrite64", "writev"]) {
-    test(`under ${call}: told, nothing more is accepted, and what was acknowledged is there after a restart`, {
+    test(`after a disk error in ${call} the store refuses writes and keeps all acknowledged commits`, {
       timeout: 60_000,
     }, async () => {
       for (const nth of [4, 11]) {
@@ -135,8 +135,8 @@ describe("a disk that fails", {
   }
 });
 
-describe("one opener", () => {
-  test("the second is refused in this process too, and may open once the first has closed", async () => {
+describe("the store's exclusive lock", () => {
+  test("a store cannot be opened twice, even by the same process, until it is closed", async () => {
     const directory = join(root, "twice");
     const first = await openEmbeddedStore({ directory });
     await assert.rejects(openEmbeddedStore({ directory }), StoreInUse);
@@ -147,7 +147,7 @@ describe("one opener", () => {
     await second.close();
   });
 
-  test("a lock file full of rubbish does not keep the box down", async () => {
+  test("a corrupt lock file does not prevent the store from opening", async () => {
     const directory = join(root, "rubbish");
     mkdirSync(directory);
     writeFileSync(join(directory, "lock"), "rubbish".repeat(1000));
@@ -161,7 +161,7 @@ describe("one opener", () => {
 describe("a full disk", {
   skip: process.getuid?.() === 0 ? false : "needs root to mount a small disk",
 }, () => {
-  test("refuses as Unavailable, applies nothing, acknowledges nothing, and goes on when there is room", {
+  test("a full disk fails writes as Unavailable, and they resume when space is freed", {
     timeout: 60_000,
   }, async () => {
     const mount = join(root, "small");
@@ -212,8 +212,8 @@ describe("a full disk", {
   });
 });
 
-describe("history", () => {
-  test("is bounded: old revisions are forgotten as new ones come, and the file stops growing", async () => {
+describe("the store's revision history", () => {
+  test("old revisions are dropped, so the data file stops growing", async () => {
     const directory = join(root, "bounded");
     const store = await openEmbeddedStore({ directory, keepRevisions: 50 });
     const round = () =>
@@ -237,8 +237,8 @@ describe("history", () => {
   });
 });
 
-describe("the page walk", () => {
-  test("sees exactly the records that LMDB answers, through splits, merges, long values and reuse of pages", async () => {
+describe("the scan of LMDB's raw pages", () => {
+  test("scanning the raw pages finds the same records as LMDB, after splits, merges and page reuse", async () => {
     const directory = join(root, "pages");
     const store = await openEmbeddedStore({ directory, keepRevisions: 30 });
     for (let round = 0; round < 30; round++) {
@@ -264,8 +264,8 @@ describe("the page walk", () => {
   });
 });
 
-describe("the projection", () => {
-  test("reads what is durable, at once, also while it is walked in many pages", async () => {
+describe("the store's read view", () => {
+  test("the read view shows committed data immediately, even during a long scan", async () => {
     const store = await openEmbeddedStore({ directory: join(root, "projection") });
     const before = store.commit({
       compares: [],

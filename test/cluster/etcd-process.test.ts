@@ -25,7 +25,7 @@ const quiet = { info: () => undefined, warn: () => undefined, error: () => undef
 const pidOf = async (directory: string): Promise<number> =>
   Number(await readFile(join(directory, "etcd.pid"), "utf8"));
 
-test("killed, it is started again on the same data; its directory is closed to others", {
+test("a killed etcd is restarted on the same data, in a private directory", {
   skip,
   timeout: 60_000,
 }, async (t) => {
@@ -42,7 +42,7 @@ test("killed, it is started again on the same data; its directory is closed to o
   await Promise.all([store.close(), again.close()]);
 });
 
-test("one that outlived its daemon is ended before another starts", { skip, timeout: 60_000 }, async (t) => {
+test("an orphaned etcd is stopped before a new one starts", { skip, timeout: 60_000 }, async (t) => {
   const etcd = await startEtcd();
   t.after(() => etcd.stop());
   await (await etcd.open()).close();
@@ -68,7 +68,7 @@ async function assertEnds(pid: number, act: () => Promise<void>): Promise<void> 
   );
 }
 
-test("a disk that does not keep what it was given ends it, and is told as the reason", {
+test("a disk write failure stops etcd and is reported as the cause", {
   skip: skip || needs("strace"),
   timeout: 60_000,
 }, async (t) => {
@@ -93,7 +93,10 @@ test("a disk that does not keep what it was given ends it, and is told as the re
   await Promise.all([store.close(), again.close()]);
 });
 
-test("damaged, it is not started again and again, and says why", { skip, timeout: 60_000 }, async (t) => {
+test("etcd with damaged data is not restarted in a loop, and the cause is reported", {
+  skip,
+  timeout: 60_000,
+}, async (t) => {
   const etcd = await startEtcd();
   t.after(() => etcd.stop());
   const store = await etcd.open();
@@ -131,7 +134,7 @@ test("damaged, it is not started again and again, and says why", { skip, timeout
   await again.close();
 });
 
-test("its last words are told by what they mean", () => {
+test("etcd's last log lines are mapped to the cause of its exit", () => {
   const lines = (...logLines: string[]) => logLines.flatMap((line) => parseEtcdLogLine(line) ?? []);
   const why = (...logLines: string[]) => diagnoseEtcdExit(lines(...logLines), "exit 1").why;
   assert.equal(why('{"level":"warn","msg":"slow fdatasync","took":"1.2s"}'), "other");
@@ -163,7 +166,7 @@ test("its last words are told by what they mean", () => {
   );
 });
 
-test("a program that is none, too old or too new is refused with a sentence", async (t) => {
+test("an invalid, too old or too new etcd binary is refused with an explanation", async (t) => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-etcd-"));
   t.after(() => rm(directory, { recursive: true }));
   const old = join(directory, "old");
@@ -196,7 +199,7 @@ test("a program that is none, too old or too new is refused with a sentence", as
     );
 });
 
-test("versions are compared by their numbers: from the first that knows every flag to the last that was tried", () => {
+test("etcd versions are compared numerically against the supported range", () => {
   const versions = [
     "0",
     "2.9.99",
@@ -213,7 +216,7 @@ test("versions are compared by their numbers: from the first that knows every fl
   assert.deepEqual(versions.filter(isSupportedEtcdVersion), ["3.5.14", "3.5.16", "3.6.0", "3.6.17"]);
 });
 
-test("each version is started with the flags that it knows", () => {
+test("each etcd version is started only with flags that it supports", () => {
   const peer = { listen: "http://127.0.0.1:1", advertised: "http://127.0.0.1:1" };
   const member = {
     name: "a",
@@ -244,7 +247,7 @@ test("each version is started with the flags that it knows", () => {
   );
 });
 
-test("the mirror is the one this machine's apt uses for its own Debian", () => {
+test("etcd is downloaded from the Debian mirror that apt uses on this machine", () => {
   const targets =
     "http://one.example/debian bookworm-updates main\nhttp://two.example/debian bookworm contrib\nhttp://three.example/debian bookworm main\n";
   assert.equal(findDebianMirror(targets, "bookworm"), "http://three.example/debian");

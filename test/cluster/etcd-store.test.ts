@@ -49,7 +49,7 @@ const withEtcd = (act: (etcd: Etcd) => Promise<void>) => async () => {
 };
 
 test(
-  "it says which engine it is, and what it holds",
+  "the etcd store reports its engine and status",
   { skip },
   withEtcd(async (etcd) => {
     const store = await etcd.open();
@@ -65,7 +65,7 @@ test(
 );
 
 test(
-  "a watch whose server goes is told; asked for from the next revision, nothing is missing and nothing comes twice",
+  "a watch fails when its server stops, and resumes without gaps or duplicates",
   { skip },
   withEtcd(async (etcd) => {
     const store = await etcd.open();
@@ -91,7 +91,7 @@ test(
 );
 
 test(
-  "what was deleted at the compacted revision is missing from no watch: who begins just there has to read anew",
+  "a watch starting at the compacted revision must reload, so that it misses no deletion",
   { skip },
   withEtcd(async (etcd) => {
     const store = await etcd.open();
@@ -110,7 +110,7 @@ test(
 );
 
 test(
-  "a range longer than one answer is of one revision, whatever is written meanwhile",
+  "a range fetched in several requests is consistent despite concurrent writes",
   { skip },
   withEtcd(async (etcd) => {
     const store = await etcd.open();
@@ -126,12 +126,12 @@ test(
   }),
 );
 
-test("nobody at the address: told as surely not written", async () => {
+test("a write to an unreachable etcd is reported as definitely not applied", async () => {
   const address = `127.0.0.1:${await freePort()}`;
   await assert.rejects(openEtcdStore({ address, clock, timeoutMs: 2_000 }), StoreUnavailable);
 });
 
-test("what answers but is no etcd is told, and never takes longer than the limit", {
+test("a server that is not etcd causes an error within the timeout", {
   timeout: 10_000,
 }, async () => {
   const server = createServer(
@@ -146,7 +146,7 @@ test("what answers but is no etcd is told, and never takes longer than the limit
   server.close();
 });
 
-test("what was sent to a leader that is gone is given up as soon as that is known, in doubt", {
+test("a write sent to a lost leader fails promptly with an unknown outcome", {
   timeout: 10_000,
 }, async () => {
   const server = createServer((socket) => void socket.on("error", () => undefined)).listen(0, "127.0.0.1");

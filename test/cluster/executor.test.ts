@@ -14,8 +14,8 @@ import { type Add, addCommand, setUpCounterStore } from "./counter-executor.ts";
 
 const world = setUpCounterStore();
 
-describe("a batch", () => {
-  test("is decided in order, each command seeing those before it, and committed at once", async () => {
+describe("a batch of commands", () => {
+  test("commands in a batch run in order, see earlier writes and commit together", async () => {
     const on = world.bent();
     const executor = world.executorOn(on);
     const answers = await Promise.all([
@@ -43,7 +43,7 @@ describe("a batch", () => {
     );
   });
 
-  test("gathers what arrives while the one before is being committed", async () => {
+  test("commands that arrive during a commit form the next batch", async () => {
     const on = world.bent();
     const executor = world.executorOn(on);
     const first = executor.propose(addCommand("a"));
@@ -54,7 +54,7 @@ describe("a batch", () => {
     assert.equal(await world.value("a"), 51);
   });
 
-  test("no answer leaves before its commit, not even a refusal", async () => {
+  test("no command is answered before its batch commits, not even a refused one", async () => {
     let release: () => void = () => undefined;
     const held = new Promise<void>((resolve) => {
       release = resolve;
@@ -81,7 +81,7 @@ describe("a batch", () => {
     );
   });
 
-  test("sets aside a command whose decide throws, and only that one, its writes with it", async () => {
+  test("a command that throws is dropped with its writes, and the rest of the batch commits", async () => {
     const executor = world.executorOn(world.bent());
     const answers = await Promise.allSettled([
       executor.propose(addCommand("a")),
@@ -96,7 +96,7 @@ describe("a batch", () => {
     assert.equal(await world.store.get("b"), undefined);
   });
 
-  test("tells its listener what was written before any answer leaves", async () => {
+  test("the executor notifies its listener of writes before it answers any command", async () => {
     const notifications: [number, string[]][] = [];
     const executor = world.executorOn(world.bent(), world.store.projection, {
       committed: (revision: number, writes: ReadonlyMap<string, string>) =>
@@ -107,7 +107,7 @@ describe("a batch", () => {
     assert.deepEqual(notifications, [[world.store.projection.revision, ["a"]]], "a refusal writes nothing");
   });
 
-  test("is split between commands where it would outgrow a transaction; a command too large alone fails alone", async () => {
+  test("an oversized batch is split between commands, and an oversized command fails alone", async () => {
     const on = world.bent();
     const executor = world.executorOn(on);
     const wide = (from: number, count: number): Add => ({
@@ -132,8 +132,8 @@ describe("a batch", () => {
   });
 });
 
-describe("someone else writes", () => {
-  test("what a decision read: it is decided again, a refusal too", async () => {
+describe("the executor with concurrent writers", () => {
+  test("a command is run again if another writer changed what it read", async () => {
     const on = world.bent(async (commit, _, nth) => {
       if (nth === 1) await world.store.commit({ compares: [], writes: [{ key: "a", value: "100" }] });
       return commit();
@@ -147,7 +147,7 @@ describe("someone else writes", () => {
     assert.equal(on.commits.length, 2);
   });
 
-  test("again and again: after a bound the commands fail, and nothing was written", async () => {
+  test("commands fail without writing after too many conflicts", async () => {
     const on = world.bent(async (commit) => {
       await world.store.commit({ compares: [], writes: [{ key: "a", value: "7" }] });
       return commit();
@@ -157,7 +157,7 @@ describe("someone else writes", () => {
     assert.equal(await world.value("a"), 7);
   });
 
-  test("through another executor: nothing is lost between them", async () => {
+  test("two executors on one store lose no update", async () => {
     const executors = [
       world.executorOn(world.bent()),
       world.executorOn(world.bent()),
@@ -177,8 +177,8 @@ describe("someone else writes", () => {
   });
 });
 
-describe("limits", () => {
-  test("a waiting line that is full refuses at once", async () => {
+describe("the executor's limits", () => {
+  test("a full command queue refuses new commands immediately", async () => {
     const executor = world.executorOn(world.bent());
     const all = Array.from({ length: maxQueuedCommands + 5 }, () => executor.propose(addCommand("a")));
     const refused = (await Promise.allSettled(all)).filter(({ status }) => status === "rejected");
@@ -186,7 +186,7 @@ describe("limits", () => {
     assert.equal(await world.value("a"), maxQueuedCommands);
   });
 
-  test("a projection that lags behind our own commits does not hold us up", async () => {
+  test("a read replica that lags behind the executor's commits does not block it", async () => {
     const frozen: Projection = { get: () => undefined, scan: () => [], revision: 0 };
     const on = world.bent();
     const executor = world.executorOn(on, frozen);
@@ -239,7 +239,7 @@ test("a command that would write more than a value may hold fails alone", async 
   );
 });
 
-test("a command whose keys no store takes, read or written, fails alone", async () => {
+test("a command that reads or writes an invalid key fails without affecting others", async () => {
   const store = world.bent();
   const executor = createExecutor<{ reads?: string; writes: string }, string, undefined>({
     store,
@@ -268,7 +268,7 @@ test("a command whose keys no store takes, read or written, fails alone", async 
   );
 });
 
-test("any commands, however they arrive, end as if done one after the other", async () => {
+test("concurrent commands give the same result as running them one by one", async () => {
   const key = fc.constantFrom("a", "b", "c", "d");
   const command = fc.record({
     keys: fc.uniqueArray(key, { minLength: 1, maxLength: 3 }),

@@ -31,14 +31,14 @@ async function recordForwarding(failure: Error): Promise<readonly (readonly [str
   return calls;
 }
 
-test("whoever is asked next hears that the command may still be under way", async () => {
+test("a command resent after the leader's silence is marked as possibly in flight", async () => {
   assert.deepEqual(await recordForwarding(new AmbiguousOutcome("no answer within 800 ms")), [
     ["first", { command: "pay" }],
     ["second", { command: "pay", again: true }],
   ]);
 });
 
-test("but not where it surely never left", async () => {
+test("a resent command is not marked as in flight if it was certainly never sent", async () => {
   assert.deepEqual(await recordForwarding(new StoreUnavailable("nobody there")), [
     ["first", { command: "pay" }],
     ["second", { command: "pay" }],

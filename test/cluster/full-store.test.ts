@@ -49,7 +49,7 @@ async function fill(store: StateStore, key: string, life: number): Promise<Writt
   return outcomes;
 }
 
-test("of a full store nothing is told as not written that stands in it, and nothing as written that does not", {
+test("a full etcd store reports correctly whether each transaction was applied", {
   skip,
 }, async (t) => {
   const etcd = await startEtcd({ storeBytes });

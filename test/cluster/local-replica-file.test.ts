@@ -16,7 +16,7 @@ function residentMib(): number {
   return ours.reduce((sum, area) => sum + Number(/^Rss:\s+(\d+)/m.exec(area)?.[1] ?? 0), 0) / 1024;
 }
 
-test("what was read leaves the memory, whatever is being written", async () => {
+test("pages read from the replica's file are released from memory, even during writes", async () => {
   const due: (() => void)[] = [];
   const after = (_ms: number, act: () => void): (() => void) => {
     due.push(act);

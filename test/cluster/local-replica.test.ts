@@ -103,7 +103,7 @@ const assertSameAs = (keys: Map<string, string>, replica: Replica): void =>
     new Map([...replica.scan("")].map(({ key, value }) => [key, value] as const).sort()),
   );
 
-describe("on an embedded store", () => {
+describe("a replica of an embedded store", () => {
   let store: EmbeddedStore;
   before(async () => {
     store = await openEmbeddedStore({ directory: folder(), keepRevisions: 50 });
@@ -111,7 +111,7 @@ describe("on an embedded store", () => {
   });
   after(() => store.close());
 
-  test("it follows what is written while it follows", async () => {
+  test("the replica follows live writes", async () => {
     const replica = openReplica(folder(), storeFeed(store));
     const keys = followChanges(replica);
     await writeRevisions(store, 100);
@@ -120,7 +120,7 @@ describe("on an embedded store", () => {
     assert.equal(replica.state().linked, true);
   });
 
-  test("it goes on where it was, and reads anew where that is forgotten", async () => {
+  test("the replica resumes at its last revision, or reloads if that was compacted", async () => {
     const directory = folder();
     const first = openReplica(directory, storeFeed(store));
     await waitUntilEqual(first, store);
@@ -140,7 +140,7 @@ describe("on an embedded store", () => {
     assertSameAs(later, third);
   });
 
-  test("nobody else reached, it answers what it knew", async () => {
+  test("a disconnected replica still serves its last known data", async () => {
     const directory = folder();
     const first = openReplica(directory, storeFeed(store));
     await waitUntilEqual(first, store);
@@ -162,7 +162,7 @@ describe("on an embedded store", () => {
     assert.equal(cutOff.state().linked, false);
   });
 
-  test("another life of the store is told as one change, and revisions may go back", async () => {
+  test("the replica reports a recreated store as one change, even if revisions go back", async () => {
     const directory = folder();
     const first = openReplica(directory, storeFeed(store));
     await waitUntilEqual(first, store);
@@ -179,7 +179,7 @@ describe("on an embedded store", () => {
     await other.close();
   });
 
-  test("a damaged copy is thrown away and read anew, and it is said", async () => {
+  test("a damaged replica is discarded, reloaded and reported", async () => {
     const directory = folder();
     const first = openReplica(directory, storeFeed(store));
     await waitUntilEqual(first, store);
@@ -197,7 +197,7 @@ describe("on an embedded store", () => {
     assert.ok(logged.some(({ event }) => event.includes("thrown away")));
   });
 
-  test("a copy whose last opening ended its process is not opened again", async () => {
+  test("a replica file that crashed the process on opening is not opened again", async () => {
     const directory = folder();
     const first = openReplica(directory, storeFeed(store));
     await waitUntilEqual(first, store);
@@ -210,7 +210,7 @@ describe("on an embedded store", () => {
     await waitUntilEqual(replica, store);
   });
 
-  test("a comparison mends what differs and names it, and nothing where nothing does", async () => {
+  test("comparing the replica with the store repairs and reports exactly the differences", async () => {
     const feed = storeFeed(store);
     let wrong = false;
     const lying: Feed = {
@@ -237,7 +237,7 @@ describe("on an embedded store", () => {
     assert.deepEqual(await replica.compare(), []);
   });
 
-  test("by a relay, an observer sees what it is shown, and nothing of the outbox", async () => {
+  test("a non-voting box receives relayed changes, but not the ledger's outbox", async () => {
     await using nodes = await startNodes("voter", "observer");
     const shows = (key: string): boolean => key.startsWith("/q/");
     const relay = new Relay({
@@ -274,7 +274,7 @@ describe("on an embedded store", () => {
   });
 });
 
-describe("on three etcds", { skip: needs("etcd") }, () => {
+describe("replicas of a three-node etcd cluster", { skip: needs("etcd") }, () => {
   const revisions = isSweep ? 150 : 30;
   let etcds: Etcd[];
   let stores: StateStore[];
@@ -288,7 +288,7 @@ describe("on three etcds", { skip: needs("etcd") }, () => {
     for (const etcd of etcds) await etcd.stop();
   });
 
-  test("three copies of one random history are equal, also where one's server was gone meanwhile", async () => {
+  test("three replicas agree after random writes, even if one lost its server for a while", async () => {
     const replicas = stores.map((store) => openReplica(folder(), storeFeed(store)));
     const beliefs = replicas.map(followChanges);
     await writeRevisions(stores[0] as StateStore, revisions, 8);
@@ -302,7 +302,7 @@ describe("on three etcds", { skip: needs("etcd") }, () => {
     }
   });
 
-  test("what was compacted meanwhile is read anew", async () => {
+  test("a replica reloads when the revisions that it missed were compacted", async () => {
     const directory = folder();
     const [store] = stores as [StateStore];
     const first = openReplica(directory, storeFeed(store));

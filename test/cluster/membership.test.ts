@@ -27,7 +27,7 @@ const isDeclinedFor = (why: RequestDeclined["why"]) => (error: unknown) =>
 const voters = Array.from({ length: isSweep ? 5 : 3 }, (_, i) => `box-${i}`);
 const last = voters.at(-1) as string;
 
-describe(`one box becomes ${voters.length}`, { skip }, () => {
+describe(`growing a cluster from one box to ${voters.length}`, { skip }, () => {
   const etcds: Etcd[] = [];
   let store: StateStore;
   let membership: Membership;
@@ -53,7 +53,7 @@ describe(`one box becomes ${voters.length}`, { skip }, () => {
     return etcd;
   }
 
-  test("while a writer commits: nothing it was told is lost, nothing is there twice", {
+  test("adding voters during writes neither loses nor duplicates a commit", {
     timeout: 120_000,
   }, async () => {
     const writer = new Writer(store, isSweep ? 1 : 10);
@@ -70,7 +70,7 @@ describe(`one box becomes ${voters.length}`, { skip }, () => {
     }
   });
 
-  test("what was done is done: adding, promoting, removing once more changes nothing", {
+  test("adding, promoting or removing a member a second time changes nothing", {
     timeout: 60_000,
   }, async () => {
     const [, second] = etcds as [Etcd, Etcd];
@@ -82,7 +82,7 @@ describe(`one box becomes ${voters.length}`, { skip }, () => {
     assert.deepEqual(await names(), voters);
   });
 
-  test("each box says who leads; only the one that leads hands on the lead", {
+  test("every box knows the leader, and only the leader can transfer leadership", {
     timeout: 60_000,
   }, async () => {
     // Look the leader up, because on a busy machine leadership can move by itself.
@@ -105,7 +105,7 @@ describe(`one box becomes ${voters.length}`, { skip }, () => {
     other.close();
   });
 
-  test("all of them hold the same, a file of any is whole, and what was compacted is given back", {
+  test("all members hold the same data, give complete snapshots and free compacted space", {
     timeout: 60_000,
   }, async () => {
     const { revision } = await store.status();
@@ -135,7 +135,7 @@ describe(`one box becomes ${voters.length}`, { skip }, () => {
     for (const client of clients) client.close();
   });
 
-  test("one is removed and comes back under its name with nothing", { timeout: 60_000 }, async () => {
+  test("a removed member rejoins under the same name with empty data", { timeout: 60_000 }, async () => {
     const gone = etcds.pop() as Etcd;
     await gone.process.stop();
     await rm(gone.member.directory, { recursive: true });
@@ -152,7 +152,7 @@ describe(`one box becomes ${voters.length}`, { skip }, () => {
     await there.close();
   });
 
-  test("an address that changes is told to the others", { timeout: 60_000 }, async () => {
+  test("the other members learn a member's new address", { timeout: 60_000 }, async () => {
     const { advertised } = (etcds.at(-1) as Etcd).member.peer;
     await membership.update(last, "http://localhost:1");
     assert.equal((await membership.members()).find(({ name }) => name === last)?.peer, "http://localhost:1");
@@ -161,8 +161,8 @@ describe(`one box becomes ${voters.length}`, { skip }, () => {
   });
 });
 
-describe("a learner that never comes", { skip }, () => {
-  test("keeps nobody from writing, the next one from joining, and is removed by its address", {
+describe("an etcd learner that never starts", { skip }, () => {
+  test("an absent learner blocks the next join but no writes, and can be removed by address", {
     timeout: 60_000,
   }, async (t) => {
     const etcd = await startEtcd();
@@ -192,7 +192,7 @@ describe("a learner that never comes", { skip }, () => {
   });
 });
 
-describe("a voter that goes on alone", { skip }, () => {
+describe("a voter that continues without its cluster", { skip }, () => {
   /**
    * Make more changes than etcd keeps in its log, so that etcd takes a snapshot after the learner (a member
    * that cannot vote yet) was added.
@@ -201,7 +201,9 @@ describe("a voter that goes on alone", { skip }, () => {
   /** Number of concurrent writes that even a slow machine finishes within etcd's deadline. */
   const concurrency = 100;
 
-  test("forgets the one that only learnt, so that another box may join", { timeout: 120_000 }, async (t) => {
+  test("a voter that continues alone drops its learner, so that another box can join", {
+    timeout: 120_000,
+  }, async (t) => {
     const etcd = await startEtcd();
     const membership = etcd.membership();
     const store = await etcd.open();
@@ -235,7 +237,9 @@ describe("a voter that goes on alone", { skip }, () => {
 });
 
 describe("a learner whose address changes", { skip }, () => {
-  test("learns on, and is no voter by that", { timeout: 60_000 }, async (t) => {
+  test("a learner keeps replicating after an address change and is not promoted by it", {
+    timeout: 60_000,
+  }, async (t) => {
     const etcd = await startEtcd();
     t.after(() => etcd.stop());
     await (await etcd.open()).close();

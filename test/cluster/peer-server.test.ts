@@ -18,7 +18,7 @@ const until = async (holds: () => boolean, what: string): Promise<void> => {
   }
 };
 
-test("a node is heard as who its certificate says it is", async () => {
+test("the peer server identifies a node by its certificate", async () => {
   await using nodes = await startNodes("a", "b");
   nodes.peers("b").serve("echo", async ({ node, body }) => ({ body: { node, heard: await readJson(body) } }));
   const reply = await nodes.peers("a").call("b", "echo", { body: { say: "hé" } });
@@ -29,7 +29,7 @@ test("a node is heard as who its certificate says it is", async () => {
   });
 });
 
-test("streams go both ways, and wait for their reader", async () => {
+test("streams between nodes work in both directions, with backpressure", async () => {
   await using nodes = await startNodes("a", "b");
   let sent = 0;
   nodes.peers("b").serve("count", async ({ body }) => {
@@ -71,7 +71,7 @@ for (const [who, make] of [
     async (nodes: Awaited<ReturnType<typeof startNodes>>) => identityOf(nodes.ca, "c"),
   ],
 ] as const) {
-  test(`${who} reaches nothing but open doors`, async () => {
+  test(`${who} can reach only the public peer endpoints`, async () => {
     await using nodes = await startNodes("a", "b");
     let received = 0;
     nodes.peers("b").serve("money", async () => ({ body: { heard: ++received } }));
@@ -94,7 +94,7 @@ for (const [who, make] of [
   });
 }
 
-test("an expired certificate is nobody's", async () => {
+test("an expired certificate does not authenticate a node", async () => {
   await using nodes = await startNodes("b");
   nodes.peers("b").serve("money", async () => ({}));
   const old = await identityOf(nodes.ca, "a", false, {
@@ -105,7 +105,7 @@ test("an expired certificate is nobody's", async () => {
   assert.equal((await sendRawRequests(nodes.peers("b").address, old, ["/money"]))[0]?.status, 403);
 });
 
-test("a removed node is cut amid a stream, and not let in again", async () => {
+test("a removed node is disconnected mid-stream and cannot reconnect", async () => {
   await using nodes = await startNodes("a", "b");
   nodes.peers("b").serve("feed", async () => ({
     body: (async function* () {
@@ -128,7 +128,7 @@ test("a removed node is cut amid a stream, and not let in again", async () => {
   await assert.rejects(nodes.peers("a").call("b", "feed"), StoreUnavailable);
 });
 
-test("what answers in the place of a node is not taken for it", async () => {
+test("a client rejects a server that impersonates a node", async () => {
   await using nodes = await startNodes("a", "b", "c");
   const c = nodes.ledger.get("c");
   assert.ok(c);
@@ -140,7 +140,7 @@ test("what answers in the place of a node is not taken for it", async () => {
   assert.equal(received, 0);
 });
 
-test("what surely did not arrive is told from what nobody knows", async () => {
+test("a failed peer request distinguishes not delivered from outcome unknown", async () => {
   await using nodes = await startNodes("a", "b");
   nodes.peers("b").serve("hang", () => new Promise(() => undefined));
   nodes.peers("b").serve("break", async () => {
@@ -154,7 +154,7 @@ test("what surely did not arrive is told from what nobody knows", async () => {
   await assert.rejects(nodes.peers("a").call("nobody", "hang", { body: {} }), StoreUnavailable);
 });
 
-test("a renewed certificate is used from the next connection on, and the door never closes", async () => {
+test("the peer server uses a renewed certificate for new connections without downtime", async () => {
   await using nodes = await startNodes("a", "b");
   nodes.peers("b").serve("who", async ({ node }) => ({ body: { node } }));
   const renewed = await identityOf(nodes.ca, "b");
@@ -183,7 +183,7 @@ test("a stranger's address that is none is answered like any other", async () =>
   );
 });
 
-test("nonsense, half requests and endless heads on the door harm nobody", async () => {
+test("the peer server survives garbage, partial requests and endless headers", async () => {
   await using nodes = await startNodes("a", "b");
   nodes.peers("b").serve("who", async ({ node }) => ({ body: { node } }));
   const { hostname, port } = new URL(`https://${nodes.peers("b").address}`);

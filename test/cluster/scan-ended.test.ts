@@ -36,7 +36,7 @@ async function findCheckProcess(file: string): Promise<{ pid: number; group: num
   }
 }
 
-describe("a check that is ended before it has seen the file", () => {
+describe("a data file check that is killed early", () => {
   const root = mkdtempSync(join(tmpdir(), "quoin-scan-"));
   after(() => rmSync(root, { recursive: true }));
 
@@ -58,7 +58,7 @@ describe("a check that is ended before it has seen the file", () => {
   }
 
   for (const signal of ["SIGINT", "SIGTERM", "SIGKILL"] as const) {
-    test(`by ${signal}: the start fails, nothing is moved, and the next start finds everything`, {
+    test(`killing the data file check with ${signal} fails the start but leaves the data intact`, {
       timeout: 30_000,
     }, async () => {
       const { directory, error } = await openWhileEnding(signal, signal);
@@ -71,13 +71,15 @@ describe("a check that is ended before it has seen the file", () => {
     });
   }
 
-  test("by the file itself, SIGBUS: that is proof, and it is moved aside", { timeout: 30_000 }, async () => {
+  test("a SIGBUS during the check counts as damage, and the data file is moved aside", {
+    timeout: 30_000,
+  }, async () => {
     const { directory, error } = await openWhileEnding("bus", "SIGBUS");
     assert.ok(error instanceof StoreDamaged, String(error));
     assert.equal(existsSync(join(directory, "quarantine-1", "store.lmdb")), true);
   });
 
-  test("it stands in a process group of its own, which the terminal's Ctrl-C does not reach", {
+  test("the data file check has its own process group, so Ctrl-C does not kill it", {
     timeout: 30_000,
   }, async () => {
     const { group } = await openWhileEnding("group", "SIGKILL");

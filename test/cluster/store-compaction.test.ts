@@ -36,7 +36,7 @@ const horizonAt = (
   more: Partial<HistoryNeeds> = {},
 ): number => horizon.next({ now: minutes * minute, head, copies: [], reads: [], tight: false, ...more });
 
-test("history is kept behind the slowest copy, for an hour, and behind whoever reads, for as long as they do", () => {
+test("compaction waits an hour for the slowest replica, and for readers until they finish", () => {
   const horizon = new HistoryHorizon();
   assert.equal(horizonAt(horizon, 0, 100), 0, "never the newest");
   assert.equal(horizonAt(horizon, 1, 200), 100);
@@ -51,7 +51,7 @@ test("history is kept behind the slowest copy, for an hour, and behind whoever r
   assert.equal(horizonAt(horizon, 500, 700, { copies: [150], reads: [120] }), 120);
 });
 
-test("where there is little room, copies that are away are waited for a minute, and readers as before", () => {
+test("when space is low, compaction waits only a minute for absent replicas", () => {
   const horizon = new HistoryHorizon();
   horizonAt(horizon, 0, 100);
   assert.equal(horizonAt(horizon, 0.5, 200, { copies: [50], tight: true }), 50);
@@ -59,7 +59,7 @@ test("where there is little room, copies that are away are waited for a minute, 
   assert.equal(horizonAt(horizon, 3, 400, { copies: [50], reads: [40], tight: true }), 40);
 });
 
-test("half-empty files are written anew one after the other; the member that leads hands over the lead and leaves its own to the next", async () => {
+test("members are defragmented one at a time, and the leader steps down before its turn", async () => {
   const acts: string[] = [];
   const loose = { file: 100_000_000, used: 10_000_000, limit: 2_000_000_000 };
   const tidy = { ...loose, file: 10_000_000 };
@@ -97,7 +97,7 @@ test("half-empty files are written anew one after the other; the member that lea
   assert.deepEqual(acts, ["own"], "nobody else can lead now");
 });
 
-test("a full store is also made smaller at a member whose size lags behind its last writes", async () => {
+test("a full store is also defragmented on a member that reports an outdated size", async () => {
   const defragmented: string[] = [];
   const small = { file: 10, used: 10, limit: 1_000 };
   const member = (name: string, file: number) => ({
@@ -256,7 +256,7 @@ test("a member that was paused during a compaction still shrinks its file", {
   assert.ok(file < storeBytes / 2, `${file} bytes are left`);
 });
 
-test("a backup that is being written is not cut off by it", { skip, timeout: 60_000 }, async (t) => {
+test("compaction does not interrupt a running backup", { skip, timeout: 60_000 }, async (t) => {
   const etcd = await startEtcd({ storeBytes });
   t.after(() => etcd.stop());
   const { store, upkeep, close } = await openWithUpkeep([etcd]);
@@ -337,7 +337,7 @@ if (isSweep)
     }
   });
 
-test("the log is padded once for a purge, and again for a member that was away meanwhile", async () => {
+test("etcd's log is padded once for each purge, and again for a member that missed it", async () => {
   let bytes = 0;
   const rotation = new LogRotation({ padLog: async (size) => void (bytes += size) });
   const padAll = async (upTo: number, members: readonly string[]): Promise<number> => {

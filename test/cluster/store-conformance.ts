@@ -23,5 +23,5 @@ export function testStoreConformance(name: string, open: () => Promise<OpenedSto
   describe(`${name}: ranges`, () => testRanges(using));
   describe(`${name}: watching`, () => testWatches(using));
   describe(`${name}: compaction`, () => testCompaction(using));
-  describe(`${name}: as a whole`, () => testWholeEngine(using, histories));
+  describe(`${name}: reopening and comparison with a model`, () => testWholeEngine(using, histories));
 }

@@ -19,7 +19,7 @@ async function collect(lines: AsyncIterable<string>): Promise<string[]> {
   return all;
 }
 
-describe("a backup", () => {
+describe("a dump of the store", () => {
   const root = mkdtempSync(join(tmpdir(), "quoin-backup-"));
   let source: EmbeddedStore;
   let lines: string[];
@@ -39,7 +39,7 @@ describe("a backup", () => {
     rmSync(root, { recursive: true });
   });
 
-  test("holds every key, and brings them back in an empty store", async () => {
+  test("a dump restores every key into an empty store", async () => {
     assert.equal(lines.length, 1502);
     const store = await fresh();
     assert.deepEqual(await loadDump(store, lines), { keys: 1500, revision: 3 });
@@ -50,7 +50,7 @@ describe("a backup", () => {
     await store.close();
   });
 
-  test("is one moment, whatever is written while it is made", async () => {
+  test("a dump is a consistent snapshot despite concurrent writes", async () => {
     const store = await fresh();
     await loadDump(store, lines);
     const making = dumpStore(store);
@@ -68,7 +68,7 @@ describe("a backup", () => {
     await store.close();
   });
 
-  test("is refused by a store that holds something", async () => {
+  test("a dump cannot be restored into a store that is not empty", async () => {
     await assert.rejects(loadDump(source, lines), TypeError);
   });
 
@@ -82,7 +82,7 @@ describe("a backup", () => {
     ["without its head", (all) => all.slice(1)],
   ];
   for (const [what, change] of broken) {
-    test(`${what}, it is refused`, async () => {
+    test(`a damaged dump is refused: ${what}`, async () => {
       const store = await fresh();
       await assert.rejects(loadDump(store, change(lines)), StoreDamaged);
       await store.close();

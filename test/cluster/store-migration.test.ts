@@ -63,7 +63,7 @@ async function createFilledStore(keys: number): Promise<EmbeddedStore> {
   return store;
 }
 
-test("thousands of keys move into etcd and are the same there, under a new head", {
+test("migration copies thousands of keys into etcd unchanged", {
   skip: needs("etcd"),
   timeout: 120_000,
 }, async (t) => {
@@ -88,7 +88,7 @@ test("thousands of keys move into etcd and are the same there, under a new head"
   );
 });
 
-describe("a move that does not end well", () => {
+describe("a failed store migration", () => {
   let from: EmbeddedStore;
   before(async () => {
     from = await createFilledStore(2_000);
@@ -109,7 +109,7 @@ describe("a move that does not end well", () => {
     });
   };
 
-  test("cut off at any transaction it leaves no head, and begun again into another store it ends", async () => {
+  test("an interrupted migration is never marked complete, and a retry into a new store succeeds", async () => {
     for (let nth = 1; ; nth++) {
       const to = await openFreshStore();
       const cut = bent(to, nth, async () => {
@@ -127,7 +127,7 @@ describe("a move that does not end well", () => {
     }
   });
 
-  test("into a store that does not keep what it is given: told, and without a head", async () => {
+  test("migration into a store that loses data fails and is not marked complete", async () => {
     for (const wrong of [
       put("/q/user/00000010", "other"),
       put("/q/user/00000010", undefined),
@@ -141,7 +141,7 @@ describe("a move that does not end well", () => {
     }
   });
 
-  test("while somebody writes: told", async () => {
+  test("migration fails if the store is written to meanwhile", async () => {
     const to = await openFreshStore();
     const meanwhile = bent(
       to,
@@ -152,7 +152,7 @@ describe("a move that does not end well", () => {
     await to.close();
   });
 
-  test("into a store that holds something, from keys in no order, or without a head: refused", async () => {
+  test("migration refuses a non-empty target, unsorted keys and a missing head record", async () => {
     const items = (...keys: string[]) => keys.map((key) => ({ key, value: "{}" }));
     await assert.rejects(copyStore(items("/q/a", metaKey), from, "new"), /only an empty store/);
     for (const [keys, error] of [
@@ -169,8 +169,8 @@ describe("a move that does not end well", () => {
   });
 });
 
-describe("from elsewhere", () => {
-  test("a backup's lines, and the copy that a box kept, fill a store under a new head", async () => {
+describe("rebuilding a store from other sources", () => {
+  test("restore rebuilds the store from a backup or from the box's local copy", async () => {
     const from = await createFilledStore(3_000);
     const lines = await linesOf(from);
     for (const items of [readDump(lines), from.projection.scan("")]) {

@@ -15,22 +15,22 @@ import {
 import { configSchema } from "../../config/schema.ts";
 import { fieldsOf, findDescription, itemOf } from "../../config/walk.ts";
 
-test("config/SETTINGS.md is what the schema says: npm run settings writes it", () => {
+test("config/SETTINGS.md matches the schema (regenerate it with npm run settings)", () => {
   const page = readFileSync(join(import.meta.dirname, "../../config/SETTINGS.md"), "utf8");
   assert.equal(page, generateSettingsDoc());
 });
 
-test("the page names each setting that takes effect at once, and no other", () => {
+test("the settings reference lists exactly the settings that need no restart", () => {
   const [, section = ""] = /^## In effect at once$(.*?)^## /ms.exec(generateSettingsDoc()) ?? [];
   assert.deepEqual(new Set(Array.from(section.matchAll(/`(.+?)`/g), ([, name]) => name)), liveSettingNames);
 });
 
-test("the usual settings are twelve that exist", () => {
+test("the twelve settings listed as most common all exist", () => {
   const usual = listSettings(configSchema).filter(([name]) => commonSettings.includes(name));
   assert.deepEqual([usual.length, commonSettings.length], [12, 12]);
 });
 
-test("the example of the page is a file that loads", () => {
+test("the example file in the settings reference loads", () => {
   const loaded = loadConfig(exampleSettings, "example");
   assert.ok(!Array.isArray(loaded), JSON.stringify(loaded));
   assert.ok(generateSettingsDoc().includes(exampleSettings));
@@ -45,7 +45,7 @@ function listSettings(schema: z.ZodType, path = ""): [string, z.ZodType][] {
   ]);
 }
 
-test("every setting says what it does and what it must be, and its example is a value it takes", () => {
+test("every setting has a description, a stated format and a valid example", () => {
   const leaves = listSettings(configSchema).filter(([, schema]) => fieldsOf(schema) === undefined);
   assert.ok(leaves.length > 20);
   for (const [path, schema] of leaves) {
@@ -74,7 +74,7 @@ test("every setting says what it does and what it must be, and its example is a 
   }
 });
 
-test("the environment names the data directory, and an empty variable none", () => {
+test("an environment variable sets the data directory, unless it is empty", () => {
   assert.deepEqual(readEnvironment({ QUOIN_DATA: "box1", LANG: "fr_FR.UTF-8" }), {
     dataDirectory: "box1",
     path: "",

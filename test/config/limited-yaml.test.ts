@@ -20,7 +20,7 @@ const excesses: readonly (readonly [string, RegExp])[] = [
   ["a: &a [*a]", /too many aliases/],
 ];
 
-test("a settings file and a stick's file beyond a limit are refused with the limit", () => {
+test("settings files and USB stick files over a YAML limit are refused, naming the limit", () => {
   for (const [text, reason] of excesses) {
     assert.match(JSON.stringify(loadConfig(text, "quoin.yaml")), reason);
     assert.match(String(parseStickFile(text)), reason);
@@ -29,6 +29,6 @@ test("a settings file and a stick's file beyond a limit are refused with the lim
   assert.match(String(parseStickFile("#".repeat(70_000))), /more than 65536 bytes/);
 });
 
-test("a typed list beyond a limit stays text, for the schema to refuse", () => {
+test("a typed list over a YAML limit is left as text, so that validation refuses it", () => {
   for (const [text] of excesses) assert.equal(typeof parseTypedValue("terminals", text), "string");
 });

@@ -17,7 +17,7 @@ const loadProblems = (text: string): readonly string[] => {
   return (loaded as readonly ConfigProblem[]).map((problem) => problem.sentence);
 };
 
-test("an empty file, empty sections and no file at all give the defaults", () => {
+test("an empty or missing settings file gives the defaults", () => {
   assert.deepEqual(loadValid(""), defaultConfig);
   assert.deepEqual(loadValid("# nothing yet\n"), defaultConfig);
   assert.deepEqual(loadValid("spool:\n#  holdHours: 48\nterminals:\nbox:\n"), defaultConfig);
@@ -27,7 +27,7 @@ test("an empty file, empty sections and no file at all give the defaults", () =>
   assert.equal(defaultConfig.devices.simulated, false);
 });
 
-test("spaces from a web page and line ends of an old Mac change nothing", () => {
+test("non-breaking spaces and old Mac line endings do not affect the settings", () => {
   const text = "box:\n  name: library\nspool:\n  holdHours: 48\n";
   for (const typed of [
     text.replaceAll(" ", "\u00a0"),
@@ -37,7 +37,7 @@ test("spaces from a web page and line ends of an old Mac change nothing", () => 
     assert.deepEqual(loadValid(typed), loadValid(text));
 });
 
-test("what is written takes effect, what is not keeps its default", () => {
+test("settings in the file apply, and the others keep their defaults", () => {
   const config = loadValid(`version: 1
 box: { name: library }
 listen:
@@ -75,7 +75,7 @@ terminals:
   ]);
 });
 
-test("every wrong value is one sentence with file, line, what was found, what it must be, and a line to copy", () => {
+test("an invalid setting is reported with its file, line, expected value and an example", () => {
   const text =
     "spool:\n  holdHours: tomorrow\n  maxBytes: -1\nlisten:\n  http: localhost\ncurrency: EURO\ninspect:\n  engine: best\n  dpi: 50.5\n";
   assert.deepEqual(loadProblems(text), [
@@ -88,7 +88,7 @@ test("every wrong value is one sentence with file, line, what was found, what it
   ]);
 });
 
-test("a misspelt setting is refused with the one that was meant, a foreign one with those that exist", () => {
+test("a misspelt setting gets a suggestion, and an unknown one the list of valid names", () => {
   assert.deepEqual(loadProblems("lisen:\n  http: 127.0.0.1:1\n"), [
     'quoin.yaml:1: There is no setting "lisen". Did you mean listen?',
   ]);
@@ -100,7 +100,7 @@ test("a misspelt setting is refused with the one that was meant, a foreign one w
   ]);
 });
 
-test("what is missing is told at the line of what it is missing from", () => {
+test("a missing setting is reported at the line of its parent section", () => {
   const [first] = loadProblems("terminals:\n  - name: a\n\n  - printers: [x]\n");
   assert.match(
     first ?? "",
@@ -108,7 +108,7 @@ test("what is missing is told at the line of what it is missing from", () => {
   );
 });
 
-test("a USB id that YAML reads as a number is told to stand in quotes", () => {
+test("a USB id that YAML reads as a number gets a hint to quote it", () => {
   const [first] = loadProblems(
     "terminals:\n  - name: a\n    devices:\n      - driver: wedge\n        vendorId: 0420\n",
   );
@@ -130,7 +130,7 @@ test("simulated devices exist only where they are switched on", () => {
   );
 });
 
-test("settings that contradict each other are told, with the value that mends it", () => {
+test("conflicting settings are reported with a value that resolves the conflict", () => {
   assert.deepEqual(loadProblems("spool:\n  maxBytesPerPerson: 1 GiB\n"), [
     "quoin.yaml:2: One document may be larger than what one person may have waiting. Write at least maxBytesPerPerson: 2 GiB",
   ]);
@@ -145,7 +145,7 @@ test("settings that contradict each other are told, with the value that mends it
   ]);
 });
 
-test("a privacy password for SNMP without one for authentication is refused, where somebody uses it", () => {
+test("an SNMP privacy password in use is refused without an authentication password", () => {
   const text = "snmp:\n  user: quoin\n  encryption: battery staple\n";
   assert.deepEqual(loadProblems(text), [
     'quoin.yaml:1: The SNMP user "quoin" has a privacy password and none for authentication; SNMP encrypts nothing without it. ' +
@@ -155,7 +155,7 @@ test("a privacy password for SNMP without one for authentication is refused, whe
   loadValid(text.replace("quoin", '""'));
 });
 
-test("what is no YAML, no group of settings, twice there, endless or from the future is refused by its line", () => {
+test("a malformed or too new settings file is refused with a line number", () => {
   assert.match(
     loadProblems("box:\n  name: a: b\n")[0] ?? "",
     /^quoin\.yaml:2: This is not YAML as Quoin reads it: /,
@@ -178,7 +178,7 @@ test("what is no YAML, no group of settings, twice there, endless or from the fu
   assert.match(loadProblems("#".repeat(1_000_001))[0] ?? "", /is it the right file/);
 });
 
-test("whatever stands in the file, the answer is settings or sentences, each at a line of the file", () => {
+test("any settings file either loads or gives errors with valid line numbers", () => {
   const word = fc.constantFrom(
     "box",
     "name",

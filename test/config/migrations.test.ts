@@ -23,7 +23,7 @@ const migrateText = (text: string, from: number): unknown => {
   return document.toJS();
 };
 
-test("a file moves through every later version, in order, whatever the order of the list", () => {
+test("settings migrations run in version order, however they are listed", () => {
   const old =
     "version: 1\nholdHours: 3\ncolour: blue\nterminals:\n  - name: a\n    reader: x\n  - name: b\n  - reader: z\n";
   assert.deepEqual(migrateText(old, 1), {
@@ -33,20 +33,20 @@ test("a file moves through every later version, in order, whatever the order of 
   });
 });
 
-test("a newer file is left alone, and what is already written in the new form wins", () => {
+test("settings migration skips a newer file and keeps values already in the new form", () => {
   assert.deepEqual(migrateText("version: 2\nholdHours: 3\n", 2), { version: 3, holdHours: 3 });
   assert.deepEqual(migrateText("holdHours: 3\nspool:\n  holdHours: 5\n", 1), { spool: { holdHours: 5 } });
   assert.deepEqual(migrateText("", 1), null);
 });
 
-test("a moved value keeps the place where it stands in the file", () => {
+test("a migrated setting keeps its original position in the file for error messages", () => {
   const document = parseDocument("# one\nholdHours: 3\n");
   migrate(document, 1, planted);
   const node = document.getIn(["spool", "holdHours"], true) as { range: readonly number[] };
   assert.equal(node.range[0], "# one\nholdHours: ".length);
 });
 
-test("the real list leads from version 1 to the present one, a step at a time", () => {
+test("the settings migrations cover every version from 1 to the current one", () => {
   assert.deepEqual(
     migrations.map(({ from }) => from),
     Array.from({ length: configVersion - 1 }, (_, index) => index + 1),

@@ -68,8 +68,8 @@ const balance = ({ accounting }: BooksFixture): number | undefined =>
 const trimAt = (place: BooksFixture, at: number) =>
   trimStore({ ...place, clock: { now: () => at, sleep: async () => {} } });
 
-describe("a receipt", () => {
-  test("is not needed for a payment whose reason was deleted, nor for one from before ids of rows held no login", async () => {
+describe("idempotency records", () => {
+  test("a repeated payment is recognised from the ledger, even with an erased reason or an old-style id", async () => {
     const place = await openBooksFixture(join(root, "nameless"));
     const { level: _level, ...meta } = JSON.parse((await place.store.get("/q/meta"))?.value ?? "{}") as {
       level: number;
@@ -107,7 +107,7 @@ describe("a receipt", () => {
     await place.close();
   });
 
-  test("goes after a day; the same id is then answered from the books, and paid once", async () => {
+  test("an idempotency record expires after a day, and the ledger then prevents a double payment", async () => {
     const place = await openBooksFixture(join(root, "day"));
     const first = await place.accounting.execute(topUp("http.test.a-key-of-ours"));
     await place.accounting.execute({
@@ -149,7 +149,7 @@ describe("a receipt", () => {
     await place.close();
   });
 
-  test("stays while its row is on the way to the books, whatever the clock says", async () => {
+  test("an idempotency record is kept until its row is in the ledger, whatever the clock says", async () => {
     const place = await openBooksFixture(join(root, "behind"));
     await place.accounting.execute(topUp("http.test.waiting"));
     assert.deepEqual(await trimAt(place, start + 1_000 * hour), { receipts: 0, locks: 0, sessions: 0 });
@@ -158,7 +158,7 @@ describe("a receipt", () => {
     await place.close();
   });
 
-  test("trimmed early by a clock that runs ahead, or kept by one that runs behind, changes nothing", async () => {
+  test("a wrong clock that expires an idempotency record early or late does no harm", async () => {
     const place = await openBooksFixture(join(root, "clock"));
     await place.accounting.execute(topUp("http.test.stepping"));
     await runKeeper(place);
@@ -173,7 +173,7 @@ describe("a receipt", () => {
     await place.close();
   });
 
-  test("an id that begins like another's is another act", async () => {
+  test("a command id that shares a prefix with another is not treated as a repeat", async () => {
     const place = await openBooksFixture(join(root, "prefix"));
     await place.accounting.execute(topUp("http.test.key/0", { amount: 100 }));
     await runKeeper(place);
@@ -188,7 +188,7 @@ describe("a receipt", () => {
   });
 });
 
-test("tries are forgotten two days after the last: a clock set forward by one and back again forgives nobody", async () => {
+test("failed attempts are kept for two days, so moving the clock by one day does not clear them", async () => {
   const place = await openBooksFixture(join(root, "tries"));
   const subject = "place.hall";
   await place.accounting.execute({
@@ -249,7 +249,7 @@ async function addHeldLetter({
   return { job, printer };
 }
 
-test("a release's receipt stays while its job lives, and goes a day later; the same release then finds no job and starts nothing", async () => {
+test("a release's idempotency record outlives its job by a day, and a later repeat prints nothing", async () => {
   const place = await openBooksFixture(join(root, "release"));
   const { accounting } = place;
   const request = { id: "http.test.release" as CommandId, by, ...(await addHeldLetter(place)) };
@@ -309,7 +309,7 @@ test("a release's receipt stays while its job lives, and goes a day later; the s
   await place.close();
 });
 
-test("others get their turn at every thousand records", async () => {
+test("the cleanup yields to other work every thousand records", async () => {
   const place = await openBooksFixture(join(root, "many"));
   const receipt = (at: number) =>
     JSON.stringify({ fingerprint: JSON.stringify(topUp("x")), outcome: { balance: 1 }, at });
@@ -334,7 +334,7 @@ test("others get their turn at every thousand records", async () => {
   await place.close();
 });
 
-test("ended orders and decided refunds are left alone while the clock is stepped", async () => {
+test("finished orders and refund requests are not cleaned up after a clock jump", async () => {
   const listTrimmed = async (isClockRight: boolean): Promise<string[]> => {
     const trimmed: string[] = [];
     const accounting = {
@@ -365,7 +365,7 @@ test("a clock that is known to be years ahead resets no quota", async () => {
   assert.deepEqual([await isDeleted(true), await isDeleted(false)], [true, false]);
 });
 
-describe("the result of a command without a row of its own", () => {
+describe("stored results of commands that write no ledger row", () => {
   const day = 24 * hour;
   const id = "http.ann.a-key" as CommandId;
   const command = { name: "record-acts", by, id, acts: [{ act: "network set", subject: "" }] } as const;
@@ -378,7 +378,7 @@ describe("the result of a command without a row of its own", () => {
     return (await trimStore({ ...place, clock, ...more })).receipts;
   };
 
-  test("answers repeats for two months; then one row of the ledger refuses them", async () => {
+  test("a repeated command gets its stored result for two months, and is refused after that", async () => {
     const place = await openBooksFixture(join(root, "rowless"));
     const { accounting, books } = place;
     await accounting.execute(command);
@@ -403,7 +403,7 @@ describe("the result of a command without a row of its own", () => {
     await place.close();
   });
 
-  test("stays until every box of the cluster is upgraded", async () => {
+  test("stored command results are kept until every box in the cluster is upgraded", async () => {
     const place = await openBooksFixture(join(root, "rowless-level"));
     await place.accounting.execute(command);
     const meta = JSON.parse((await place.store.get("/q/meta"))?.value ?? "{}") as object;
@@ -418,7 +418,7 @@ describe("the result of a command without a row of its own", () => {
   });
 });
 
-test("pages set aside on a quota account that is gone contradict the state only until the cleanup is due", () => {
+test("pages reserved on a deleted quota account count as an inconsistency only until cleanup is due", () => {
   const findAfter = (hours: number, account: string): readonly string[] => {
     const allowance = { ...openAllowance("box" as BoxId, account as AccountId, 1, start), granted: 100 };
     const record = { key: `/q/allowance/box/${account}`, value: JSON.stringify(allowance) };

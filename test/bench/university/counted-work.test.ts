@@ -105,12 +105,12 @@ const listTimerCases = ({ timers }: TinyCampus): Case[] =>
     },
   }));
 
-test("every route of the contract is measured or listed with a reason, and none is both", () => {
+test("every API route is either benchmarked or exempted with a reason", () => {
   const measured = new Set(listRouteCases().map(({ name }) => name.split(" ", 2).join(" ")));
   assert.deepEqual([...measured, ...Object.keys(unmeasuredRoutes)].sort(), routeNames.toSorted());
 });
 
-test("the paged lists, card to list, IPP's lists and the timers do work that grows no faster than the site", async (t) => {
+test("the work of paged lists, card sign-ins, IPP lists and timers grows at most linearly with the site", async (t) => {
   const isPaged = (name: (typeof routeNames)[number]): boolean =>
     name.startsWith("GET ") && !name.includes("{") && !routeOf(name).file && makePageCase(name).name !== name;
   const { problems, judged } = await compareWork(

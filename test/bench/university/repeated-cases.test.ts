@@ -9,7 +9,7 @@ import { listRouteCases } from "./route-cases.ts";
 import { listScreenCases } from "./screen-cases.ts";
 import { openTinyCampus } from "./tiny-campus.ts";
 
-test("every case succeeds, and each that changes something does so five times in a row", {
+test("every benchmark case succeeds, and those that write succeed five times in a row", {
   timeout: 900_000,
   skip: !isSweep && "it takes minutes, so it runs in sweeps",
 }, async (t) => {

@@ -11,7 +11,7 @@ export function testRanges(using: WithStore): void {
     commitWrites(store, ...["b/2", "a", "b/1", "b", "b0", "b/10", "c"].map((key) => put(key, key)));
 
   test(
-    "answers the keys under a prefix in byte order",
+    "a range read returns the keys under a prefix in byte order",
     using(async (store) => {
       await fill(store);
       assert.deepEqual(keysOf((await store.range("b/")).items), ["b/1", "b/10", "b/2"]);
@@ -21,7 +21,7 @@ export function testRanges(using: WithStore): void {
   );
 
   test(
-    "byte order is that of UTF-8, not of UTF-16",
+    "keys are sorted by their UTF-8 bytes, not by UTF-16",
     using(async (store) => {
       await commitWrites(store, put("\u{1f600}", ""), put("\uffee", ""), put("z", ""), put("é", ""));
       assert.deepEqual(keysOf((await store.range("")).items), ["z", "é", "\uffee", "\u{1f600}"]);
@@ -29,7 +29,7 @@ export function testRanges(using: WithStore): void {
   );
 
   test(
-    "limit and after walk through in pages without a gap",
+    "paging through a range with `limit` and `after` skips no key",
     using(async (store) => {
       await fill(store);
       const walked: string[] = [];
@@ -44,7 +44,7 @@ export function testRanges(using: WithStore): void {
   );
 
   test(
-    "after may be a key that is not there, before the prefix or behind it",
+    "the `after` cursor may be a missing key, or a key outside the prefix",
     using(async (store) => {
       await fill(store);
       assert.deepEqual(keysOf((await store.range("b/", { after: "b/11" })).items), ["b/2"]);
@@ -54,7 +54,7 @@ export function testRanges(using: WithStore): void {
   );
 
   test(
-    "holds nothing newer than the revision it says, while others write",
+    "a range read returns nothing newer than its revision during concurrent writes",
     using(async (store) => {
       const writing = (async () => {
         for (let i = 0; i < 300; i++)
@@ -73,7 +73,7 @@ export function testRanges(using: WithStore): void {
   );
 
   test(
-    "answers any revision as it was then: changed, deleted and later keys included, in pages too",
+    "a range read at a past revision returns the keys as they were then",
     using(async (store) => {
       await commitWrites(store, put("a", "1"), put("b", "1"), put("c", "1"));
       await commitWrites(store, put("b", undefined), put("a", "2"));
@@ -102,7 +102,7 @@ export function testRanges(using: WithStore): void {
 
 export function testWatches(using: WithStore): void {
   test(
-    "tells the past from the revision asked for, then the present, each revision whole and in order",
+    "a watch replays past revisions and then live ones, complete and in order",
     using(async (store) => {
       await commitWrites(store, put("a", "1"));
       await commitWrites(store, put("a", "2"), put("b", "2"));
@@ -118,7 +118,7 @@ export function testWatches(using: WithStore): void {
   );
 
   test(
-    "may start at a revision still to come",
+    "a watch may start at a future revision",
     using(async (store) => {
       const seen = collectWatch(store, "", 2, 1);
       await commitWrites(store, put("a", "1"));
@@ -128,7 +128,7 @@ export function testWatches(using: WithStore): void {
   );
 
   test(
-    "tells only what is under the prefix, and skips revisions that did not touch it",
+    "a watch reports only changes under its prefix",
     using(async (store) => {
       await commitWrites(store, put("q/a", "1"), put("k/a", "1"));
       await commitWrites(store, put("k/b", "2"));
@@ -141,7 +141,7 @@ export function testWatches(using: WithStore): void {
   );
 
   test(
-    "commits made at once stay separate revisions, none merged, split or missing",
+    "a watch reports concurrent commits as separate, complete revisions",
     using(async (store) => {
       const seen = collectWatch(store, "", 1, 200);
       await Promise.all(
@@ -156,7 +156,7 @@ export function testWatches(using: WithStore): void {
   );
 
   test(
-    "a watcher that looks away misses nothing",
+    "a watcher that pauses reading misses no change",
     using(async (store) => {
       await commitWrites(store, put("a", "first"));
       const stop = new AbortController();
@@ -174,7 +174,7 @@ export function testWatches(using: WithStore): void {
   );
 
   test(
-    "ends when its signal aborts, while it waits and before it began",
+    "a watch ends when its signal aborts, even before it has started",
     using(async (store) => {
       const stop = new AbortController();
       const ended = (async () => {
@@ -187,7 +187,7 @@ export function testWatches(using: WithStore): void {
   );
 
   test(
-    "whoever was told of a commit finds it in a watch and in a range",
+    "an acknowledged commit is visible to watches and range reads",
     using(async (store) => {
       for (let i = 1; i <= 20; i++) {
         const revision = await commitWrites(store, put("a", `${i}`));
@@ -206,7 +206,7 @@ export function testCompaction(using: WithStore): void {
   };
 
   test(
-    "keeps the present and everything from the revision on, forgets what was before",
+    "compaction drops only the history before the given revision",
     using(async (store) => {
       await five(store);
       await store.compact(3);
@@ -223,7 +223,7 @@ export function testCompaction(using: WithStore): void {
   );
 
   test(
-    "again at an older revision changes nothing; at one to come it is refused",
+    "compacting at an older revision does nothing, and at a future one is refused",
     using(async (store) => {
       await five(store);
       await store.compact(4);
@@ -234,7 +234,7 @@ export function testCompaction(using: WithStore): void {
   );
 
   test(
-    "a watcher overtaken by it is told, never left with a hole",
+    "a watcher overtaken by compaction gets an error instead of a gap",
     using(async (store) => {
       await five(store);
       const stop = new AbortController();

@@ -16,7 +16,7 @@ export function testTransactions(using: WithStore): void {
   );
 
   test(
-    "each transaction that changes something is one revision, and keys carry the one of their last change",
+    "each writing transaction makes one revision, which its keys then carry",
     using(async (store) => {
       assert.equal(await commitWrites(store, put("a", "1"), put("b", "1")), 1);
       assert.equal(await commitWrites(store, put("b", "2")), 2);
@@ -26,7 +26,7 @@ export function testTransactions(using: WithStore): void {
   );
 
   test(
-    "writing the same value again is a change",
+    "writing the same value again makes a new revision",
     using(async (store) => {
       await commitWrites(store, put("a", "1"));
       assert.equal(await commitWrites(store, put("a", "1")), 2);
@@ -35,7 +35,7 @@ export function testTransactions(using: WithStore): void {
   );
 
   test(
-    "deleting what is not there changes nothing",
+    "deleting a missing key changes nothing",
     using(async (store) => {
       await commitWrites(store, put("a", "1"));
       assert.equal(await commitWrites(store, put("gone", undefined)), 1);
@@ -45,7 +45,7 @@ export function testTransactions(using: WithStore): void {
   );
 
   test(
-    "a compare with revision 0 holds only while the key is absent, before it was ever there and after it was deleted",
+    "comparing a key with revision 0 succeeds only while the key is absent",
     using(async (store) => {
       const claim = () => store.commit({ compares: [atRevision("a", 0)], writes: [put("a", "mine")] });
       assert.equal((await claim()).committed, true);
@@ -56,7 +56,7 @@ export function testTransactions(using: WithStore): void {
   );
 
   test(
-    "a compare with a revision holds until the key changes, is deleted, or is deleted and made again",
+    "comparing a key's revision fails once the key is changed, deleted or recreated",
     using(async (store) => {
       await commitWrites(store, put("a", "1"));
       const cas = (revision: number, value: string | undefined) =>
@@ -75,7 +75,7 @@ export function testTransactions(using: WithStore): void {
   );
 
   test(
-    "one failing compare among many keeps every write out",
+    "one failed comparison prevents all writes of a transaction",
     using(async (store) => {
       await commitWrites(store, put("a", "1"), put("b", "1"));
       const answer = await store.commit({
@@ -91,7 +91,7 @@ export function testTransactions(using: WithStore): void {
   );
 
   test(
-    "a failed compare answers the keys asked for, in their order, absent ones as undefined",
+    "a failed transaction returns the requested keys in order, missing ones as undefined",
     using(async (store) => {
       await commitWrites(store, put("a", "1"));
       await commitWrites(store, put("b", "2"));
@@ -109,7 +109,7 @@ export function testTransactions(using: WithStore): void {
   );
 
   test(
-    "compares alone answer without a new revision",
+    "a transaction without writes makes no new revision",
     using(async (store) => {
       await commitWrites(store, put("a", "1"));
       assert.deepEqual(
@@ -196,7 +196,7 @@ export function testTransactions(using: WithStore): void {
   );
 
   test(
-    "what no engine takes is a TypeError, and nothing is written",
+    "an invalid transaction throws a TypeError and writes nothing",
     using(async (store) => {
       const bad = [
         [put("a", "1"), put("a", "2")],
@@ -214,7 +214,7 @@ export function testTransactions(using: WithStore): void {
   );
 
   test(
-    "a full transaction goes through",
+    "a transaction of the maximum size succeeds",
     using(async (store) => {
       const keys = Array.from({ length: storeLimits.operations }, (_, i) => `key${i}`);
       assert.equal(
@@ -231,7 +231,7 @@ export function testTransactions(using: WithStore): void {
   );
 
   test(
-    "a closed store refuses",
+    "a closed store refuses requests",
     using(async (store) => {
       await store.close();
       await assert.rejects(store.commit({ compares: [], writes: [put("a", "1")] }), StoreUnavailable);

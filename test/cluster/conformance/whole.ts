@@ -9,7 +9,7 @@ import { atRevision, collectWatch, commitWrites, keysOf, put, type WithStore } f
 
 export function testWholeEngine(using: WithStore, histories: number): void {
   test(
-    "closed and opened again, everything stands: keys, revision, history",
+    "keys, revision and history survive reopening the store",
     using(async (store, { reopen }) => {
       await commitWrites(store, put("a", "1"), put("b", "1"));
       await commitWrites(store, put("a", "2"), put("b", undefined));
@@ -25,7 +25,7 @@ export function testWholeEngine(using: WithStore, histories: number): void {
     }),
   );
 
-  test("does what a simple model does, whatever is asked of it", { timeout: 180_000 }, async () => {
+  test("the store matches a simple model under random operations", { timeout: 180_000 }, async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(operation, { minLength: 1, maxLength: 40 }), (operations) =>
         using(async (store, { reopen }) => {

@@ -31,7 +31,7 @@ const endsOf = (rows: readonly Row[]) => {
   return new Map(legs.length === 0 ? [] : [[ann, { n: legs.length, balance }]]);
 };
 
-test("all in the books, some on their way, or both: they agree", () => {
+test("ledger and account balances agree, whether rows are written or still pending", () => {
   const { rows, accounts } = threePayments();
   for (const [kept, waiting] of [
     [3, 3],
@@ -52,7 +52,7 @@ test("all in the books, some on their way, or both: they agree", () => {
   );
 });
 
-test("rows missing at the end, in the middle, or altogether, and books that know more than the accounts: named", () => {
+test("the balance check reports missing ledger rows, and a ledger ahead of the accounts", () => {
   const { rows, accounts } = threePayments();
   const sentence = (end: number, n: number): string =>
     `Account ${ann} stands at 7000 after its row 3; the books end at ${end} after its row ${n}.`;

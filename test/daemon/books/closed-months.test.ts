@@ -43,7 +43,7 @@ function formatFirst(rows: readonly Row[], month: string): readonly string[] {
   return [`opening ${statement.opening}`, ...lines, `closing ${statement.closing}`];
 }
 
-test("what a cut-off box reports after the closing, and a later refund, stand in the next statement as late", () => {
+test("offline charges and refunds that arrive after a month is closed go on the next statement", () => {
   const world = createBudgetSchool(50_000);
   const first = print(world, 4);
   print(world, 2);
@@ -76,7 +76,7 @@ test("what a cut-off box reports after the closing, and a later refund, stand in
   assert.equal(accountOf(world, letters).balance, 35_500);
 });
 
-test("the first closing opens with all that came before, and a month ends at the site's midnight", () => {
+test("the first monthly statement carries all earlier rows forward, and months end at local midnight", () => {
   const world = createBudgetSchool(50_000);
   for (const hour of [22, 23]) {
     world.now = Date.UTC(2026, 1, 28, hour, 30);
@@ -97,7 +97,7 @@ test("the first closing opens with all that came before, and a month ends at the
   ]);
 });
 
-test("a budget that the closing does not list still gets a statement, and an erasure changes no sum", () => {
+test("a budget omitted when a month is closed still gets a statement, and erasure changes no total", () => {
   const world = createBudgetSchool(50_000);
   allocate(world, theatre, 7_000);
   print(world, 4);
@@ -131,7 +131,7 @@ test("months are closed once, in their order, after their end and after the upgr
   assert.equal(world.rows.length, count);
 });
 
-test("a month that is closed again after a restore gets other numbers", () => {
+test("a month that is closed again after a restore gets new statement numbers", () => {
   const numbers = ["0123456789ab", "ba9876543210"].map((end) => {
     const world = createBudgetSchool();
     world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), incarnation: `0-${end}` }]]));

@@ -39,8 +39,8 @@ function booksOf(rows: readonly Row[], pieces: readonly number[] = [rows.length]
   return books;
 }
 
-describe("appending", () => {
-  test("keeps every row, numbered from 1, and how far it went, across a reopening", () => {
+describe("appending to the ledger", () => {
+  test("the ledger keeps its rows, their numbers and its position after reopening", () => {
     const file = newLedgerPath();
     const { rows } = new Ledger().fill(40);
     let books = openBooks(file);
@@ -63,7 +63,7 @@ describe("appending", () => {
     books.close();
   });
 
-  test("passes over rows that are there already", () => {
+  test("appending skips rows that are already in the ledger", () => {
     const { rows } = new Ledger().fill(20);
     const books = booksOf(rows);
     books.file.append(rows.slice(5, 12), checkpointAt(3));
@@ -73,7 +73,7 @@ describe("appending", () => {
     books.close();
   });
 
-  test("refuses other content under an id that is taken, and keeps nothing of that batch", () => {
+  test("a row that reuses an id with different content fails its whole batch", () => {
     const { rows } = new Ledger().fill(10);
     const books = booksOf(rows);
     const [first] = rows;
@@ -88,7 +88,7 @@ describe("appending", () => {
     books.close();
   });
 
-  test("gives the same dump to the byte however the rows were cut into batches and however their keys were ordered", () => {
+  test("the ledger dump is identical regardless of batching and key order", () => {
     const { rows } = new Ledger().fill(60);
     const shuffled = rows.map((row) => Object.fromEntries(Object.entries(row).reverse()) as unknown as Row);
     const dumps = [booksOf(rows), booksOf(rows, [1]), booksOf(shuffled, [3, 1, 7])].map((books) => {
@@ -100,7 +100,7 @@ describe("appending", () => {
     assert.equal(dumps[0], dumps[2]);
   });
 
-  test("canonical text depends on content alone and loses nothing", () => {
+  test("a row's canonical serialisation is deterministic and lossless", () => {
     const dictionary = fc.dictionary(fc.string(), fc.jsonValue() as fc.Arbitrary<unknown>);
     fc.assert(
       fc.property(dictionary, (value) => {
@@ -112,7 +112,7 @@ describe("appending", () => {
     );
   });
 
-  test("a dump that is read slowly does not hold up what is appended, and goes on to it", () => {
+  test("a slow ledger dump does not block appends, and includes them", () => {
     const { rows } = new Ledger().fill(1200);
     const books = booksOf(rows.slice(0, 1100));
     const dump = books.dump()[Symbol.iterator]();
@@ -125,7 +125,7 @@ describe("appending", () => {
   });
 });
 
-describe("asking", () => {
+describe("querying the ledger", () => {
   const ledger = new Ledger();
   let books: Books;
   const ann = userAccount("ann" as UserId);
@@ -167,7 +167,7 @@ describe("asking", () => {
     assert.deepEqual(books.statement(userAccount("nobody" as UserId), { limit: 10 }), []);
   });
 
-  test("a statement and how jobs ended go on behind the last row seen, by its id", () => {
+  test("statements and job history are paged by the id of the last row", () => {
     const [newest, middle, oldest] = books.statement(ann, { limit: 10 });
     const older = (row?: { id: RowId }) =>
       books.statement(ann, { before: row?.id ?? ("" as RowId), limit: 1 }).map(({ id }) => id);
@@ -177,7 +177,7 @@ describe("asking", () => {
     assert.deepEqual([next.jobs.map(({ id }) => id), next.total], [[first?.id], 2]);
   });
 
-  test("jobs are found by a part of the title, whatever signs stand in it, and by whether something came out", () => {
+  test("jobs can be searched by part of the title and by whether anything printed", () => {
     const some = new Ledger();
     some.addPrintedJob("ann", 500, "100 % laine");
     some.addPrintedJob("ann", 500, "a_b");
@@ -196,7 +196,7 @@ describe("asking", () => {
     kept.close();
   });
 
-  test("among everybody's jobs one is found by whose it is, its number and its activity code; among one's own not by one's own name", () => {
+  test("job search matches owner, number and activity code, but ignores the owner in a user's own list", () => {
     const some = new Ledger();
     some.addPrintedJob("ann", 500, "Essay", undefined, { activity: "P-2026" });
     some.addPrintedJob("bob", 500, "Letter to Ann");
@@ -212,7 +212,7 @@ describe("asking", () => {
     kept.close();
   });
 
-  test("a title is found however its accents and capitals are typed, and signs that a pattern would mean are themselves", () => {
+  test("title search ignores accents and case, and treats wildcards literally", () => {
     const some = new Ledger();
     for (const title of ["RÉSUMÉ de Noël", "resume_2", "100 % coton", "ÇA IRA"])
       some.addPrintedJob("ann", 500, title);
@@ -228,7 +228,7 @@ describe("asking", () => {
     kept.close();
   });
 
-  test("what was given back counts as charged no more, on the day it was given back", () => {
+  test("a refund reduces the charged total on the day of the refund", () => {
     const some = new Ledger();
     some.addPrintedJob("ann", 500);
     some.addPrintedJob("bob", 300);
@@ -246,7 +246,7 @@ describe("asking", () => {
     kept.close();
   });
 
-  test("what came out of a printer is told for each job, with the pages that were not charged", () => {
+  test("the ledger reports each job's output on a printer, including uncharged pages", () => {
     const some = new Ledger();
     const hall = { printer: "hall" as PrinterName, impressionsColor: 1 };
     some.addPrintedJob("ann", 500, "both sides, the last one blank", undefined, {
@@ -282,7 +282,7 @@ describe("asking", () => {
     kept.close();
   });
 
-  test("balances are the sums of the legs, and all of them together are nothing", () => {
+  test("each balance is the sum of its postings, and all balances sum to zero", () => {
     const sums = books.balances();
     assert.equal(sums.find(({ account }) => account === ann)?.balance, 48_200);
     assert.equal(sums.find(({ account }) => account === "cash")?.balance, -70_000);
@@ -292,7 +292,7 @@ describe("asking", () => {
     );
   });
 
-  test("how jobs ended, newest first, of everybody or of one; one job by its id and by its number", () => {
+  test("finished jobs are listed newest first, and can be found by user, id or number", () => {
     const { jobs, total } = findEndedJobs(books.file, { limit: 1 });
     assert.deepEqual([jobs.map(({ login }) => login), total], [["bob"], 2]);
     const anns = findEndedJobs(books.file, { user: "ann" as UserId, limit: 5 });
@@ -315,7 +315,7 @@ describe("asking", () => {
     );
   });
 
-  test("an act is found by its id for ever, and no other whose id begins alike", () => {
+  test("a ledger operation is found by its exact id, never by a shared prefix", () => {
     assert.deepEqual(
       books.findCommand("c-first" as CommandId).map(({ id }) => id),
       ["c-first/0"],
@@ -324,7 +324,7 @@ describe("asking", () => {
     assert.deepEqual(books.findCommand("c-first/0" as CommandId), []);
   });
 
-  test("books of a box that is down are read without being changed, its last rows included", () => {
+  test("a stopped box's ledger can be read in full without being modified", () => {
     const file = newLedgerPath();
     const writing = openBooks(file);
     writing.file.append(ledger.rows, checkpointAt(1));

@@ -30,7 +30,7 @@ function booksOf(rows: readonly Row[], pieces: readonly number[] = [rows.length]
   return books;
 }
 
-describe("verifying names the first break", () => {
+describe("ledger verification reports the first inconsistency", () => {
   /** Corrupts a valid ledger with direct SQL. */
   const spoilt = (...sql: string[]): string => {
     const books = booksOf(new Ledger().fill(30).rows);
@@ -51,7 +51,7 @@ describe("verifying names the first break", () => {
 
   const leg = (rows: Row[], at: number, place = 0): object => (rows[at] as MoneyRow).legs[place] as object;
 
-  test("a row that was changed, removed, put in, or swapped", () => {
+  test("verification detects a changed, removed, inserted or swapped ledger row", () => {
     assert.match(
       spoilt(`UPDATE row SET json = replace(json, '50000', '60000') WHERE seq = 1`),
       /^Row 1 \(topup-0\/0\): it does not match its hash/,
@@ -73,7 +73,7 @@ describe("verifying names the first break", () => {
     );
   });
 
-  test("columns that no longer say what the text says, and an index that misses a row", () => {
+  test("verification detects columns that differ from their row, and an incomplete index", () => {
     assert.match(
       spoilt("UPDATE row SET reservation = 'another' WHERE seq = 3"),
       /^Row 3 .*its columns say something else than its text/,
@@ -84,7 +84,7 @@ describe("verifying names the first break", () => {
     );
   });
 
-  test("legs that no longer say what the rows say", () => {
+  test("verification detects postings that differ from their ledger rows", () => {
     assert.match(
       spoilt("UPDATE leg SET amount = amount + 1 WHERE account = 'cash' AND seq = 1"),
       /^Account cash: its rows add up to -\d+ in money, the table of legs to -\d+\.$/,
@@ -95,14 +95,14 @@ describe("verifying names the first break", () => {
     );
   });
 
-  test("legs that do not balance", () => {
+  test("verification detects postings that do not balance", () => {
     assert.match(
       wrong((rows) => Object.assign(leg(rows, 0, 1), { amount: -49_999 })),
       /^Row 1 \(topup-0\/0\): its legs in money do not sum to zero\.$/,
     );
   });
 
-  test("an account that skips a number, or does not add up", () => {
+  test("verification detects a skipped sequence number or a wrong balance in an account", () => {
     assert.match(
       wrong((rows) => Object.assign(leg(rows, 0), { n: 2 })),
       /^Row 1 .*account user\.u0 goes from its row 0 to 2/,
@@ -117,7 +117,7 @@ describe("verifying names the first break", () => {
     );
   });
 
-  test("a reservation that is settled twice, a release that ends twice", () => {
+  test("verification detects a reservation settled twice and a release finished twice", () => {
     const ledger = new Ledger();
     ledger.topUp("ann", 50_000);
     const [line, charge] = ledger.addPrintedJob("ann", 100);
@@ -141,7 +141,7 @@ describe("verifying names the first break", () => {
     );
   });
 
-  test("between its slices others get their turn", async () => {
+  test("ledger verification yields to other work between chunks", async () => {
     const books = booksOf(new Ledger().fill(3500).rows);
     let breaths = 0;
     assert.equal((await books.verifyGently(async () => void breaths++)).verdict.ok, true);
@@ -149,7 +149,7 @@ describe("verifying names the first break", () => {
     books.close();
   });
 
-  test("adding up one account's many legs is no longer slice than another", async () => {
+  test("verifying an account with many postings does not block longer than other chunks", async () => {
     const ledger = new Ledger();
     while (ledger.rows.length < 45_000) ledger.topUp("ann", 1);
     const books = booksOf(ledger.rows);
@@ -167,7 +167,7 @@ describe("verifying names the first break", () => {
     books.close();
   });
 
-  test("a row that came after the last one looked at is no break", async () => {
+  test("a row appended during verification is not reported as damage", async () => {
     const ledger = new Ledger().fill(1_000);
     const books = booksOf(ledger.rows);
     const later = ledger.topUp("u0", 5);
@@ -177,7 +177,7 @@ describe("verifying names the first break", () => {
     books.close();
   });
 
-  test("what it remembers grows with the accounts, not with the rows", async () => {
+  test("verification's memory grows with the number of accounts, not of rows", async () => {
     setFlagsFromString("--expose-gc");
     const collect = runInNewContext("gc") as () => void;
     const ledger = new Ledger();
@@ -201,7 +201,7 @@ describe("verifying names the first break", () => {
   });
 });
 
-describe("a damaged file of books", () => {
+describe("a damaged ledger file", () => {
   const sound = join(root, "sound.sqlite");
   let dump: string;
   before(() => {
@@ -233,7 +233,7 @@ describe("a damaged file of books", () => {
     }
   };
 
-  test("16 flipped bytes anywhere are told by opening or verifying, or harmed nothing", {
+  test("16 flipped bytes anywhere in the ledger file are detected or harmless", {
     timeout: 60_000,
   }, () => {
     const flips = fc.array(
@@ -258,7 +258,7 @@ describe("a damaged file of books", () => {
     assert.ok(detected > 40, `only ${detected} of 60 were told`);
   });
 
-  test("cut off, or another kind of file, it is told", () => {
+  test("a truncated ledger file, or a file of another type, is reported", () => {
     for (const part of [0.2, 0.6, 0.95]) {
       const file = newLedgerPath();
       copyFileSync(sound, file);

@@ -66,8 +66,8 @@ function assertLedgerAgrees(place: BooksFixture, rows: number): void {
   );
 }
 
-describe("the keeper", () => {
-  test("copies what an earlier life left, then what comes, and trims", async () => {
+describe("the ledger writer", () => {
+  test("the ledger writer copies rows left by an earlier run, then new ones, and empties the outbox", async () => {
     const place = await openBooksFixture(directory("plain"));
     await place.topUp("c-1", 500);
     await Promise.all([place.topUp("c-2", 100), place.topUp("c-3", 200)]);
@@ -95,7 +95,7 @@ describe("the keeper", () => {
     await place.close();
   });
 
-  test("whoever reads right after a payment waits for its row, also while the books are being written, and for no row that comes later", async () => {
+  test("a ledger read right after a payment waits for that payment's row, but not for later ones", async () => {
     const place = await openBooksFixture(directory("reading"));
     const keeper = keeperOf(place);
     const has = (id: string): boolean => place.books.findCommand(id as never).length > 0;
@@ -112,7 +112,7 @@ describe("the keeper", () => {
     await place.close();
   });
 
-  test("books that cannot be written keep no reader waiting", async () => {
+  test("readers do not hang when the ledger cannot be written", async () => {
     const place = await openBooksFixture(directory("unwritable"));
     const append = (): never => {
       throw new Fault("disk-full", "no room", { retry: "later" });
@@ -128,7 +128,7 @@ describe("the keeper", () => {
     await place.close();
   });
 
-  test("stopped before the rows are in the books: they wait in the outbox, and are tried again after a while", async () => {
+  test("rows that failed to reach the ledger stay in the outbox and are retried", async () => {
     const place = await openBooksFixture(directory("before"));
     let full = true;
     const keeper = keeperOf(place, {
@@ -153,7 +153,7 @@ describe("the keeper", () => {
     await place.close();
   });
 
-  test("stopped between the books and the trim: found there the next time, not doubled", async () => {
+  test("rows already in the ledger but still in the outbox are not duplicated", async () => {
     const place = await openBooksFixture(directory("between"));
     let away = true;
     const keeper = keeperOf(place, {
@@ -177,7 +177,7 @@ describe("the keeper", () => {
     await place.close();
   });
 
-  test("a backlog larger than one batch is taken in whole revisions, in order", async () => {
+  test("a large outbox backlog is copied in order, without splitting a revision", async () => {
     const place = await openBooksFixture(directory("backlog"));
     for (let wave = 0; wave < 6; wave++)
       await Promise.all(Array.from({ length: 400 }, (_, i) => place.topUp(`c-${wave}-${i}`, 1)));
@@ -207,7 +207,7 @@ describe("the keeper", () => {
     await place.close();
   });
 
-  test("closing it finishes the step it is at", async () => {
+  test("closing the ledger writer lets its current step finish", async () => {
     const place = await openBooksFixture(directory("closing"));
     await place.topUp("c-1", 500);
     const keeper = keeperOf(place);
@@ -217,7 +217,7 @@ describe("the keeper", () => {
   });
 });
 
-test("killed with −9 between any two steps, again and again: nothing lost, nothing doubled", {
+test("killing the ledger writer at any step neither loses nor duplicates a row", {
   timeout: 60_000,
 }, async () => {
   const where = directory("killed");

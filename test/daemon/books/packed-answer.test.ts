@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { packAnswer, unpackAnswer } from "../../../daemon/books/packed-answer.ts";
 import { finishAtOnce } from "../../../daemon/domain/long-work.ts";
 
-test("long lists are passed in parts, and every other answer as it is", () => {
+test("the ledger's worker thread sends long lists in chunks and other results whole", () => {
   const lines = Array.from({ length: 2_500 }, (_, n) => ({ key: `user ${n}`, last: undefined }));
   const report = { upTo: 7, lines, others: [1, 2] };
   for (const answer of [report, lines]) assert.equal(packAnswer(answer).parts.length, 5);

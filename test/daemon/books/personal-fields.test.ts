@@ -49,7 +49,7 @@ const changedIn = (books: Books, seq: number, change: (row: KeptRow) => object):
     .run(toCanonicalJson(change(row as KeptRow)), seq);
 };
 
-test("rows in clear stay as they are, to the byte, when rows with a salt follow; both restore to the same chain", () => {
+test("old unsalted ledger rows stay unchanged beside salted ones, and restore to the same hash chain", () => {
   const { rows } = new Ledger().fill(60);
   const file = newLedgerPath();
   const before = booksOf(rows.slice(0, 30), file);
@@ -65,7 +65,7 @@ test("rows in clear stay as they are, to the byte, when rows with a salt follow;
   restored.close();
 });
 
-test("a row in clear after one with a salt is a break", () => {
+test("an unsalted ledger row after a salted one fails verification", () => {
   const { rows } = new Ledger().fill(20);
   const books = booksOf(withSalts(rows));
   const [end] = rows.slice(-1) as [Row];
@@ -76,7 +76,7 @@ test("a row in clear after one with a salt is a break", () => {
   books.close();
 });
 
-test("a row decided before salts that comes late gets one, the same in every ledger, and is known when it is told again", () => {
+test("a late unsalted row gets the same salt in every ledger, and is recognised when resent", () => {
   const { rows } = new Ledger().fill(20);
   const late = [...withSalts(rows.slice(0, 10)), ...rows.slice(10)];
   const one = booksOf(late);
@@ -87,7 +87,7 @@ test("a row decided before salts that comes late gets one, the same in every led
   two.close();
 });
 
-test("deleted words leave the row with its hash, and nothing of them in the file or its log", () => {
+test("erasing personal text keeps the row's hash and leaves no trace in the ledger's files", () => {
   const { rows } = new Ledger().fill(60);
   const secret = "Letter to the doctor";
   const file = newLedgerPath();
@@ -108,7 +108,7 @@ test("deleted words leave the row with its hash, and nothing of them in the file
   books.close();
 });
 
-test("while somebody reads the former text it is said to be there, and the next call deletes it", () => {
+test("erasure reports text that a reader still holds open, and deletes it on the next call", () => {
   const file = newLedgerPath();
   const books = booksOf(withSalts(new Ledger().fill(20).rows), file);
   const reader = openBooks(file, { readOnly: true });
@@ -122,7 +122,7 @@ test("while somebody reads the former text it is said to be there, and the next 
   books.close();
 });
 
-test("words that are left are covered as before", () => {
+test("personal text that was not erased is still protected by the hash chain", () => {
   const books = booksOf(withSalts(new Ledger().fill(30).rows));
   books.file.deleteWords([3], ["by"]);
   assert.equal(verdictOf(books), "ok");
@@ -131,14 +131,14 @@ test("words that are left are covered as before", () => {
   books.close();
 });
 
-test("no character moves between a word and its salt", () => {
+test("moving a character between a personal field and its salt is detected", () => {
   const [top] = new Ledger().fill(1).rows as [Row];
   const saltedBy = (salt: string, login: string): KeptRow =>
     ({ ...top, login, salts: { login: salt } }) as KeptRow;
   assert.notDeepEqual(toHashedForm(saltedBy("ab", "cd")), toHashedForm(saltedBy("abc", "d")));
 });
 
-test("a row that brings hashes of its own is refused: it could pass for the one that they are made of", () => {
+test("the ledger refuses a row that supplies its own hashes of personal fields", () => {
   const { rows } = new Ledger().fill(20);
   const [first] = withSalts(rows) as [Row];
   const forged = toHashedForm(first) as Row;
@@ -161,12 +161,12 @@ test("a row that brings hashes of its own is refused: it could pass for the one 
   books.close();
 });
 
-test("the same words have another hash in each row", () => {
+test("the same personal text hashes differently in each ledger row", () => {
   const rows = withSalts(new Ledger().fill(30).rows);
   assert.equal(new Set(rows.map((row) => withoutPersonalFields(row, ["by"]).deleted?.by)).size, rows.length);
 });
 
-test("facts of jobs stand in columns for reports; nothing is known of jobs without them", () => {
+test("job details are stored in columns for reports, which stay empty for jobs without them", () => {
   const ledger = new Ledger();
   const report = {
     department: "3eB",
@@ -194,7 +194,7 @@ test("facts of jobs stand in columns for reports; nothing is known of jobs witho
   books.close();
 });
 
-test("a job's extra fields can be deleted if its row is marked, and are covered in clear if it is not", () => {
+test("a job's extra fields are erasable only if its ledger row is marked for it", () => {
   const ledger = new Ledger();
   const typed = { fields: { room: "12", for: "Zoé Quartz" }, namedActivity: "zoe.quartz" };
   const [older] = ledger.addPrintedJob("ann", 100, "A", undefined, typed);

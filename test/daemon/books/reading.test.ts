@@ -59,7 +59,7 @@ test("a timeline is narrowed to expired documents, to a printer, and to a span o
   assert.deepEqual(await found({ from: letter.at, to: deleted.at }), [expired.id, letter.id]);
 });
 
-test("what was just written is read, and each question has its own answer", async (t) => {
+test("the ledger's worker thread sees new rows at once and matches each result to its query", async (t) => {
   const { reading, keep } = openLedgerAndReader(t);
   const some = new Ledger();
   some.addPrintedJob("ann", 500, "Essay");
@@ -80,7 +80,7 @@ test("what was just written is read, and each question has its own answer", asyn
   );
 });
 
-test("use is told by what the machine was used for: eight copies, ninety-two prints", async (t) => {
+test("usage is broken down into copies and prints", async (t) => {
   const { reading, keep } = openLedgerAndReader(t);
   const some = new Ledger();
   some.addPrintedJob("ann", 500, "print", undefined, { impressions: 92, impressionsColor: 2, sheets: 46 });
@@ -99,7 +99,7 @@ test("use is told by what the machine was used for: eight copies, ninety-two pri
   assert.equal((await reading.query("use", "ann" as UserId, some.rows.at(-1)?.at ?? 0)).jobs, 0);
 });
 
-test("a job to be looked at is one no more once money was given back for it, or its charge was found right", async (t) => {
+test("a job leaves the review list once it is refunded or its charge is confirmed", async (t) => {
   const { reading, keep } = openLedgerAndReader(t);
   const some = new Ledger();
   const [{ reservation = "" as never }] = some.addPrintedJob("ann", 500, "white pages", "no-count");
@@ -112,7 +112,7 @@ test("a job to be looked at is one no more once money was given back for it, or 
   assert.deepEqual([jobs.map(({ title }) => title), total], [["lost"], 1]);
 });
 
-test("a thread that nobody asks any more ends, and the next question has another", async (t) => {
+test("an idle ledger worker thread exits, and the next query starts a new one", async (t) => {
   const { clock, reading, keep } = openLedgerAndReader(t);
   keep(new Ledger().fill(10));
   const { total } = await reading.query("endedJobs", { limit: 1 });
@@ -122,7 +122,7 @@ test("a thread that nobody asks any more ends, and the next question has another
   assert.equal((await reading.query("endedJobs", { limit: 1 })).total, total);
 });
 
-test("a question asked just as the thread goes to rest is answered", async (t) => {
+test("a query sent just as the idle worker thread exits is still answered", async (t) => {
   const { clock, reading, keep } = openLedgerAndReader(t);
   keep(new Ledger().fill(10));
   const { total } = await reading.query("endedJobs", { limit: 1 });
@@ -130,7 +130,7 @@ test("a question asked just as the thread goes to rest is answered", async (t) =
   assert.equal((await reading.query("endedJobs", { limit: 1 })).total, total);
 });
 
-test("a question that the end of the box cuts short says so", async (t) => {
+test("a ledger query interrupted by shutdown fails with that reason", async (t) => {
   const { reading, keep } = openLedgerAndReader(t);
   keep(new Ledger().fill(10));
   const cut = assert.rejects(reading.query("endedJobs", { limit: 1 }), (error) =>

@@ -119,7 +119,7 @@ async function createLedger(t: TestContext, seed: number) {
   return { directory, books, kept, chance, add };
 }
 
-test("kept sums give what the whole ledger gives, whatever the period and however the rows came", async (t) => {
+test("reports from cached totals equal reports from the whole ledger, for any period", async (t) => {
   const seed = 7;
   const { books, kept, chance, add } = await createLedger(t, seed);
   for (let round = 0; round < 12; round++) {
@@ -157,7 +157,7 @@ test("kept sums give what the whole ledger gives, whatever the period and howeve
   }
 });
 
-test("a ledger that took the place of another one is counted anew", async (t) => {
+test("the report cache is rebuilt when the ledger is replaced", async (t) => {
   const { directory, kept, books, add } = await createLedger(t, 11);
   add(50);
   const year = { by: "user", from: startTime, to: startTime + 500 * dayMs } as const;
@@ -171,7 +171,7 @@ test("a ledger that took the place of another one is counted anew", async (t) =>
   assert.deepEqual(before, computeReport(books, year));
 });
 
-test("days, departments and a head's reports come from the sums, without reading the jobs again", async (t) => {
+test("reports by day, by department and for department heads use cached totals", async (t) => {
   const { kept, books, add } = await createLedger(t, 13);
   add(300);
   const period = { from: startTime + 10 * dayMs, to: startTime + 200 * dayMs };

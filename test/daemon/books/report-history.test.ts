@@ -32,7 +32,7 @@ function print(world: World, name: string, pages: number) {
   return reserved.id;
 }
 
-test("a person who changes department on 15 March is in both that month, and a later refund is the former one's", () => {
+test("usage is split when a user changes department mid-month, and refunds follow the charge", () => {
   const world = createSchool();
   const join = (department: string): void =>
     void world.must({ name: "change-user", by: operator, user: amelie, change: { department } });

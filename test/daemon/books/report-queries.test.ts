@@ -126,7 +126,7 @@ const sampleDepartments = [
   ["Production", 19_216, 2_404, 115, 5_645, 21_620, 2_205],
 ] as const;
 
-test("narrowed to people and departments, a report holds what either printed, and nothing of others", () => {
+test("a report filtered by people and departments includes only their prints", () => {
   const books = ledgerOf(
     { department: "Maths", mono: 1 },
     { department: "Lettres", mono: 2 },
@@ -179,7 +179,7 @@ test("the volume by department has eleven exact columns and a correct total", ()
   ]);
 });
 
-test("copies are pages, and scans are none: each has its own column", () => {
+test("reports count copies as pages but not scans, and give each a column", () => {
   const books = ledgerOf(
     { department: "Physics", mono: 6 },
     { department: "Physics", mono: 2, service: "copy" },
@@ -193,7 +193,7 @@ test("copies are pages, and scans are none: each has its own column", () => {
   );
 });
 
-test("each print counts where its owner was that day, once in the total, and what is not known says so", () => {
+test("a print is reported once, under its owner's department on that day or as unknown", () => {
   const books = ledgerOf(
     { department: "Physics", groups: ["staff", "choir"], mono: 4, a4: 2, twoSided: 1 },
     { mono: 2 },
@@ -218,7 +218,7 @@ test("each print counts where its owner was that day, once in the total, and wha
   assert.equal(byGroup.total.values[3], 15);
 });
 
-test("behind each figure are its jobs: of a department, of none, of a group, and those that saved", () => {
+test("each report figure can be drilled down to its jobs", () => {
   const saved = { amount: money(900), sides: 1, sheets: 0 };
   const books = ledgerOf(
     { department: "Physics", groups: ["staff"], mono: 4, saved: { black: saved } },

@@ -75,7 +75,7 @@ function runTrial(when: RuleCondition, action: RuleAction) {
   return { ...trial, titles: jobs.map(({ title }) => title) };
 }
 
-test("black changes the prints with colours, at their price; older ones are not looked at", () => {
+test("simulating a black-and-white rule reprices recent colour prints and ignores older ones", () => {
   const saved = { amount: 3_000, sheets: 0 };
   assert.deepEqual(runTrial({}, { do: "black" }), {
     looked: 3,
@@ -86,7 +86,7 @@ test("black changes the prints with colours, at their price; older ones are not 
   });
 });
 
-test("a print's source is tested where it is known, and the trial says where it is not", () => {
+test("a rule simulation checks each print's source, and reports prints whose source is unknown", () => {
   const tryOn = (when: RuleCondition) => {
     const { titles, unknown } = runTrial(when, { do: "refuse" });
     return [titles.toSorted(), unknown];
@@ -96,7 +96,7 @@ test("a print's source is tested where it is known, and the trial says where it 
   assert.deepEqual(tryOn({ sources: ["ipp"], title: "Letter" }), [[], []]);
 });
 
-test("both sides save sheets, a cheaper printer money, and a refusal touches without saving", () => {
+test("a rule simulation shows savings for duplex and a cheaper printer, and none for a refusal", () => {
   assert.deepEqual(runTrial({ pagesOver: 1 }, { do: "two-sided" }).saved, { amount: 0, sheets: 31 });
   const elsewhere = runTrial(
     { departments: ["physics"] },

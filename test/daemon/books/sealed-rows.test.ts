@@ -39,7 +39,7 @@ const verdictOf = (books: Books): string => {
   return verdict.ok ? "ok" : verdict.sentence;
 };
 
-test("neither a title nor the salt by which guesses could be tried is on the disk, and all that is read is as without a seal", () => {
+test("job titles and their salts are encrypted on disk, and queries return the same results", () => {
   const sealed = createLedger("sealed", "site");
   const open = createLedger("open");
   for (const books of [sealed, open]) {
@@ -70,7 +70,7 @@ test("neither a title nor the salt by which guesses could be tried is on the dis
   again.close();
 });
 
-test("with another secret the ledger opens without titles, and says at the next verification what is missing", () => {
+test("with the wrong key the ledger opens without titles, and verification reports it", () => {
   const before = createLedger("moved", "site");
   before.file.append(rows, checkpoint);
   before.close();

@@ -18,7 +18,7 @@ const log: Log = { debug: () => {}, info: () => {}, warn: () => {}, error: () =>
 
 const lastOf = (verifier: Verifier): Verifier["last"] => verifier.last;
 
-test("sound, then wrong, then unreadable: each verdict is kept with its time", async () => {
+test("the latest ledger verification result is kept with its time, whatever the outcome", async () => {
   const clock = new ManualClock();
   const { accounting, books, topUp, close } = await openBooksFixture(join(root, "place"));
   await topUp("c-1", 500);
@@ -48,7 +48,7 @@ test("sound, then wrong, then unreadable: each verdict is kept with its time", a
   await close();
 });
 
-test("while it reads, it says how far it is; who asks meanwhile joins, and hears the same", async () => {
+test("ledger verification reports progress, and concurrent callers share one run", async () => {
   const place = await openBooksFixture(join(root, "long"));
   await Promise.all(Array.from({ length: 2_500 }, (_, n) => place.topUp(`c-${n}`, 1)));
   const keeper = new Keeper({

@@ -7,7 +7,7 @@ import { sortInAccountOrder } from "../../../daemon/books/waiting-rows.ts";
 import { fc } from "../../runner/properties.ts";
 import { Ledger } from "./ledger.ts";
 
-test("rows whose ids, times and places say nothing of their order reach the ledger in that of each account", () => {
+test("pending rows reach the ledger in each account's order, whatever their ids and times", () => {
   const shuffled = fc.array(fc.nat(), { minLength: 60, maxLength: 60 });
   fc.assert(
     fc.property(shuffled, fc.boolean(), (places, isJournal) => {

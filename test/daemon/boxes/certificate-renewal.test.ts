@@ -125,7 +125,7 @@ test("the only box that votes renews its own certificate, and keeps it whole on 
   assert.ok(isValidIdentity(kept));
 });
 
-test("where the answer is lost, again and again, the old certificate stays good and the next try brings a new one", async (t) => {
+test("if renewal responses are lost, the old certificate stays valid until a retry succeeds", async (t) => {
   const it = await setUp(t, library, "observer");
   const { nodes, clustered } = it;
   let lost = 3;

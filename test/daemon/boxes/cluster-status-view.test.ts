@@ -41,7 +41,7 @@ const buildView = (
     ...more,
   });
 
-test("the sentence for all tells what works, who does not answer, and how many may fail", () => {
+test("the cluster summary says what works, which boxes are down and how many more may fail", () => {
   const a = box("here", "voter");
   const b = box("hall", "voter");
   const c = box("attic", "voter");
@@ -60,14 +60,14 @@ test("the sentence for all tells what works, who does not answer, and how many m
   );
 });
 
-test("a box is behind by what stood here when it answered; this one by what others have and it has not", () => {
+test("the cluster status shows how far each box lags, including the local one", () => {
   const boxes = [box("here", "voter"), box("hall", "observer")];
   const behind = buildView(boxes, { hall: neighbourStatus(98, 2) }).boxes.map((one) => one.behind);
   assert.deepEqual(behind, [0, 2]);
   assert.equal(buildView(boxes, { hall: neighbourStatus(130) }).boxes[0]?.behind, 30);
 });
 
-test("of each box that votes it is told how large its store's file is, against its limit", () => {
+test("the cluster status shows each voter's store size against its limit", () => {
   const boxes = [box("here", "voter"), box("hall", "voter"), box("attic", "observer")];
   const sizes = [7, 8].map((file) => ({ file, used: 3, limit: 2_000 }));
   const [here, hall] = sizes as [
@@ -89,7 +89,7 @@ test("of each box that votes it is told how large its store's file is, against i
   );
 });
 
-test("of a box whose clock is another day's it is told by how much, and what to do", () => {
+test("the cluster status shows how far a box's clock is off, and what to do", () => {
   const boxes = [box("here", "voter"), box("hall", "observer"), box("attic", "observer")];
   const day = 24 * 60 * 60_000;
   const { boxes: views } = buildView(boxes, {
@@ -101,7 +101,7 @@ test("of a box whose clock is another day's it is told by how much, and what to 
   assert.match(sentenceOf("attic"), /24 hours slow/);
 });
 
-test("of a box that was removed, or never heard, nothing is told that nobody knows", () => {
+test("the cluster status shows no invented figures for a removed or never seen box", () => {
   const boxes = [
     box("here", "voter"),
     box("hall", "observer"),
@@ -118,7 +118,7 @@ test("of a box that was removed, or never heard, nothing is told that nobody kno
   assert.equal(mayFail, 0);
 });
 
-test("of an upgrade it is told which boxes it waits for, then that what is new begins soon, then nothing", () => {
+test("the cluster status shows which boxes an upgrade waits for, and then that it is imminent", () => {
   const at = (levels: readonly number[], inForce: number) => {
     const boxes = levels.map((level, i) => box(["here", "hall", "attic"][i] as string, "voter", { level }));
     const { upgrade, boxes: views } = buildView(boxes, {}, { level: inForce });
@@ -134,14 +134,14 @@ test("of an upgrade it is told which boxes it waits for, then that what is new b
   assert.deepEqual(at([2, 2, 2], 2), [undefined, []]);
 });
 
-test("a box that upgrades go on without holds none of them back, and says what will be", () => {
+test("a box excluded from upgrades does not delay them, and its status explains the consequence", () => {
   const drawer = box("attic", "observer", { level: 1, passedOver: { at: 5_000 } });
   const { upgrade, boxes } = buildView([box("here", "voter", { level: 2 }), drawer], {}, { level: 2 });
   assert.equal(upgrade, undefined);
   assert.match(boxes[1]?.sentence ?? "", /^Updates continued without it on .* Update it to use it again/);
 });
 
-test("a box that holds an older copy says so, here and from elsewhere, with the way out", () => {
+test("a box with an outdated copy of the state is flagged locally and remotely, with a remedy", () => {
   const boxes = [box("here", "voter"), box("hall", "observer")];
   const copy =
     /^(here|hall) has stopped printing: its data is an old copy\. Stop .* resume printing in the console of /;

@@ -41,7 +41,7 @@ function setUp() {
   return { world, clock, start, joins };
 }
 
-test("the box that made it counts its time, while its clock is set back", async () => {
+test("a join token expires on time even if the issuing box's clock is set back", async () => {
   const { world, clock, start, joins } = setUp();
   const tokens = start();
   tokens.scheduleExpiry("h", by);
@@ -52,7 +52,7 @@ test("the box that made it counts its time, while its clock is set back", async 
   assert.deepEqual(joins(), { refused: "join-token-unknown" });
 });
 
-test("after a start it ends what it made before, and nothing that another box made", async () => {
+test("a restarted box revokes its own earlier join tokens, but not those of other boxes", async () => {
   const { world, start, joins } = setUp();
   start().scheduleExpiry("h", by);
   world.must({ name: "add-join-token", by, hash: "h" });
@@ -64,7 +64,7 @@ test("after a start it ends what it made before, and nothing that another box ma
   assert.ok(world.get("/q/join/other"));
 });
 
-test("a token of a box from a list outlives a start, and ends after thirty days", async () => {
+test("a pre-registered box's join token survives a restart and expires after thirty days", async () => {
   const { world, clock, start, joins } = setUp();
   world.now = clock.now();
   world.must({ name: "add-join-token", by, hash: "h", invited: { name: "library", place: "Rue du Port" } });
@@ -76,7 +76,7 @@ test("a token of a box from a list outlives a start, and ends after thirty days"
   assert.deepEqual(joins(), { refused: "join-token-unknown" });
 });
 
-test("a box from a list comes in under the name and at the place that stand there", () => {
+test("a pre-registered box joins with its registered name and location", () => {
   const { world, joins } = setUp();
   world.must({ name: "add-join-token", by, hash: "h", invited: { name: "library", place: "Rue du Port" } });
   const record = joins();

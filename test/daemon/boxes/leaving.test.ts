@@ -78,7 +78,7 @@ test("a box that cannot learn whether it was removed keeps its data and says so"
   assert.equal(await nextStep(), undefined);
 });
 
-test("with --forget it leaves without knowing", async (t) => {
+test("with --forget a box leaves the cluster without confirmation of its removal", async (t) => {
   const { left, nextStep } = leaveWithoutAnswer(t, new StoreUnavailable("no answer"), true);
   assert.equal(await left, undefined);
   assert.equal(await nextStep(), "leave");

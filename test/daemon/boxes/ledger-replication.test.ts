@@ -107,7 +107,7 @@ async function startReplica(
 const dumpText = ({ books }: ReplicatedBooks): string => [...books.dump()].join("\n");
 const countOutboxRows = (place: BooksFixture): number => [...place.store.projection.scan("/k/row/")].length;
 
-test("an observer keeps the same books, nobody waits for it, and what it missed it takes from a voter", async (t) => {
+test("a non-voting box replicates the ledger without delaying voters, and catches up from one", async (t) => {
   const site = await setUpLedger(t);
   const { place } = site;
   const voter = await startReplica(site, "voter");
@@ -128,7 +128,7 @@ test("an observer keeps the same books, nobody waits for it, and what it missed 
   assert.ok(observer.together.isComplete());
 });
 
-test("books that hold what a ledger lost which went on without it are no damage: the box begins new ones", async (t) => {
+test("a box whose ledger has rows that the cluster lost starts a new ledger without reporting damage", async (t) => {
   const site = await setUpLedger(t);
   const { place } = site;
   const voter = await startReplica(site, "voter");

@@ -15,7 +15,7 @@ import type { BoxRecord } from "../../../daemon/domain/box.ts";
 import { makeDirectory } from "../../../daemon/runtime/files.ts";
 import { tools } from "../../fakes/nodes.ts";
 
-test("whoever is removed while the list is being written stands in it, too", async () => {
+test("a box removed while the revocation list is being written still ends up on it", async () => {
   const data = mkdtempSync(join(tmpdir(), "quoin-revoked-"));
   await makeDirectory(join(data, "cluster"));
   const boxes: BoxRecord[] = [];

@@ -191,7 +191,7 @@ const withoutHead = (keys: Items): [string, string][] => [...keys].filter(([key]
 const isUntouched = (data: string): boolean =>
   readFileSync(join(data, "store/store.lmdb")).equals(readFileSync(join(alone, "store/store.lmdb")));
 
-test("a box that founds a cluster is the first of it with all it had, or works alone as before", async () => {
+test("interrupting the creation of a cluster leaves the box clustered or standalone, with all its data", async () => {
   const ends = new Set<string>();
   const points = await interruptAtEachWrite(
     nothing,
@@ -240,7 +240,7 @@ const prepareAsMember = (place: StoredRole) => async (data: string) => {
   await etcdAt(data, new Map([...items, ...records]));
 };
 
-test("a box that goes on alone begins one new life with all it had, or votes as before", async () => {
+test("interrupting a voter's switch to standalone leaves it in one role or the other, with all its data", async () => {
   const points = await interruptAtEachWrite(
     prepareAsMember(voterRole),
     (data) => membershipChangesAt(data, voterRole).recover(by),
@@ -261,7 +261,7 @@ test("a box that goes on alone begins one new life with all it had, or votes as 
   assert.ok(points >= 12, `${points}`);
 });
 
-test("a box that is let decide has all that takes, or stays an observer", async () => {
+test("an interrupted promotion leaves a box either a complete voter or an observer", async () => {
   const ends = new Set<string | undefined>();
   await interruptAtEachWrite(
     prepareAsMember(observerRole),
@@ -276,7 +276,7 @@ test("a box that is let decide has all that takes, or stays an observer", async 
   assert.deepEqual(ends, new Set([undefined, "vote"]));
 });
 
-test("a box that votes no more keeps no etcd and no authority; books of a life that is over are beside", async () => {
+test("a demoted voter keeps neither etcd nor the CA, and an obsolete ledger is moved aside", async () => {
   for (const over of [undefined, "i-1"]) {
     await interruptAtEachWrite(
       prepareAsMember(voterRole),
@@ -291,7 +291,7 @@ test("a box that votes no more keeps no etcd and no authority; books of a life t
   }
 });
 
-test("a box that leaves is new, or what it was", async () => {
+test("a box interrupted while leaving its cluster is either reset or unchanged", async () => {
   await interruptAtEachWrite(
     prepareAsMember(observerRole),
     (data) => membershipChangesAt(data, observerRole).leave(by, false),

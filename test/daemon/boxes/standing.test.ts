@@ -136,7 +136,7 @@ test("a box that was declared dead comes back while its certificate is valid", a
   assert.equal(it.recordOf(attic).declaredDead, undefined);
 });
 
-test("a box whose clock stood still comes back; one whose clock is years ahead does once it is set", async (t) => {
+test("a box with a stopped clock can rejoin, and one years ahead only after its clock is set", async (t) => {
   const behind = await putAway(t, "observer", 400);
   await behind.switchOn(0).check(behind.place, behind.copy);
   assert.ok(await isAdmitted(behind, 400));
@@ -160,7 +160,7 @@ test("a box that outlived the authority's certificate gets the renewed one", asy
   assert.equal((await readIdentity(it.data, attic)).ca, certificate);
 });
 
-test("a voter signs for itself only if the others have no majority without it", async (t) => {
+test("a voter signs its own certificate only if the others have no majority without it", async (t) => {
   const it = await putAway(t, "voter", 31 * 365);
   const nobody = { ...it.copy, scan: (prefix: string) => it.copy.scan(prefix).map(withoutAddresses) };
   assert.deepEqual(await it.switchOn().check(it.place, nobody), {}, "nobody answers");
@@ -174,7 +174,7 @@ test("a voter signs for itself only if the others have no majority without it", 
   assert.equal((await it.switchOn().check(it.place, it.copy)).demoted?.role, "observer");
 });
 
-test("a voter that was off together with the others keeps its vote, and lets the next one keep it too", async (t) => {
+test("voters that were all switched off together keep their votes when they return", async (t) => {
   const it = await putAway(t, "voter", 400);
   it.clustered.standing.reopenedAt = toolsAfter(400).now();
   const standing = it.switchOn();
@@ -189,7 +189,7 @@ const withoutAddresses = <T extends { value: string }>(item: T): T => ({
   value: JSON.stringify({ ...JSON.parse(item.value), addresses: [] }),
 });
 
-test("a box that knows no address any more comes back when a voter calls it", async (t) => {
+test("a box with no current peer address rejoins when a voter contacts it", async (t) => {
   const it = await putAway(t, "observer", 400);
   const moved = { ...it.copy, scan: (prefix: string) => it.copy.scan(prefix).map(withoutAddresses) };
   const standing = it.switchOn();
@@ -226,11 +226,11 @@ async function crashEverywhere(t: TestContext, prepare: () => Promise<Drawer>): 
   }
 }
 
-test("a crash between any two steps of a renewal leaves a way back", async (t) => {
+test("a box can still rejoin after a crash at any step of a certificate renewal", async (t) => {
   assert.ok((await crashEverywhere(t, () => putAway(t, "voter", 400))) >= 10);
 });
 
-test("a crash between any two steps after a token was accepted leaves a way back", async (t) => {
+test("a box can still rejoin after a crash at any step after its join token was accepted", async (t) => {
   const crashes = await crashEverywhere(t, async () => {
     const it = await putAway(t, "voter", 400);
     await it.switchOn().setRefusal("removed");

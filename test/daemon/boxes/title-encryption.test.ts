@@ -17,7 +17,7 @@ import { TitleSeal } from "../../../daemon/runtime/title-seal.ts";
 const log = createLog({ level: "error", sink: { write: () => undefined } });
 const key = "/q/job/j1";
 
-test("a box of an older level reads the titles that a newer one writes; from the level of all on they are sealed, and read as before", async (t) => {
+test("job titles are encrypted only once every box in the cluster can decrypt them", async (t) => {
   const data = mkdtempSync(join(tmpdir(), "quoin-open-titles-"));
   const shutdown = createShutdown({ clock: systemClock, log });
   t.after(async () => {

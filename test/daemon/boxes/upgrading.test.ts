@@ -39,7 +39,7 @@ function setUp() {
 
 const next = ownFeatureLevel + 1;
 
-test("what is new begins ten minutes after the last box has it; one that goes back is given the time anew", async () => {
+test("new features start ten minutes after the last box is upgraded, and a rollback restarts the wait", async () => {
   const { after, upgraded } = setUp();
   upgraded(next);
   assert.deepEqual([await after(0), await after(9 * minute)], [ownFeatureLevel, ownFeatureLevel]);
@@ -52,7 +52,7 @@ test("what is new begins ten minutes after the last box has it; one that goes ba
   );
 });
 
-test("only the box that decides raises it, and counts its own time", async () => {
+test("only the leader raises the cluster's feature level, timed by its own clock", async () => {
   const { at, after, upgraded } = setUp();
   upgraded(next);
   at.decides = false;
@@ -61,7 +61,7 @@ test("only the box that decides raises it, and counts its own time", async () =>
   assert.deepEqual([await after(minute), await after(10 * minute)], [ownFeatureLevel, next]);
 });
 
-test("a box that was away ends with a sentence once it hears that the others went on", () => {
+test("an outdated box exits with a message when it learns that the cluster was upgraded", () => {
   let tell: (changes: RevisionChanges) => void = () => undefined;
   const failed: string[] = [];
   const follow = (listener: typeof tell): (() => void) => {

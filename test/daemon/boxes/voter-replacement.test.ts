@@ -90,7 +90,7 @@ function setUpSite(seen: Record<string, NeighbourStatus> = {}) {
   return { world, now, done, it, pass, voters };
 }
 
-test("after a quarter of an hour the least behind takes its place, and the lost one has no voice", async () => {
+test("after 15 minutes the most up-to-date observer replaces a lost voter", async () => {
   const { world, now, done, pass, voters } = setUpSite();
   now["attic"] = { silent: true };
   await pass(lostAfterMs);
@@ -110,7 +110,7 @@ test("after a quarter of an hour the least behind takes its place, and the lost 
   );
 });
 
-test("one that answers now and then is not lost; nor is any while this box does not decide", async () => {
+test("a voter is not replaced if it answers intermittently, or by a box that is not the leader", async () => {
   const { now, done, it, pass } = setUpSite();
   for (let i = 0; i < 4; i++) {
     now["attic"] = { silent: true };
@@ -124,7 +124,7 @@ test("one that answers now and then is not lost; nor is any while this box does 
   assert.deepEqual(done, []);
 });
 
-test("nobody stands in who does not answer, has things to tell, lags, has another time, or may not; the rest stay as they are", async () => {
+test("an unreachable, lagging or otherwise unfit observer never replaces a lost voter", async () => {
   const unfit: NeighbourStatus[] = [
     neighbourStatus(0, {}, { silent: true }),
     neighbourStatus(0, { undrained: 1 }),
@@ -143,7 +143,7 @@ test("nobody stands in who does not answer, has things to tell, lags, has anothe
   }
 });
 
-test("where it does not come to decide at once it is asked again, and no other is", async () => {
+test("a failed promotion is retried with the same observer, not with another", async () => {
   const { now, done, it, pass, voters } = setUpSite();
   now["attic"] = { silent: true };
   it.refuses = true;

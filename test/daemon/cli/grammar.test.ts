@@ -22,7 +22,7 @@ const runSuccessfully = async (line: string, input?: string): Promise<CommandRes
   return ran;
 };
 
-test("from nothing to a printed and charged page, by commands alone", async () => {
+test("a new box can be set up to print and charge a page using only the command line", async () => {
   await runSuccessfully("price set default --mono 0.05 --color 0.20 --a3 2");
   await runSuccessfully("printer add hall --uri folder:/srv/hall");
   await runSuccessfully("queue add main --pull hall --default");
@@ -73,7 +73,7 @@ test("from nothing to a printed and charged page, by commands alone", async () =
   );
 });
 
-test("amounts and card numbers are taken as people type them; what could mean two amounts is asked for again", async () => {
+test("commands accept amounts and card numbers as people type them, but no ambiguous amount", async () => {
   await runSuccessfully("user add typist");
   const balance = async (amount: string) =>
     (await runSuccessfully(`topup typist "${amount}" --reason cash --json`)).json.balance;
@@ -101,7 +101,7 @@ test("amounts and card numbers are taken as people type them; what could mean tw
   await runSuccessfully("user remove typist");
 });
 
-test("prices are told in the units they are kept in", async () => {
+test("commands show prices in the units in which they are stored", async () => {
   const price = (await runSuccessfully("price list --json")).json.prices.find(
     (one: { name: string }) => one.name === "default",
   );
@@ -128,7 +128,7 @@ test("prices are told in the units they are kept in", async () => {
   assert.deepEqual((await runSuccessfully("price list --json")).json.prices[0].sizes, { a3: 2500 });
 });
 
-test("queues are pull, direct or tracked, and a personal address is shown once", async () => {
+test("commands create pull, direct and tracked queues, and show a personal print URL only once", async () => {
   assert.equal((await runSuccessfully("queue add quick --printer hall --json")).json.mode, "direct");
   assert.equal(
     (await runSuccessfully("queue add lab --printer hall --tracked --least none --json")).json.mode,
@@ -193,7 +193,7 @@ test("printers are added, shown, calibrated, and removed when nothing uses them"
   assert.match(used.stderr, /still in use/);
 });
 
-test("an unclaimed job is in no list but its own, without its title; it is assigned with a reason, never deleted", async () => {
+test("an unclaimed job is listed separately without its title, and can be assigned but not deleted", async () => {
   const job = it.box.hold("Whose?");
   const other = it.box.hold("Nobody's");
   const numbers = async (options: string): Promise<readonly number[]> =>
@@ -222,7 +222,7 @@ test("an unclaimed job is in no list but its own, without its title; it is assig
   assert.equal((await runLine(`job delete ${job.id}`)).code, 1);
 });
 
-test("a terminal is used from a pipe, and by simulated cards and keys", async () => {
+test("a terminal can be driven through a pipe and with simulated cards and keys", async () => {
   await runSuccessfully("terminal add door --printer hall");
   const ran = await runSuccessfully("terminal door --json", "card 0412345678\n1#\n");
   const screens = ran.stdout
@@ -239,7 +239,7 @@ test("a terminal is used from a pipe, and by simulated cards and keys", async ()
   assert.match((await runSuccessfully("terminal door --two-lines", "")).stdout, /^\[.{16}\]\n\[.{16}\]$/m);
 });
 
-test("the books are dumped one row a line, verified, and the first break ends with 1", async () => {
+test("commands dump and verify the ledger, and exit with 1 at the first inconsistency", async () => {
   const dump = await runSuccessfully("ledger dump --json");
   const rows = dump.stdout
     .trimEnd()
@@ -261,7 +261,7 @@ test("the books are dumped one row a line, verified, and the first break ends wi
   assert.ok(broken.stdout.includes(sound.id));
 });
 
-test("status and doctor tell how the box is; doctor's code says whether it needs hands", async () => {
+test("status and doctor report the box's health, and doctor's exit code shows if action is needed", async () => {
   assert.deepEqual((await runSuccessfully("status --json")).json.name, "corridor");
   const well = await runSuccessfully("doctor --json");
   assert.deepEqual([well.json.ok, well.json.running], [true, true]);
@@ -272,7 +272,7 @@ test("status and doctor tell how the box is; doctor's code says whether it needs
   assert.match(ill.stdout, /✗ hall doesn't answer\..*\n {2}→ /);
 });
 
-test("a person is changed, listed and closed; what they had stays listed", async () => {
+test("commands edit, list and close a user, whose history stays listed", async () => {
   await runSuccessfully("user change ann --unlimited --name Anne");
   const changed = (await runSuccessfully("user show ann --json")).json;
   assert.deepEqual([changed.limited, changed.name], [false, "Anne"]);
@@ -299,7 +299,7 @@ test("a person is changed, listed and closed; what they had stays listed", async
   );
 });
 
-test("who left is listed with their money, shown, and paid out by the login they had or by their id", async () => {
+test("former users are listed with their balance, and paid out by former login or id", async () => {
   const closed = (await runSuccessfully("user list --closed --json")).json.users;
   assert.deepEqual(
     closed.map((user: { login: string; balance: number; closed: boolean }) => [
@@ -334,7 +334,7 @@ test("who left is listed with their money, shown, and paid out by the login they
   }
 });
 
-test("two who left and had one login are told apart by their ids, unless only one is owed something", async () => {
+test("two former users with the same login must be named by id, unless only one is owed money", async () => {
   for (const [amount, name] of [
     ["2.00", "First"],
     ["3.00", "Second"],
@@ -350,7 +350,7 @@ test("two who left and had one login are told apart by their ids, unless only on
   assert.equal((await runSuccessfully("user show twin --json")).json.name, "Second");
 });
 
-test("a refusal is one sentence on stderr and 1; with --json the problem on stdout", async () => {
+test("a refused command exits with 1 and writes to stderr, or to stdout with --json", async () => {
   const ran = await runLine("user show nobody");
   assert.deepEqual([ran.code, ran.stdout], [1, ""]);
   assert.match(ran.stderr, /^quoin: There is no user “nobody”\. .*\n$/);
@@ -360,14 +360,14 @@ test("a refusal is one sentence on stderr and 1; with --json the problem on stdo
   assert.deepEqual([json.code, json.json.code, json.stderr], [1, "no-such-thing", ""]);
 });
 
-test("a fault is a sentence and 3", async () => {
+test("a system failure prints a message and exits with 3", async () => {
   it.box.failNext = new Fault("disk-full", "no space", { retry: "later" });
   const ran = await runLine("user add late");
   assert.equal(ran.code, 3);
   assert.match(ran.stderr, /box's disk is full/);
 });
 
-test("an answer that is lost is asked for again under the same key: the money moves once", async () => {
+test("a command retries a lost response with the same idempotency key, so money moves once", async () => {
   await runSuccessfully("user add twice");
   it.box.loseNext = true;
   assert.equal((await runSuccessfully("topup twice 2.00 --reason cash --json")).json.balance, 20_000);
@@ -404,7 +404,7 @@ const misused = [
   "user list --language de",
   "password set ann",
 ];
-test("what does not fit is one sentence and 2, and nothing is asked of the box", async () => {
+test("a usage error prints a message and exits with 2 without calling the box", async () => {
   const proposalsBefore = it.box.proposals.length;
   for (const line of misused) {
     const ran = await runLine(line, "");

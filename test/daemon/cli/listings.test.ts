@@ -75,7 +75,7 @@ test("a job is released at the price of the printer that is named, not of the ch
   await runCommand("queue", "add", "main", "--pull", "hall");
 });
 
-test("what was charged without proof is listed for review, newest first, and doctor counts it", async () => {
+test("unverified charges are listed for review, newest first, and counted by doctor", async () => {
   await addPrintedJob("Proven", { impressions: 2 });
   const first = await addPrintedJob("First", {});
   const second = await addPrintedJob("Second", {});
@@ -96,7 +96,7 @@ test("what was charged without proof is listed for review, newest first, and doc
   assert.match(doctor.stdout, /2 impressions à vérifier depuis sept jours/);
 });
 
-test("what does not fit is said in the reader's language, down to the field and the reason", async () => {
+test("validation errors give the field and the reason in the user's language", async () => {
   const cases: [args: string[], french: string, english: string][] = [
     [
       ["user", "add", "a b"],
@@ -169,7 +169,7 @@ test("the newest ended jobs come first, also where there are more than are asked
   );
 });
 
-test("what a job was to be booked under is told while it waits, and is its activity only where its owner has that one", async () => {
+test("a held job shows its requested activity code, which applies only if its owner has it", async () => {
   const { id } = await addPrintedJob("Essay", { impressions: 2 }, { activity: "P-2026" });
   it.box.hold("Draft", undefined, { activity: "P-2027" });
   const shown = async (query: string) =>
@@ -184,7 +184,7 @@ test("what a job was to be booked under is told while it waits, and is its activ
   assert.match(await runCommand("job", "show", own.id, "--language", "fr"), /Code d'activité\s+P-2026/);
 });
 
-test("a job says what was given back of it; one that a queue only records, what it cost", async () => {
+test("a job shows its refunded amount, and a job on a tracking-only queue shows its cost", async () => {
   const { id } = await addPrintedJob("Stained", { impressions: 2 });
   assert.match(
     await runCommand("job", "refund", id, "--amount", "0.05", "--reason", "stained"),
@@ -197,7 +197,7 @@ test("a job says what was given back of it; one that a queue only records, what 
   assert.match(await runCommand("job", "list", "--ended"), /\(ann\).*€0\.10 +lab/);
 });
 
-test("states, kinds and reasons are words of the reader's language; money has its currency", async () => {
+test("listings translate states, kinds and reasons, and show amounts with their currency", async () => {
   it.box.conditions.set("hall", { name: "hall", state: "stopped", reasons: ["media-jam-error"] });
   assert.match(await runCommand("printer", "list", "--language", "fr"), /hall\s+arrêtée, bourrage de papier/);
   assert.match(await runCommand("printer", "list"), /hall\s+stopped, the paper is jammed/);
@@ -224,7 +224,7 @@ test("states, kinds and reasons are words of the reader's language; money has it
   assert.match(doctor.stdout, /hall has stopped: the paper is jammed\./);
 });
 
-test("a correction that takes too much speaks of credit, and of no job; a closed account settles only what it holds", async () => {
+test("an excessive correction is refused as lack of credit, and a closed account cannot be overpaid", async () => {
   await runCommand("user", "add", "leo");
   await runCommand("topup", "leo", "10.20", "--reason", "cash");
   const much = await runQuoinInProcess(["adjust", "leo", "-100", "--reason", "slip", "--data", it.data]);
@@ -239,20 +239,20 @@ test("a correction that takes too much speaks of credit, and of no job; a closed
   );
 });
 
-test("a document that cannot be printed says why where the list says that the others wait", () => {
+test("the job list shows why an unprintable document cannot be printed", () => {
   const job = { held: true, state: "pending-held", login: "ann", impressions: 2 } as JobView;
   assert.equal(jobLabel("fr", job), "en attente");
   assert.equal(jobLabel("fr", { ...job, problem: "document-damaged" }), "document abîmé");
   assert.equal(jobLabel("en", { ...job, problem: "strength-too-low" }), "waiting");
 });
 
-test("each of several logins joins a group, also beside an option that is given twice", async () => {
+test("one command adds several logins to a group, even with a repeated option", async () => {
   for (const login of ["bob", "eve"]) await runCommand("user", "add", login);
   await runCommand("group", "add", "choir", "bob", "eve", "--language", "en", "--language", "en");
   assert.equal(it.box.deps.accounting.query({ name: "unit", kind: "group", unit: "choir" })?.members, 2);
 });
 
-test("an option for a list takes each value that is given, and any other option the last one", async () => {
+test("a repeated list option collects all values, and any other option keeps the last", async () => {
   await runCommand("order", "room", "on", "--papers", "Ivory=0.10", "--papers", "Card=0.20", "Blue=0.05");
   const papers = it.box.deps.accounting.query({ name: "print-room" })?.papers ?? [];
   assert.deepEqual(
@@ -284,7 +284,7 @@ test("a class that came in as a department is nested, previewed and forbidden co
   );
 });
 
-test("a box that dies while it releases: the paper may be out, and the list will tell", async () => {
+test("if the box dies during a release, the command warns that the job may have printed", async () => {
   it.box.printsAtOnce = false;
   const job = it.box.hold("Late", it.box.deps.accounting.query({ name: "user-by-login", login: "ann" })?.id);
   const released = runQuoinInProcess([

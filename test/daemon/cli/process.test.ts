@@ -18,7 +18,7 @@ before(async () => {
 });
 after(() => it[Symbol.asyncDispose]());
 
-test("done is 0, refused 1, usage 2; a sentence goes to stderr, an answer to stdout", async () => {
+test("the command line exits with 0 on success, 1 on refusal and 2 on misuse, with errors on stderr", async () => {
   const at = (...args: string[]) => runQuoin([...args, "--data", it.data]);
   const added = await at("user", "add", "ann", "--json");
   assert.deepEqual([added.code, added.json.login, added.stderr], [0, "ann", ""]);
@@ -50,7 +50,7 @@ test("done is 0, refused 1, usage 2; a sentence goes to stderr, an answer to std
   assert.equal(password.code, 0, password.stderr);
 });
 
-test("help and version are answers, in French too", async () => {
+test("help and version are printed as normal output, in French too", async () => {
   assert.match((await runQuoin(["--help"])).stdout, /quoin doctor\s+Problems, and how/);
   assert.match(
     (await runQuoin(["job", "--help", "--language", "fr"])).stdout,
@@ -60,7 +60,7 @@ test("help and version are answers, in French too", async () => {
   assert.match((await runQuoin(["run", "--help"])).stdout, /^Usage: quoin run --data DIR/);
 });
 
-test("a variable of the environment that is set to nothing is not set", async () => {
+test("an empty environment variable counts as unset", async () => {
   const first = async (env: Record<string, string>): Promise<string> =>
     (await runQuoin(["--help"], { env })).stdout.split("\n")[0] ?? "";
   assert.match(await first({ LC_ALL: "", LANG: "en_US.UTF-8" }), /^quoin <noun>/);
@@ -69,7 +69,7 @@ test("a variable of the environment that is set to nothing is not set", async ()
   assert.match(await first({ LC_ALL: "", LANG: "" }), /^quoin <noun>/, "as where neither is there");
 });
 
-test("a file that is no backup is refused, and what stands there stays", async () => {
+test("restoring a file that is not a backup is refused and keeps the existing data", async () => {
   const data = await mkdtemp(join(tmpdir(), "quoin-wrong-"));
   const file = join(data, "doc.pdf");
   await writeFile(file, "%PDF-1.7\n");
@@ -82,7 +82,7 @@ test("a file that is no backup is refused, and what stands there stays", async (
   await rm(data, { recursive: true });
 });
 
-test("from afar the token opens, a wrong one or none does not, and a backup is for the box itself", async () => {
+test("remote commands need the right token, and backup works only locally", async () => {
   const { url, token } = it.web as { url: string; token: string };
   assert.equal((await runQuoin(["status", "--box", url, "--token", token, "--json"])).json.name, "corridor");
   const wrong = await runQuoinInProcess(["status", "--box", url, "--token", "guess"]);
@@ -106,7 +106,7 @@ test("from afar the token opens, a wrong one or none does not, and a backup is f
   assert.equal((await runQuoin(["backup", join(it.data, "b.backup"), "--data", it.data])).code, 0);
 });
 
-test("where no box runs: the sentence, the command that starts one, and 3", async () => {
+test("without a running box, a command says how to start one and exits with 3", async () => {
   const data = await mkdtemp(join(tmpdir(), "quoin-none-"));
   const ran = await runQuoin(["user", "list", "--data", data]);
   assert.equal(ran.code, 3);
@@ -146,7 +146,7 @@ test("doctor sees a data directory that others can read and a store that was set
   await rm(data, { recursive: true });
 });
 
-test("the books of a stopped box are read from its data directory, and nothing else is", async () => {
+test("only ledger commands work on a stopped box, by reading its data directory", async () => {
   const data = await mkdtemp(join(tmpdir(), "quoin-stopped-"));
   const row: MoneyRow = {
     kind: "top-up",
@@ -203,7 +203,7 @@ test("the books of a stopped box are read from its data directory, and nothing e
   await rm(data, { recursive: true });
 });
 
-test("run: what does not fit is usage, what cannot start is a fault, each with its sentence and nothing on stdout", async () => {
+test("`quoin run` distinguishes usage errors from start-up failures, and keeps stdout empty", async () => {
   const data = await mkdtemp(join(tmpdir(), "quoin-run-"));
   const port = new URL(it.api.addresses.http).port;
   const cases: [args: string[], code: number, sentence: RegExp][] = [

@@ -23,13 +23,13 @@ const pagesIn = (from: string, to: string): number =>
     .filter(({ at }) => at >= Date.parse(from) && at < Date.parse(to))
     .reduce((sum, event) => sum + (event.what === "printed" ? event.pages.length * event.copies : 0), 0);
 
-test("600 people with their own logins and cards, and eight simulated printers", () => {
+test("the demo has 600 people with unique logins and cards, and eight simulated printers", () => {
   for (const field of ["login", "card"] as const)
     assert.equal(new Set(wholeSchoolMembers.map((member) => member[field])).size, 600);
   assert.equal(wholeSchoolPrinters.length, 8);
 });
 
-test("on any day, the history begins two school years before the running one and ends before now", () => {
+test("the demo's history starts two school years back and ends before now", () => {
   for (const [today, firstDay] of [
     ["2026-09-01", "2024-09-01"],
     ["2027-01-01", "2024-09-01"],
@@ -43,7 +43,7 @@ test("on any day, the history begins two school years before the running one and
   }
 });
 
-test("holidays are quiet, exams are busy, and this year prints less than the last", () => {
+test("the demo's history has quiet holidays, busy exams and less printing than last year", () => {
   assert.ok(pagesIn("2026-08-01", "2026-09-01") < pagesIn("2026-09-01", "2026-10-01") / 8);
   assert.ok(pagesIn("2026-05-18", "2026-06-08") > pagesIn("2026-03-09", "2026-03-30"));
   assert.ok(pagesIn("2025-09-01", "2026-09-01") < pagesIn("2024-09-01", "2025-09-01"));
@@ -51,7 +51,7 @@ test("holidays are quiet, exams are busy, and this year prints less than the las
   assert.deepEqual([...causes].sort(), ["jam", "offline", "paper", "stopped", "supply"]);
 });
 
-test("nobody prints on Sunday, few on Saturday, Wednesday is short", () => {
+test("the demo's history has no prints on Sunday, and fewer on Saturday and Wednesday", () => {
   const [sunday = 0, , tuesday = 0, wednesday = 0, thursday = 0, , saturday = 0] = [0, 1, 2, 3, 4, 5, 6].map(
     (day) => events.filter(({ what, at }) => what === "printed" && new Date(at).getUTCDay() === day).length,
   );
@@ -60,7 +60,7 @@ test("nobody prints on Sunday, few on Saturday, Wednesday is short", () => {
   assert.ok(saturday < wednesday && wednesday < tuesday && wednesday < thursday);
 });
 
-test("every job is somebody's, at a printer that can print it, and the days are the same each time", () => {
+test("demo jobs are deterministic, and each has an owner and a capable printer", () => {
   assert.deepEqual(generateUpTo(midnight), events);
   const logins = new Set(wholeSchoolMembers.map(({ login }) => login));
   for (const event of events) {

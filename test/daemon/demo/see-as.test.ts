@@ -9,7 +9,7 @@ import { listenOnLoopback } from "../../../daemon/demo/sinks.ts";
 
 const password = "drawn-at-random";
 
-test("with a secret password, only who has signed in changes accounts, and no answer holds the password", async (t) => {
+test("a password-protected demo lets only signed-in users switch accounts, and never reveals the password", async (t) => {
   const box = createServer(async (request, response) => {
     if (request.url === "/admin")
       return void response.writeHead(200, { "content-type": "text/html" }).end("<body></body>");

@@ -44,7 +44,7 @@ test("every booklet reads from 1 to its last page, and costs the sides that it h
   }
 });
 
-test("a side has colour where one of its two pages has", () => {
+test("a booklet side counts as colour if either of its two pages has colour", () => {
   const sides = impressionsOfCopy(facts("aaaaAaaa"), asBooklet({ ...plainTicket, pageRanges: [[2, 6]] }));
   assert.deepEqual(
     sides.map(({ color }) => color),
@@ -53,7 +53,7 @@ test("a side has colour where one of its two pages has", () => {
   );
 });
 
-test("asking for another layout unfolds it", () => {
+test("choosing another layout turns booklet printing off", () => {
   const booklet = asBooklet({ ...plainTicket, copies: 3 });
   assert.ok(isBooklet(booklet));
   assert.ok(!isBooklet({ ...booklet, sides: "one-sided" }));

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { addDays, firstDayOfNextSpan, firstDayOfSpan, spans } from "../../../daemon/domain/calendar.ts";
 
-test("each span ends where the next one begins, in leap years, too", () => {
+test("calendar periods follow each other without gaps, also in leap years", () => {
   for (const span of spans) {
     let first = firstDayOfSpan(span, "2027-09-01");
     for (let date = first; date < "2032-10-01"; date = addDays(date, 1)) {

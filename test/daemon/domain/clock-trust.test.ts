@@ -19,7 +19,7 @@ const anchor: ClockAnchor = { ...reading, by: "network" };
 const facts = { reading, synchronised: false, chip: false };
 const readingAfter = (ms: number, stepMs = 0) => ({ now: noon + ms + stepMs, up: reading.up + ms });
 
-test("nobody vouched since the machine started: not trusted; a time server, or somebody, makes it so", () => {
+test("after boot the clock is untrusted until a time server or a person confirms it", () => {
   assert.deepEqual(judgeClock(facts), { trusted: false, why: "unset" });
   assert.deepEqual(judgeClock({ ...facts, synchronised: true }), { trusted: true, by: "network", anchor });
   assert.deepEqual(judgeClock({ ...facts, anchor: { ...reading, by: "person" } }), {
@@ -29,13 +29,13 @@ test("nobody vouched since the machine started: not trusted; a time server, or s
   });
 });
 
-test("once right it stays right while both clocks go on alike, for months, also without a server", () => {
+test("a trusted clock stays trusted for months without a time server, unless it jumps", () => {
   for (const ms of [0, 1, day, 200 * day])
     assert.equal(judgeClock({ ...facts, anchor, reading: readingAfter(ms) }).trusted, true);
   assert.equal(judgeClock({ ...facts, anchor, reading: readingAfter(day, clockToleranceMs) }).trusted, true);
 });
 
-test("a step of a day either way is seen, with its size, and a time server's word mends it", () => {
+test("a clock jump of a day is detected and measured, and a time server restores trust", () => {
   for (const step of [day, -day, clockToleranceMs + 1, -clockToleranceMs - 1]) {
     const stepped = { ...facts, anchor, reading: readingAfter(60_000, step) };
     assert.deepEqual(judgeClock(stepped), { trusted: false, why: "stepped", byMs: step });
@@ -43,7 +43,7 @@ test("a step of a day either way is seen, with its size, and a time server's wor
   }
 });
 
-test("a battery clock is believed where it was seen right before and does not show the past, nor years later", () => {
+test("a hardware clock that was right before is trusted unless it jumps back or years ahead", () => {
   const dark = { ...facts, chip: true, last: noon - 3 * day };
   assert.equal(judgeClock(dark).trusted, true);
   assert.deepEqual(judgeClock({ ...dark, last: undefined } as never), { trusted: false, why: "unset" });
@@ -52,7 +52,7 @@ test("a battery clock is believed where it was seen right before and does not sh
   assert.equal(judgeClock({ ...dark, last: noon - 500 * day }).trusted, false);
 });
 
-test("a period never goes back, and goes on only by a clock that is trusted, whatever the clocks do", () => {
+test("an accounting period never goes back, and advances only with a trusted clock", () => {
   const steps = fc.array(
     fc.record({
       ms: fc.nat(3 * day),
@@ -82,7 +82,7 @@ test("a period never goes back, and goes on only by a clock that is trusted, wha
   );
 });
 
-test("age deletes nothing by a clock that was set, or that jumped over a year while the box was off", () => {
+test("old data is not deleted after the clock was changed or jumped by over a year", () => {
   const day = 24 * 60 * 60_000;
   const last = 1_750_000_000_000;
   const unset = { trusted: false, why: "unset" } as const;

@@ -48,7 +48,7 @@ function planConversion(...args: Parameters<typeof ask>): {
   return { ...way, making: way.making };
 }
 
-test("a printer that can do it is asked to, and gets what came", () => {
+test("a printer that supports the requested options gets the document unconverted", () => {
   const ticket: Ticket = {
     ...plainTicket,
     copies: 3,
@@ -60,7 +60,7 @@ test("a printer that can do it is asked to, and gets what came", () => {
   assert.deepEqual(ask(ticket, all), { ticket, told: ticket, format: "application/pdf" });
 });
 
-test("a printer without PDF gets the first it takes of what is made here; paper and sides stay its own", () => {
+test("a printer without PDF gets the first format that it supports, and handles paper and duplex itself", () => {
   const { making, told, ticket } = planConversion(
     { copies: 2, sides: "two-sided-long-edge", pageRanges: [[2, 3]] },
     pwgOnly,
@@ -82,7 +82,7 @@ test("a printer without PDF gets the first it takes of what is made here; paper 
   );
 });
 
-test("what only printers can draw goes to one that does, or nowhere", () => {
+test("a format that the box cannot convert goes only to a printer that supports it", () => {
   const facts = pages("aa", { estimated: true });
   const of = (capabilities: Capabilities, ticket: Partial<Ticket> = {}) =>
     planPrint({ ...plainTicket, ...ticket }, facts, "application/vnd.hp-PCL", capabilities, gs);
@@ -92,7 +92,7 @@ test("what only printers can draw goes to one that does, or nowhere", () => {
   assert.deepEqual(of({ ...old, pageRanges: false }, { pageRanges: [[1, 1]] }), { lacks: ["page-ranges"] });
 });
 
-test("grey that the printer cannot be told is made, priced and never told twice", () => {
+test("the box converts to greyscale, and prices it so, if the printer has no such option", () => {
   const deaf: Capabilities = { ...all, colorModes: ["auto", "color"] };
   const { making, told, ticket } = planConversion({ color: "monochrome" }, deaf);
   assert.deepEqual(
@@ -101,7 +101,7 @@ test("grey that the printer cannot be told is made, priced and never told twice"
   );
 });
 
-test("several pages on a side are laid out here only for a printer that cannot, and counted as they come out", () => {
+test("the box lays out n-up pages only if the printer cannot, and counts the printed sides", () => {
   const own = planConversion({ numberUp: 2 }, { ...all, formats: ["application/postscript"] }).making;
   assert.deepEqual(
     [own.layout, own.impressions],
@@ -126,7 +126,7 @@ test("several pages on a side are laid out here only for a printer that cannot, 
   ]);
 });
 
-test("slides, and pages of several sizes, share a sheet that the printer has, and are paid for as that", () => {
+test("n-up slides and mixed page sizes are printed and priced on paper that the printer has", () => {
   const a4 = "iso_a4_210x297mm";
   const a3 = "iso_a3_297x420mm";
   const both: Capabilities = { ...all, media: [a4, a3] };
@@ -175,7 +175,7 @@ test("slides, and pages of several sizes, share a sheet that the printer has, an
   assert.deepEqual(laid("ab", raster, {}), [undefined, undefined, undefined], "each on its own paper");
 });
 
-test("a print server gets the pages that were chosen, and lays them out: it would choose among the sides", () => {
+test("the box selects the page ranges before a print server lays them out n-up", () => {
   const server: Capabilities = { ...all, passesOn: true };
   const { making, told } = planConversion({ numberUp: 2, pageRanges: [[3, 4]] }, server, pages("aaaaaaaa"));
   assert.deepEqual([making.pageRanges, making.layout, making.impressions], [[[3, 4]], undefined, 2]);
@@ -184,7 +184,7 @@ test("a print server gets the pages that were chosen, and lays them out: it woul
     assert.ok(!("making" in ask(ticket, server, pages("aaaaaaaa"))));
 });
 
-test("copies follow each other in the document only where each begins on a new sheet by itself", () => {
+test("copies are concatenated into one document only if each starts on a new sheet", () => {
   const single: Capabilities = { ...all, copies: 1 };
   const { making, told } = planConversion({ copies: 3 }, single);
   assert.deepEqual([making.copies, making.impressions, told.copies], [3, 9, 1]);
@@ -221,7 +221,7 @@ test("copies follow each other in the document only where each begins on a new s
   );
 });
 
-test("without an engine, and for what no document can make up for, the printer lacks what it lacks", () => {
+test("an option stays unsupported if there is no converter or conversion cannot emulate it", () => {
   assert.deepEqual(ask({}, pwgOnly, undefined, []), { lacks: ["document-format"] });
   assert.deepEqual(ask({}, { ...all, formats: ["image/x-strange"] }), { lacks: ["document-format"] });
   assert.deepEqual(ask({ sides: "two-sided-long-edge" }, { ...pwgOnly, duplex: false }), {
@@ -232,7 +232,7 @@ test("without an engine, and for what no document can make up for, the printer l
   assert.deepEqual(ask({ finishing: "staple" }, pwgOnly), { lacks: ["finishings"] });
 });
 
-test("rasters are as fine as text needs, or as the printer can", () => {
+test("the raster resolution is high enough for text, within the printer's limits", () => {
   const dpi = (...capabilities: number[]) =>
     planConversion(
       {},
@@ -244,7 +244,7 @@ test("rasters are as fine as text needs, or as the printer can", () => {
   );
 });
 
-test("a picture becomes a PDF without Ghostscript, and brings its own copies and sides with it", () => {
+test("an image is converted to PDF without Ghostscript, keeping its copies and duplex options", () => {
   const facts = pages("aa", { copiesInside: 2, sidesInside: "two-sided-long-edge" });
   const way = (
     capabilities: Capabilities,

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { defined } from "../../../daemon/domain/defined.ts";
 
-test("fields that are undefined are absent; empty, zero, false and null stay", () => {
+test("`defined` drops undefined fields and keeps empty, zero, false and null values", () => {
   const printer: string | undefined = undefined;
   assert.deepEqual(Object.keys(defined({ printer, title: "", pages: 0, color: false, owner: null })), [
     "title",

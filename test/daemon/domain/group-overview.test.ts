@@ -58,7 +58,7 @@ const clubLoses = {
   never: true,
 };
 
-test("each group has one card under its first parent, whatever its spelling, and everybody comes last", () => {
+test("the group overview shows each group once under its first parent, and Everybody last", () => {
   const units = [...school.units, group("10e", "Élèves", "Club"), { ...group("Old"), closed: true } as const];
   assert.deepEqual(
     cardsOf({ units, quotas: [quota("constructor", 1)] }).map(({ name, depth, people }) => [
@@ -77,12 +77,12 @@ test("each group has one card under its first parent, whatever its spelling, and
   );
 });
 
-test("a never wins over another group's yes, and the card that loses says for how many people", () => {
+test("a group's ban overrides another group's permission, and the overview counts those affected", () => {
   const rights = { "6E": color("never"), club: color(true) };
   assert.deepEqual(disagreementsOf({ rights }), [{ ...clubLoses, freesOnlyThem: true }]);
 });
 
-test("a never is not offered for lifting where that would free other people, or not these", () => {
+test("the overview offers to lift a ban only if that frees exactly the people concerned", () => {
   const rights = { "6e": color("never"), Club: color(true) };
   assert.deepEqual(disagreementsOf({ rights: { ...rights, Élèves: color(true) } }), [clubLoses]);
   assert.deepEqual(disagreementsOf({ rights: { ...rights, "*": { all: { fax: false } } } }), [clubLoses]);
@@ -93,7 +93,7 @@ test("a never is not offered for lifting where that would free other people, or 
   );
 });
 
-test("an exception inside a group is no disagreement, but a no that the outer group overrules is one", () => {
+test("a subgroup's exception is no conflict, but a denial that its parent overrules is one", () => {
   assert.deepEqual(disagreementsOf({ rights: { Élèves: color(true), "6e": color("never") } }), []);
   assert.deepEqual(disagreementsOf({ rights: { Élèves: color(false), Club: color(true) } }), []);
   assert.deepEqual(disagreementsOf({ rights: { Élèves: color(true), "6e": color(false) } }), [
@@ -101,14 +101,14 @@ test("an exception inside a group is no disagreement, but a no that the outer gr
   ]);
 });
 
-test("rights for particular printers disagree only where they meet at a printer", () => {
+test("per-printer rights conflict only if they share a printer", () => {
   const never = { all: {}, printerGroups: { Library: color("never").all } };
   const yesAt = (printer: string) => ({ all: {}, printers: { [printer]: color(true).all } });
   assert.deepEqual(disagreementsOf({ rights: { "6e": never, Club: yesAt("hall") } }), []);
   assert.deepEqual(disagreementsOf({ rights: { "6e": never, Club: yesAt("cdi") } }), [clubLoses]);
 });
 
-test("the quota that is named as the winner is the one that a release uses", () => {
+test("the group overview shows the same winning quota that a release uses", () => {
   const offered = { offered: { beyond: "refuse" } } as const;
   for (const quotas of [
     [quota("6e", 100), quota("Club", 200)],
@@ -122,7 +122,7 @@ test("the quota that is named as the winner is the one that a release uses", () 
   assert.deepEqual(disagreementsOf({ quotas: [quota("6e", 100), quota("Club", 100)] }), []);
 });
 
-test("the more generous payer and the lower price win", () => {
+test("between two groups, the more generous payer and the lower price apply", () => {
   const payers = [
     { owner: { kind: "group", name: "6e" }, pays: "credit" },
     { owner: { kind: "group", name: "Club" }, pays: "establishment" },
@@ -142,7 +142,7 @@ test("the more generous payer and the lower price win", () => {
   ]);
 });
 
-test("a card lists the rules that are on and name its group, and everybody those that name nobody", () => {
+test("the overview lists active rules under their groups, and general rules under Everybody", () => {
   const action = { do: "black" } as const;
   const rules = [
     { id: "club", when: { groups: ["club", "Club"] }, action },
@@ -157,7 +157,7 @@ test("a card lists the rules that are on and name its group, and everybody those
   );
 });
 
-test("a group cannot print only if none of its people can, and inner groups do not repeat it", () => {
+test("a group is flagged as unable to print only if no member can, and subgroups do not repeat it", () => {
   const blocked = (cohorts: Cohort[]) =>
     cardsOf({ cohorts }).flatMap(({ name, obstacle }) => (obstacle ? [`${name} ${obstacle}`] : []));
   const sixth = cohort(54, ["6e", "Élèves"], "credit");
@@ -166,7 +166,7 @@ test("a group cannot print only if none of its people can, and inner groups do n
   assert.deepEqual(blocked([sixth]), ["Élèves credit", "* credit"]);
 });
 
-test("of 100,000 different people in 1,000 groups, only one for each group is checked if they can print", () => {
+test("with 100,000 people in 1,000 groups, the overview checks one person per group that can print", () => {
   let checks = 0;
   const findObstacle = (): undefined => void checks++;
   const cohorts = Array.from({ length: 100_000 }, (_, n) => ({

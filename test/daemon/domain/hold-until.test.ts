@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { type HoldPeriod, holdPeriods, isInHoldPeriod } from "../../../daemon/domain/hold-until.ts";
 import { localHourAndWeekday } from "../../../daemon/runtime/clock.ts";
 
-test("each holds for its hours, the night and the weekend across midnight", () => {
+test("each job-hold-until period covers its hours, including those across midnight", () => {
   const of = (period: HoldPeriod, weekday = 3): string =>
     Array.from({ length: 24 }, (_, hour) => (isInHoldPeriod(period, hour, weekday) ? "x" : ".")).join("");
   assert.deepEqual(Object.fromEntries(holdPeriods.map((period) => [period, of(period)])), {
@@ -21,7 +21,7 @@ test("each holds for its hours, the night and the weekend across midnight", () =
   );
 });
 
-test("by the clock of the place, midnight being 0", () => {
+test("job-hold-until uses the site's time zone, with midnight as hour 0", () => {
   const at = Date.UTC(2026, 11, 19, 23, 30); // a Saturday
   assert.deepEqual(localHourAndWeekday(at, "UTC"), { hour: 23, weekday: 6 });
   assert.deepEqual(localHourAndWeekday(at, "Europe/Paris"), { hour: 0, weekday: 0 });

@@ -19,14 +19,14 @@ test("each person's scans go below their own home folder", () => {
   });
 });
 
-test("a home folder that is none, or lies on a server that is not listed, gets nothing", () => {
+test("no scan goes to an invalid home folder or to one on an unlisted server", () => {
   for (const home of ["", "/home/ada", "C:\\Users\\ada", "\\\\pupils\\classes\\..\\ben", "\\\\pupils\\a;b"])
     assert.equal(find(home), "folder-no-home", home);
   for (const home of ["\\\\elsewhere\\ada", "//pupils:4450/ada"])
     assert.equal(find(home), "folder-other-server", home);
 });
 
-test("{home} begins a path, and nothing leads out of it", () => {
+test("{home} must start a scan path, and the path cannot escape the home folder", () => {
   assert.deepEqual(["{home}", "{home}/Scans", "{home}x", "{home}/../x"].map(isScanPath), [
     true,
     true,

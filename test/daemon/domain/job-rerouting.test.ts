@@ -8,7 +8,7 @@ import type { Quote } from "../../../daemon/domain/price.ts";
 const buildJob = (fields: object): Job => ({ ticket: {}, ...fields }) as Job;
 const buildQuote = (...becomes: string[]): Quote => ({ ruled: { becomes } }) as unknown as Quote;
 
-test("every kind of protection keeps a job", () => {
+test("a job with any kind of protection cannot be rerouted to another printer", () => {
   for (const fields of [
     { pin: "hash" },
     { confidential: true },
@@ -23,12 +23,12 @@ test("every kind of protection keeps a job", () => {
   assert.equal(findJobObstacle(buildJob({}), {}), undefined);
 });
 
-test("a rest goes only from a proven page", () => {
+test("the remainder of a stopped job is rerouted only if its first page is known for certain", () => {
   assert.equal(findJobObstacle(buildJob({ rest: {} }), {}), "may-print-twice");
   assert.equal(findJobObstacle(buildJob({ rest: { certain: true } }), {}), undefined);
 });
 
-test("a job keeps its payer and its watermark", () => {
+test("a job is not rerouted if that would change its payer or watermark", () => {
   assert.equal(findChangedTerms({ purse: "establishment" }, {}), "different");
   assert.equal(findChangedTerms(buildQuote("watermark"), buildQuote()), "different");
   assert.equal(findChangedTerms(buildQuote("watermark"), buildQuote("watermark")), undefined);

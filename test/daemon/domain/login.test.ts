@@ -29,7 +29,7 @@ test("a login is found in every spelling that systems give it", () => {
   assert.equal(resolveLogin("SCHOOL\\rene\u0301e"), "renée", "as macOS sends it");
 });
 
-test("the whole name comes first, and an exact spelling before one without capitals", () => {
+test("login lookup prefers the full name, and an exact match over a case-insensitive one", () => {
   assert.deepEqual(
     [resolveLogin("luc@lycee.example"), resolveLogin("luc@school.example")],
     ["luc@lycee.example", "luc"],
@@ -40,7 +40,7 @@ test("the whole name comes first, and an exact spelling before one without capit
   );
 });
 
-test("with named domains only their people are known", () => {
+test("when domains are configured, logins from other domains are not recognised", () => {
   const domains = ["SCHOOL", "school.example"];
   assert.equal(resolveLogin("school\\amelie", domains), "amelie");
   assert.equal(resolveLogin("amelie@School.example", domains), "amelie");
@@ -53,7 +53,7 @@ test("with named domains only their people are known", () => {
   );
 });
 
-test("what names nobody is nobody", () => {
+test("a name that matches no login resolves to no user", () => {
   for (const typed of [
     "",
     " ",
@@ -68,7 +68,7 @@ test("what names nobody is nobody", () => {
     assert.equal(resolveLogin(typed), undefined, typed);
 });
 
-test("logins hold what systems allow in account names, and nothing that separates them from other things", () => {
+test("logins allow the usual characters of account names, but no separators", () => {
   for (const login of ["a", "o'hare", "rené", "jean-luc.p_2", "7b", "李雷", "r&d", "x".repeat(64)])
     assert.ok(isLogin(login), login);
   for (const login of [

@@ -288,7 +288,7 @@ for (const [story, evidence, expected, counting, verdict] of lines) {
   });
 }
 
-test("whatever a printer says, nobody pays for more than was set aside, nor for less than nothing", () => {
+test("whatever a printer reports, the charge is between zero and the reserved amount", () => {
   const anyEvidence = fc.record({
     source: fc.constantFrom("ipp" as const, "paper-log" as const),
     final: fc.constantFrom("completed" as const, "aborted" as const, "canceled" as const, "unknown" as const),

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { formatPageRanges, parseRanges } from "../../../daemon/domain/page-ranges.ts";
 
-test("single pages, ranges, open ends, and nothing for all", () => {
+test("page ranges accept single pages, ranges and open ends, and empty means all", () => {
   const taken: [string, [number, number][]][] = [
     ["", []],
     [" 3 ", [[3, 3]]],
@@ -22,7 +22,7 @@ test("single pages, ranges, open ends, and nothing for all", () => {
   for (const [text, ranges] of taken) assert.deepEqual(parseRanges(text), ranges, text);
 });
 
-test("what is no list of pages is refused, however long", () => {
+test("invalid page ranges are refused, however long the input", () => {
   for (const text of [
     "0",
     "3-1",
@@ -38,6 +38,6 @@ test("what is no list of pages is refused, however long", () => {
     assert.equal(parseRanges(text), undefined, text.slice(0, 20));
 });
 
-test("it is shown as it was meant", () => {
+test("parsed page ranges are formatted back as text", () => {
   for (const text of ["", "3", "1-3, 5, 8-"]) assert.equal(formatPageRanges(parseRanges(text)), text);
 });

@@ -80,7 +80,7 @@ for (const [what, facts, has, media, expectedPaper, price] of table) {
   });
 }
 
-test("without an engine the printer is told the paper, and makes the page fit itself", () => {
+test("without a converter the printer is sent the paper size and scales the page itself", () => {
   assert.deepEqual(planPrint(plainTicket, pages("l"), "application/pdf", withMedia(a4)), {
     ticket: { ...plainTicket, media: a4 },
     told: { ...plainTicket, media: a4 },
@@ -88,7 +88,7 @@ test("without an engine the printer is told the paper, and makes the page fit it
   });
 });
 
-test("a size is known by its measures, either way round, and larger paper never costs less", () => {
+test("paper sizes are recognised in either orientation, and larger paper never costs less", () => {
   assert.deepEqual(
     [
       sizeClass(1684, 2384),

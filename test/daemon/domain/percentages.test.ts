@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { toPercentages } from "../../../daemon/domain/percentages.ts";
 import { fc } from "../../runner/properties.ts";
 
-test("eight copies and ninety-two prints are 8 % and 92 %, and nothing is nothing", () => {
+test("8 copies and 92 prints give 8 % and 92 %, and no usage gives no shares", () => {
   assert.deepEqual(toPercentages([8, 92, 0, 0]), [8, 92, 0, 0]);
   assert.deepEqual(toPercentages([1, 1, 1]), [34, 33, 33]);
   assert.deepEqual(toPercentages([1, 999]), [0, 100]);
@@ -12,7 +12,7 @@ test("eight copies and ninety-two prints are 8 % and 92 %, and nothing is nothin
   assert.deepEqual(toPercentages([]), []);
 });
 
-test("they sum to 100, each is the exact share rounded up or down, and more is never told as less", () => {
+test("rounded percentages sum to 100, stay within one point and keep their order", () => {
   fc.assert(
     fc.property(fc.array(fc.nat(1_000_000), { minLength: 1, maxLength: 6 }), (counts) => {
       const whole = counts.reduce((sum, count) => sum + count, 0);

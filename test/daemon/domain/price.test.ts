@@ -48,7 +48,7 @@ test("five colour at 0.50 and five black at 0.20 are exactly 3.50", () => {
   );
 });
 
-test("a price that somebody mistyped by millions is an amount for any job, and stops nobody's list", () => {
+test("an absurdly high price still gives a valid amount for any job", () => {
   const absurd = {
     ...profile("1000000000", "1000000000", { a3: 100_000 }),
     sheet: money(1e13),
@@ -83,7 +83,7 @@ test("black and white turns every impression black; duplex halves the sheets, no
   );
 });
 
-test("sides and sheets: one page in colour is exactly 0.1000, two on one sheet 0.1950", () => {
+test("side and sheet prices add up: one colour page costs 0.1000, two on one sheet 0.1950", () => {
   const prices = { ...profile("0.02", "0.0950"), sheet: money(50) };
   const [one, two] = [pages("c"), pages("c", "c")].map((facts) =>
     quoteDocument(facts, { ...plainTicket, sides: "two-sided-long-edge" }, prices),
@@ -105,7 +105,7 @@ test("sides and sheets: one page in colour is exactly 0.1000, two on one sheet 0
   );
 });
 
-test("ten per cent less on both sides, and not for a page that stands alone", () => {
+test("a 10 % duplex discount does not apply to a page alone on its sheet", () => {
   const prices = { ...profile("0.05", "0.20", { a3: 2000 }), duplex: 900 };
   const total = (facts: PackedFacts, sides: Ticket["sides"]) =>
     quoteDocument(facts, { ...plainTicket, sides }, prices).total;
@@ -114,7 +114,7 @@ test("ten per cent less on both sides, and not for a page that stands alone", ()
   assert.equal(total(pages("k"), "two-sided-long-edge"), parseMoney("0.05"));
 });
 
-test("a price for later takes the place of the one before at its moment, and takes nothing from it", () => {
+test("a scheduled price fully replaces the previous one at its start time", () => {
   const now = { ...profile("0.05", "0.20"), duplex: 900 };
   const dated = { ...now, next: { mono: money(600), color: money(2500), sizes: {}, from: 1_000 } };
   assert.deepEqual(pricesAt(dated, 999), now);
@@ -148,7 +148,7 @@ test("ten pages cost a student 0.50, staff 0.25 and a visitor 1.00, each with a 
   );
 });
 
-test("each copy that is stapled or punched costs that once; a copy that is not whole, or a single sheet, is not stapled", () => {
+test("stapling and punching are charged per copy, and partial or one-sheet copies are not stapled", () => {
   const prices = { ...profile("0.05", "0.20"), finishing: money(200) };
   const finished = (kinds: string, ticket: Partial<Ticket>) =>
     quoteDocument(pages(...kinds), { ...plainTicket, ...ticket }, prices);
@@ -200,7 +200,7 @@ test("only the pages asked for are priced", () => {
   assert.deepEqual([priced.impressions, priced.total], [2, 1000]);
 });
 
-test("ranges count each page once, whatever their order, and a count without the pages is the same", () => {
+test("overlapping or unordered page ranges count each page once", () => {
   const facts = pages(..."ckkckckkkkc");
   const range = fc.tuple(fc.integer({ min: -2, max: 14 }), fc.integer({ min: -2, max: 14 }));
   fc.assert(
@@ -218,7 +218,7 @@ test("ranges count each page once, whatever their order, and a count without the
   );
 });
 
-test("500 thick books in 200 ranges each are counted and priced before anybody notices", () => {
+test("500 long documents with 200 page ranges each are priced quickly", () => {
   const pageRanges = Array.from({ length: 200 }, (_, i) => [i * 100 + 1, i * 100 + 100] as const);
   const books = Array.from({ length: 500 }, () =>
     packFacts({ pages: Array(20_000).fill({ color: false, size: "a4" }), copiesInside: 1, engine: "" }),
@@ -237,7 +237,7 @@ test("500 thick books in 200 ranges each are counted and priced before anybody n
   assert.ok(listed < 1_500 && priced < 1_500, `listed in ${listed} ms, priced again in ${priced} ms`);
 });
 
-test("a share is rounded half up, once", () => {
+test("a percentage of a price is rounded half up, once", () => {
   assert.equal(applyPermille(money(195), 500), 98);
   assert.equal(applyPermille(money(-195), 500), -97);
   assert.equal(applyPermille(money(1), 499), 0);
@@ -282,7 +282,7 @@ const anyProfile = fc.record(anyPrices).map(({ mono, color, a3, duplex, sheet, f
   finishing: money(finishing),
 }));
 
-test("a group pays its share of what everybody pays, rounded once, whatever comes out", () => {
+test("a group pays its percentage of the standard price, rounded once, also for partial prints", () => {
   fc.assert(
     fc.property(
       anyFacts,

@@ -90,14 +90,14 @@ const table: readonly [string, Partial<Ticket>, DocumentFormat, Capabilities | u
   ],
 ];
 for (const [what, ticket, format, capabilities, lacks] of table) {
-  test(`${what}: lacks ${lacks.join(", ") || "nothing"}`, () =>
+  test(`${what}: the printer lacks ${lacks.join(", ") || "nothing"}`, () =>
     assert.deepEqual(listUnsupportedFeatures({ ...plainTicket, ...ticket }, format, capabilities), lacks));
 }
 
 const factsOfPages = (pages: string): PackedFacts => ({ pages, copiesInside: 1, engine: "test" });
 const a4: Ticket = { ...plainTicket, media: "iso_a4_210x297mm" };
 
-test("a medium a printer does not announce is left away where the pages have that size, and lacking where it would change the price", () => {
+test("a paper size that the printer does not list is omitted, or unsupported if it affects the price", () => {
   assert.deepEqual(adaptTicketToPrinter(a4, factsOfPages("aaA"), old), plainTicket);
   assert.deepEqual(adaptTicketToPrinter(a4, factsOfPages("ab"), old), a4);
   assert.deepEqual(adaptTicketToPrinter({ ...a4, pageRanges: [[1, 1]] }, factsOfPages("ab"), old), {
@@ -107,7 +107,7 @@ test("a medium a printer does not announce is left away where the pages have tha
   assert.deepEqual(adaptTicketToPrinter(a4, factsOfPages("ab"), everything), a4);
 });
 
-test("a printer without A3 prints A3 pages on what it has, and is paid for that; A3 asked for by name is lacking there", () => {
+test("a printer without A3 prints and charges A3 pages on its own paper, unless A3 was requested", () => {
   const a3 = { ...plainTicket, media: "iso_a3_297x420mm" };
   const letter = { ...old, media: ["na_letter_8.5x11in"] };
   const large = { ...old, media: ["iso_a4_210x297mm", "jis_b4_257x364mm", "iso_a3_297x420mm"] };
@@ -130,7 +130,7 @@ test("a printer without A3 prints A3 pages on what it has, and is paid for that;
   assert.deepEqual(adaptTicketToPrinter(a3, factsOfPages("bb"), old), plainTicket);
 });
 
-test("of A4 and Letter a printer is told the one that lies in it, and of other paper what was asked", () => {
+test("A4 and Letter are swapped for whichever is loaded, and other sizes are sent as requested", () => {
   const letter = "na_letter_8.5x11in";
   const a3 = "iso_a3_297x420mm";
   const stocked = { ...everything, media: [a4.media ?? "", letter, a3], mediaReady: [a4.media ?? ""] };
@@ -149,7 +149,7 @@ test("of A4 and Letter a printer is told the one that lies in it, and of other p
   assert.equal(mediaFor(a3, "aa"), a3);
 });
 
-test("a printer without colour is told black, unless colour was asked for by name", () => {
+test("a monochrome printer prints in black unless colour was explicitly requested", () => {
   assert.equal(adaptTicketToPrinter(plainTicket, factsOfPages("A"), mono).color, "monochrome");
   assert.equal(
     adaptTicketToPrinter({ ...plainTicket, color: "color" }, factsOfPages("A"), mono).color,
@@ -163,7 +163,7 @@ test("a printer without colour is told black, unless colour was asked for by nam
   assert.equal(adaptTicketToPrinter(plainTicket, factsOfPages("A"), old).color, "auto");
 });
 
-test("both sides of a single page are one; more pages need a printer that turns them over", () => {
+test("duplex needs a duplex printer only for more than one page", () => {
   const ticket = { ...plainTicket, sides: "two-sided-long-edge" } as const;
   const simplex = { ...everything, duplex: false };
   const sides = ["a", "aa"].map((pages) => adaptTicketToPrinter(ticket, factsOfPages(pages), simplex).sides);

@@ -16,7 +16,7 @@ function getsIn(named: string, claims: Record<string, string> = {}, settings: ob
   return findOutsiderSign(provider as IdentityProvider, { named, facts, issuer }) === undefined;
 }
 
-test("a name gets in with the service's domain, or with one that was added", () => {
+test("single sign-on accepts names in the provider's domain or in an added domain", () => {
   assert.ok(getsIn("Amelie@SCHOOL.example"));
   for (const domain of [
     "other.example",
@@ -29,7 +29,7 @@ test("a name gets in with the service's domain, or with one that was added", () 
   assert.ok(getsIn("leo@other.example", {}, { fence: "off" }));
 });
 
-test("a bare login is judged by what else the provider says", () => {
+test("a login without a domain is checked against the provider's other claims", () => {
   assert.ok(getsIn("amelie"));
   assert.ok(!getsIn("amelie", { email: "amelie@other.example" }));
   assert.ok(getsIn("amelie", { eduPersonPrincipalName: amelie, mail: "amelie@home.example" }));
@@ -37,13 +37,13 @@ test("a bare login is judged by what else the provider says", () => {
   assert.ok(getsIn("amelie", { mail: amelie }, { domain: "pupils" }), "this domain names a directory");
 });
 
-test("a private Google account with the school's address stays out", () => {
+test("a private Google account cannot sign in, even with a school address", () => {
   assert.ok(getsIn(amelie, { hd: "school.example" }, google));
   assert.ok(!getsIn(amelie, {}, google));
   assert.ok(!getsIn(amelie, { hd: "other.example" }));
 });
 
-test("Microsoft's guests and other tenants stay out, whatever they are called", () => {
+test("Microsoft guests and users of other tenants cannot sign in, whatever their names", () => {
   assert.ok(getsIn(amelie, { tid: tenant, acct: "0", idp: `https://sts.windows.net/${tenant}/` }));
   for (const claims of [
     { tid: otherTenant },

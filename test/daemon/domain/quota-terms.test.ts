@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { immediateTerms, type Quota } from "../../../daemon/domain/quota.ts";
 
-test("a limit of sides that follows one of sheets and a time without any does not count sheets", () => {
+test("a quota changed from sheets to unlimited and then to sides no longer counts sheets", () => {
   const monthly = { owner: { kind: "group", name: "pupils" }, span: "month", zone: "UTC" } as const;
   const change = (before: Quota | undefined, after: Quota): Quota => ({
     ...after,

@@ -86,7 +86,7 @@ test("the box makes the copies of a raster, unless the printer announces them fo
   );
 });
 
-test("copies that would share a sheet or a staple are left to a job each", () => {
+test("raster copies that would share a sheet or a staple are sent as separate jobs", () => {
   assert.deepEqual(copiesIn(plan({ copies: 3, sides: longEdge }, document(3), pdf)), [1, 3]);
   assert.deepEqual(copiesIn(plan({ copies: 3, finishing: "staple" }, document(2), pdf)), [1, 3]);
   const single = plan({ copies: 30, sides: longEdge }, document(1), pdf);
@@ -111,7 +111,7 @@ test("uncollated copies are made sheet by sheet, or refused where only a job for
   });
 });
 
-test("a phone's raster goes as it came where it fits, and is rewritten without Ghostscript where it does not", () => {
+test("a phone's raster is passed through if the printer supports it, else rewritten without Ghostscript", () => {
   const rewritten = (ticket: Partial<Ticket>, facts: PackedFacts, printer: Partial<Capabilities> = {}) => {
     const { making } = plan(ticket, facts, urf, printer, ["rasters"]);
     if (making) assert.deepEqual(listRequiredEngines(making, urf), ["rasters"]);
@@ -139,7 +139,7 @@ test("a phone's raster goes as it came where it fits, and is rewritten without G
   assert.equal(rewritten({}, document(2))?.target, urf, "an older record does not say how it was drawn");
 });
 
-test("a printer gets the raster that it describes, in a type that it names", () => {
+test("a printer gets a raster in a format and type that it advertises", () => {
   const both = { formats: [pwg, urf], backs: { [urf]: "rotated" } } as const;
   const raster = { types: ["Sgray_8", "Srgb_8"], dpi: [360] };
   assert.equal(plan({}, document(2), pdf, both).format, urf);
@@ -158,7 +158,7 @@ test("a printer gets the raster that it describes, in a type that it names", () 
   assert.equal(plan({ sides: longEdge }, document(2), pdf, oneSidedPdf).format, urf);
 });
 
-test("copies that a client has drawn, or written into the headers, are not made again", () => {
+test("copies that the client already put into a raster are not multiplied again", () => {
   const copies = (requested: number, facts: PackedFacts): number =>
     mergeDocumentSettings({ ...plainTicket, copies: requested }, urf, facts).ticket.copies;
   assert.deepEqual(
@@ -169,7 +169,7 @@ test("copies that a client has drawn, or written into the headers, are not made 
   assert.equal(copies(2, { ...rasterFacts({ copies: 2, repeats: 2 }), copiesInside: 2 }), 2);
 });
 
-test("a printer whose calibration saw no second copy is asked for none", () => {
+test("a printer that ignored the copy count in calibration is not asked to make copies", () => {
   const copiesAfter = (more: object): number[] => {
     const evidence = { perCopy: false, countsBlankBacks: false, calibratedAt: 1, ...more };
     return copiesIn(

@@ -35,7 +35,7 @@ test("one amount is read in every way that people write it", () => {
     for (const text of texts) assert.deepEqual(readTypedAmount(text), { amount }, text);
 });
 
-test("what could be a thousand or one is neither, and both ways to type it are told", () => {
+test("an amount that could mean 1 or 1000 is refused, with both spellings suggested", () => {
   for (const text of ["1,000", "1.000", "1,000 €"]) {
     assert.deepEqual(readTypedAmount(text), { either: [10_000, 10_000_000] }, text);
     assert.deepEqual(disambiguateAmount("en", text), { one: "1.00", other: "1000" });
@@ -46,7 +46,7 @@ test("what could be a thousand or one is neither, and both ways to type it are t
   assert.equal(disambiguateAmount("en", "5"), undefined);
 });
 
-test("what is no amount is nothing", () => {
+test("text that is not an amount is rejected", () => {
   for (const text of [
     "",
     "-",
@@ -67,7 +67,7 @@ test("what is no amount is nothing", () => {
     assert.equal(readTypedAmount(text), undefined, text);
 });
 
-test("what the box writes is read as the same amount", () => {
+test("a formatted amount parses back to the same value", () => {
   const amounts = fc.integer({ min: -9_999_999_999_999, max: 9_999_999_999_999 }).map(money);
   fc.assert(
     fc.property(amounts, fc.constantFrom("en", "fr"), (amount, language) => {

@@ -47,7 +47,7 @@ const counters = {
 };
 
 for (const [name, counts] of Object.entries(counters))
-  test(`a counter of ${name}: jobs leave nothing, and twenty pages in the same hour are twenty`, () => {
+  test(`with a counter of ${name}, known jobs are matched and twenty extra pages are reported`, () => {
     const rows = jobs.map(([sides, more], i) => row(day + i * minute + 10, sides, more));
     const moves = counts.map((pages, i) => move(day + i * minute, pages));
     const hour = (more: number) => [
@@ -66,13 +66,13 @@ for (const [name, counts] of Object.entries(counters))
     );
   });
 
-test("where nothing shows how the counter runs, the fewest pages are unexplained; an earlier day settles it", () => {
+test("an unknown counting method is assumed to leave the fewest unexplained pages, unless history shows it", () => {
   const rows = [row(day + 10, 10, { sheets: 5 }), row(2 * day + 10, 10, { sheets: 5 })];
   assert.deepEqual(pagesOf({ stretches: [move(2 * day, 25)] }, rows), [0, 15]);
   assert.deepEqual(pagesOf({ stretches: [move(day, 5), move(2 * day, 25)] }, rows), [0, 20]);
 });
 
-test("a counter that lags invents nothing, and a job from before the first look explains nothing", () => {
+test("a lagging counter causes no unexplained pages, and jobs before the first reading are ignored", () => {
   const rows = [row(day + 10, 10, { sheets: 5 })];
   const halves = [move(day, 5), move(day + minute, 5)];
   assert.deepEqual(
@@ -86,7 +86,7 @@ test("a counter that lags invents nothing, and a job from before the first look 
   );
 });
 
-test("copies and received faxes explain pages, also when booked the next day; scans and sent faxes do not", () => {
+test("copies and received faxes account for a printer's counter increase, but scans and sent faxes do not", () => {
   const rows = [
     row(day + 2 * minute, 6, { service: "copy", user: "ann", impressionsColor: 2 }),
     row(day + 3 * minute, 3, { service: "fax" }),
@@ -101,7 +101,7 @@ test("copies and received faxes explain pages, also when booked the next day; sc
   ]);
 });
 
-test("another box's cover sheet and the uncounted pages of a stopped job are explained", () => {
+test("another box's cover sheets and a stopped job's pages are not reported as unexplained", () => {
   const rows = [
     row(day + 1, 2, { coverSheetAt: "there" }),
     row(day + 2, 2, { coverSheetAt: box }),
@@ -111,7 +111,7 @@ test("another box's cover sheet and the uncounted pages of a stopped job are exp
   assert.deepEqual(pagesOf({ stretches: [move(day, 3 + 2 + 6 + 1 + 20)] }, rows), [20, 0]);
 });
 
-test("backs that a driver drew count at a printer that counts no others, and an unread job explains what came out with it", () => {
+test("driver-made blank backs and jobs of unknown length account for a counter's increase", () => {
   const rows = [
     row(day + 10, 3, { sheets: 2 }),
     row(day + minute + 10, 3, { sheets: 2 }),
@@ -126,7 +126,7 @@ test("backs that a driver drew count at a printer that counts no others, and an 
   );
 });
 
-test("a locked print explains its pages on the day on which it is collected, once", () => {
+test("a PIN-locked print is matched to the printer's counter once, on the day it is collected", () => {
   const rows = [
     row(day - 60 * minute, 4, { lockedPrint: true }),
     row(day + 60 * minute, 6, { lockedPrint: true }),

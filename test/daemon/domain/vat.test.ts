@@ -5,7 +5,7 @@ import { money, parseMoney } from "../../../daemon/domain/money.ts";
 import { addVat, type VatTotal, vatIn } from "../../../daemon/domain/vat.ts";
 import { fc } from "../../runner/properties.ts";
 
-test("1.20 at 20 % is 1.00 net and 0.20 VAT; a page at 0.05 holds 0.0083", () => {
+test("at 20 % VAT, 1.20 includes 0.20 of VAT and 0.05 includes 0.0083", () => {
   assert.deepEqual(vatIn(money(12_000), 200), {
     permille: 200,
     net: parseMoney("1.00"),
@@ -17,7 +17,7 @@ test("1.20 at 20 % is 1.00 net and 0.20 VAT; a page at 0.05 holds 0.0083", () =>
 
 const receipt = fc.tuple(fc.integer({ min: 1, max: 1e11 }), fc.constantFrom(21, 55, 85, 100, 200, 1000));
 
-test("net and VAT are what was paid, the VAT is the nearest there is, and a month is the sum of its receipts at each rate", () => {
+test("net plus rounded VAT equals the amount paid, and monthly totals match the receipts", () => {
   fc.assert(
     fc.property(fc.array(receipt, { maxLength: 60 }), (paid) => {
       const receipts = paid.map(([amount, permille]) => vatIn(money(amount), permille));

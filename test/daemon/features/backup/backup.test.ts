@@ -89,7 +89,7 @@ function boxAt(name: string): string {
   return data;
 }
 
-test("where there is no directory for it, the backup says which", async () => {
+test("a backup into a missing directory fails and names the directory", async () => {
   const file = join(root, "nowhere", "b");
   const place = await openBooksFixture(boxAt("nowhere-to"));
   const refused = await backupBox(file, partsOf(join(root, "nowhere-to"), place));
@@ -102,8 +102,8 @@ test("where there is no directory for it, the backup says which", async () => {
   );
 });
 
-describe("a backup of a box that works on meanwhile", () => {
-  test("holds one moment of state and books, and what is done after the restore finds its place in both", async () => {
+describe("a backup of a running box", () => {
+  test("a backup is a consistent snapshot of state and ledger, and both continue after a restore", async () => {
     const place = await openBooksFixture(boxAt("busy"));
     const keeper = keeperOf(place);
     await Promise.all(Array.from({ length: 30 }, (_, i) => place.topUp(`before-${i}`, 100)));
@@ -153,7 +153,7 @@ describe("a backup of a box that works on meanwhile", () => {
     await restored.close();
   });
 
-  test("begins again if its revision is discarded, and gives up the third time", async () => {
+  test("a backup restarts if its revision is compacted, and gives up the third time", async () => {
     const data = boxAt("compacted");
     const place = await openBooksFixture(data);
     let compactions = 0;
@@ -178,7 +178,7 @@ describe("a backup of a box that works on meanwhile", () => {
     await restored.close();
   });
 
-  test("payments that wait for the ledger come out of it in their order, whatever their ids", async () => {
+  test("payments still pending at backup time reach the restored ledger in order", async () => {
     const place = await openBooksFixture(boxAt("waiting"));
     for (const id of ["z-first", "m-second", "a-third"]) await place.topUp(id, 100);
     const file = join(root, "waiting.backup");
@@ -197,7 +197,7 @@ describe("a backup of a box that works on meanwhile", () => {
     await restored.close();
   });
 
-  test("names in rows from before they were hashed can be deleted after a restore", async () => {
+  test("names in old-format ledger rows can be erased after a restore", async () => {
     const place = await openBooksFixture(boxAt("clear"));
     await place.topUp("in-clear", 100);
     const clear = (value: string): string =>
@@ -229,7 +229,7 @@ describe("a backup of a box that works on meanwhile", () => {
     await restored.close();
   });
 
-  test("a crash amid a backup leaves half of one; the next to that name replaces it, and only one is written at a time", async () => {
+  test("a partial backup left by a crash is replaced by the next, and only one is written at a time", async () => {
     const place = await openBooksFixture(boxAt("half"));
     const file = join(root, "half.backup");
     writeFileSync(`${file}.partial`, "half", { mode: 0o644 });
@@ -245,7 +245,7 @@ describe("a backup of a box that works on meanwhile", () => {
     await place.close();
   });
 
-  test("cut, altered, with another passphrase or without: each has its sentence, and nothing is put in place", async () => {
+  test("a damaged backup or a wrong passphrase gives a specific error and restores nothing", async () => {
     const { file, data } = await getOurBackup();
     const whole = readFileSync(file);
     const flaws = async (bytes: Buffer, overrides?: Partial<RestoreInput>): Promise<string> => {
@@ -284,7 +284,7 @@ describe("a backup of a box that works on meanwhile", () => {
     );
   });
 
-  test("without a passphrase a key is drawn, lies beside it, and opens it also by hand", async () => {
+  test("a backup without a passphrase gets a generated key file, which also decrypts it manually", async () => {
     const { file, key = "" } = await getForeignBackup();
     assert.match(readFileSync(key, "utf8"), /^([A-Z0-9]{6}-){4}[A-Z0-9]{6}\n$/);
     assert.equal(statSync(key).mode & 0o777, 0o600);
@@ -298,7 +298,7 @@ describe("a backup of a box that works on meanwhile", () => {
     writeFileSync(key, text);
   });
 
-  test("one that another authority signed is refused where a box knows its own, unless its fingerprint is given", async () => {
+  test("a backup signed by another CA is refused unless its fingerprint is given", async () => {
     const own = await getOurBackup();
     const foreign = await getForeignBackup();
     const refused = await restore(foreign.file, own.data);
@@ -324,7 +324,7 @@ describe("a backup of a box that works on meanwhile", () => {
     );
   });
 
-  test("one of before backups were sealed and signed is restored as it was", async () => {
+  test("an old unencrypted and unsigned backup can still be restored", async () => {
     const { file } = await getOurBackup();
     const { text } = await unsealBackup(file, async () => passphrase);
     const lines = await Readable.from(splitBackupLines(text)).toArray();
@@ -340,7 +340,7 @@ describe("a backup of a box that works on meanwhile", () => {
   });
 });
 
-test("lines end where a line feed is, wherever the chunks were cut", async () => {
+test("a backup is split into lines correctly wherever its chunks end", async () => {
   const lines = ["one", "José\u2028Ana", "", "last"];
   for (const size of [1, 7, 1000]) {
     const whole = lines.join("\n");

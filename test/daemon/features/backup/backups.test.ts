@@ -48,7 +48,7 @@ async function setUp(t: TestContext) {
   };
 }
 
-test("it is read from a file that has no name any more", async (t) => {
+test("a backup download streams from a file that is already unlinked", async (t) => {
   const { data, made, backups } = await setUp(t);
   made.resolve();
   const lines = await backups.takeBackup("passphrase", new AbortController().signal);
@@ -57,7 +57,7 @@ test("it is read from a file that has no name any more", async (t) => {
   assert.ok(backupBytes.equals(await readAll(lines)));
 });
 
-test("a second one meanwhile is told so; afterwards there may be another", async (t) => {
+test("a second backup is refused while one is running, and allowed afterwards", async (t) => {
   const { made, backups } = await setUp(t);
   const { signal } = new AbortController();
   const first = backups.takeBackup("passphrase", signal);
@@ -78,7 +78,7 @@ test("what stands on a disk lets the boxes forget; of what was taken away nobody
   ]);
 });
 
-test("a reader who leaves, before or while it is read, leaves nothing behind", async (t) => {
+test("an aborted backup download leaves no file behind", async (t) => {
   const { data, made, backups } = await setUp(t);
   const gone = new AbortController();
   const download = backups.takeBackup("passphrase", gone.signal);

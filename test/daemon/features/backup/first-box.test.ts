@@ -73,7 +73,7 @@ const storeOf = (world: World): RestoredStore => ({
 
 const boxesIn = (world: World): BoxRecord[] => [...world.scan("/q/box/" as Prefix)] as BoxRecord[];
 
-test("on a new box: it is a new one that works alone; the others are awaited, without a voice; what was removed stays so", async () => {
+test("restoring a cluster's backup on a new box makes it the only voter, and removed boxes stay removed", async () => {
   const world = createCluster();
   assert.equal(
     await resetClusterMembership(storeOf(world), boxesIn(world), { box: undefined, newId: fresh }),
@@ -96,7 +96,7 @@ test("on a new box: it is a new one that works alone; the others are awaited, wi
   assert.deepEqual([...world.scan("/q/join/")], []);
 });
 
-test("on a box that the backup knows: it is who it was; of a box that worked alone nothing is changed", async () => {
+test("a box that is listed in the backup keeps its identity after the restore", async () => {
   const world = createCluster();
   assert.equal(
     await resetClusterMembership(storeOf(world), boxesIn(world), { box: second, newId: fresh }),
@@ -112,7 +112,7 @@ test("on a box that the backup knows: it is who it was; of a box that worked alo
   );
 });
 
-test("one that is awaited comes back by a token as who it was, once; a box of another cluster does not", async () => {
+test("after a restore a former member rejoins once by token, but a box of another cluster cannot", async () => {
   const world = createCluster();
   await resetClusterMembership(storeOf(world), boxesIn(world), { box: undefined, newId: fresh });
   world.from = fresh;

@@ -93,7 +93,7 @@ async function prepareRestore(t: TestContext): Promise<string> {
 const sortByName = (all: Readonly<Record<string, string>>): Record<string, string> =>
   Object.fromEntries(Object.entries(all).sort(([a], [b]) => (a < b ? -1 : 1)));
 
-test("what the backup brings is put in place, the box's other certificates, token and documents stay, and what stood there is kept", async (t) => {
+test("a restore keeps the box's other certificates, token and documents, and saves the replaced data", async (t) => {
   const data = await prepareRestore(t);
   await beginRestore(data, decision);
   assert.deepEqual(await resumeRestore(data), { is: "proving", asked: request });
@@ -107,7 +107,7 @@ test("what the backup brings is put in place, the box's other certificates, toke
   assert.deepEqual(await resumeRestore(data), { is: "none" });
 });
 
-test("another box's documents go with its keys, and come back where the restore comes to nothing", async (t) => {
+test("restoring another box's backup removes the local documents, and a failed restore brings them back", async (t) => {
   const data = await prepareRestore(t);
   await beginRestore(data, { ...decision, ofAnother: true });
   await resumeRestore(data);
@@ -118,7 +118,7 @@ test("another box's documents go with its keys, and come back where the restore 
   assert.ok(!existsSync(join(data, "replaced-1")));
 });
 
-test("three starts that came to no end are given up, and so is what somebody took away", async (t) => {
+test("a restore is abandoned after three unfinished starts, or if its files were removed", async (t) => {
   const data = await prepareRestore(t);
   await beginRestore(data, decision);
   for (let start = 1; start <= 3; start++)
@@ -148,7 +148,9 @@ for (const { story, act, first } of [
     },
   },
 ]) {
-  test(`killed at any rename or removal while it is ${story}`, { skip: needs("strace") }, async (t) => {
+  test(`a restore survives being killed at any rename or removal while it is ${story}`, {
+    skip: needs("strace"),
+  }, async (t) => {
     const start = await prepareRestore(t);
     await first(start);
     const calls = "rename,unlink,rmdir,unlinkat";

@@ -82,7 +82,7 @@ async function* bytes(text = "a backup") {
   yield Buffer.from(text);
 }
 
-test("what is in it, what the books say that it does not, and what becomes of documents", async (t) => {
+test("the restore preview shows the backup's contents, newer ledger rows and the effect on documents", async (t) => {
   const { restores } = await setUp(t);
   const view = await restores.upload(bytes());
   assert.ok(!isRefusal(view));
@@ -95,7 +95,7 @@ test("what is in it, what the books say that it does not, and what becomes of do
   assert.deepEqual(await restores.findUploaded(), view, "a page that is loaded again sees the same");
 });
 
-test("an upload that nobody restores is gone after a day", async (t) => {
+test("an uploaded backup that is not restored is deleted after a day", async (t) => {
   const clock = new ManualClock();
   const { restores } = await setUp(t, { clock });
   await restores.upload(bytes());
@@ -105,7 +105,7 @@ test("an upload that nobody restores is gone after a day", async (t) => {
   assert.equal(await restores.findUploaded(), undefined);
 });
 
-test("another box's: all that stands here goes, and so do the documents", async (t) => {
+test("the preview of another box's backup warns that all local data and documents will go", async (t) => {
   const { restores, decisions } = await setUp(t, {
     prepareRestore: async () => ({ ...prepared, box: "b-2" as BoxId, hash: "of other books" }),
   });
@@ -117,7 +117,7 @@ test("another box's: all that stands here goes, and so do the documents", async 
   assert.equal(decisions[0]?.ofAnother, true);
 });
 
-test("begun by the name of this box only, once, and what was brought stays until then", async (t) => {
+test("a restore starts once, and only after the box's name is typed to confirm it", async (t) => {
   const { restores, decisions } = await setUp(t);
   assert.deepEqual(
     await restores.begin({ id: "none", name: "corridor", by }),
@@ -140,7 +140,7 @@ test("begun by the name of this box only, once, and what was brought stays until
   assert.deepEqual(await restores.discard(), refuse("restore-under-way"));
 });
 
-test("one at a time; what cannot be used, is empty or stops amid it leaves nothing behind", async (t) => {
+test("one backup is uploaded at a time, and an invalid or aborted upload leaves no file", async (t) => {
   const newer = (): never => {
     throw new UnusableBackup("backup-newer", "upload", "newer");
   };
@@ -160,7 +160,7 @@ test("one at a time; what cannot be used, is empty or stops amid it leaves nothi
   assert.equal(await restores.findUploaded(), undefined);
 });
 
-test("one in which nobody could sign in is refused, and the last failure is told", async (t) => {
+test("a backup in which nobody could sign in is refused, and the last restore failure is shown", async (t) => {
   const { restores } = await setUp(t, {
     prepareRestore: async () => ({ ...prepared, hasAdministrator: false }),
     restored: { is: "undone", why: "the currency" },

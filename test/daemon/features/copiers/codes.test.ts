@@ -60,7 +60,7 @@ const files: Readonly<Record<string, readonly (readonly string[])[]>> = {
 };
 
 for (const maker of codeMakers)
-  test(`${maker.title}: a person's line is found by what the list gave them`, () => {
+  test(`${maker.title}: a counter file's row is matched to its user by the exported code`, () => {
     const [heads, line] = maker.list([amelie]);
     assert.equal(heads?.length, line?.length);
     assert.deepEqual(finishAtOnce(readCounterFile(files[maker.name] ?? [], maker))?.rows, [
@@ -68,7 +68,7 @@ for (const maker of codeMakers)
     ]);
   });
 
-test("a file without codes is none", () => {
+test("a counter file without user codes is rejected", () => {
   assert.equal(
     finishAtOnce(
       readCounterFile(
@@ -106,12 +106,12 @@ function outcomes(
   });
 }
 
-test("what is new since the last file is charged once; users who were on no list begin with their first file", () => {
+test("pages since the last counter file are charged once, and unlisted users start at their first file", () => {
   assert.deepEqual(outcomes(true, [12, 1], [12, 1], [15, 1]), [13, 0, 3]);
   assert.deepEqual(outcomes(false, [500, 20], [501, 20]), [0, 1]);
 });
 
-test("an older file charges no user again, whether it was read before or not", () => {
+test("an older counter file never charges a user again", () => {
   assert.deepEqual(outcomes(true, [100, 40], [130, 45], [100, 40], [131, 45]), [140, 35, "repeat", 1]);
   assert.deepEqual(outcomes(true, [130, 45], [100, 45], [131, 45]), [175, "backwards", 1]);
   assert.deepEqual(outcomes(true, [130, 45], [140, 900_000], [140, 45]), [175, "other", 10]);
@@ -136,7 +136,7 @@ const readLines = (maker: string, ...lines: readonly string[]) =>
     ),
   );
 
-test("Ricoh's file is read with the function last, brackets and dashes; totals, parts and prints count once", () => {
+test("Ricoh's counter file is parsed without double-counting totals, subtotals and prints", () => {
   const copier = (head: string): string => `${head}(Copier/Document Server)`;
   const columns = [
     ["User", "[0042]"],
@@ -176,7 +176,7 @@ test("Ricoh's file is read with the function last, brackets and dashes; totals, 
   );
 });
 
-test("columns and rows that are not understood are named; large paper is part of its total, also where that counts it twice", () => {
+test("unknown columns and rows of a counter file are reported, and large paper is counted once", () => {
   const heads = "Account Name;Copy Black Total;Copy Black Small;Copy Black Large Size;Copy Gold;Kopien";
   assert.deepEqual(
     readLines("konica-minolta", heads, "ann;10;6;4;1;1", "bob;14;6;4;1;1", "eve;1.5;0;0;0;0", "joe;7"),
@@ -189,7 +189,7 @@ test("columns and rows that are not understood are named; large paper is part of
   assert.equal(readLines("ricoh", "User;Name;Total Prints;Kopien", "1;Ann;4;4"), undefined);
 });
 
-test("columns that the second release did not read, or read twice, charge no jump", () => {
+test("counter columns that release 2 misread cause no extra charge after an upgrade", () => {
   const user = "u1" as UserId;
   const after = (stored: Counts, counts: Counts) => {
     const { record, outcome } = finishAtOnce(
@@ -213,7 +213,7 @@ test("columns that the second release did not read, or read twice, charge no jum
   assert.deepEqual(after({ copy: 140 }, { copy: 101, "copy:a3": 40 }), [0]);
 });
 
-test("a file's hash is that of its sorted rows, as the second release stored it", () => {
+test("a counter file's hash covers its sorted rows, as in release 2", () => {
   const rows = ["é", "b", "A"].map((code, copy) => ({ code, counts: { copy } }));
   const text = JSON.stringify(rows.map(({ code, counts }) => JSON.stringify([code, counts])).sort());
   const { record } = finishAtOnce(applyCodeReading({ visits: [], unbooked: [] }, { rows }, 1));

@@ -42,7 +42,7 @@ async function duringTrial<T>(
 const tryPart = async (place: ServedMachine, part: TrialPart, made: number, pages: Partial<CopierCounts>) =>
   (await duringTrial(place, pages, () => place.call("POST", "copiers/library/trial", { part, made }))).json;
 
-test("a colour copy, a scan and an A3 copy each move their own price; the command line names what is left to try", {
+test("a copier's setup test checks colour copy, scan and A3 counters, and lists the remaining steps", {
   skip,
 }, async (t) => {
   const place = await startSnmpCopierBox(t, "konica-minolta");
@@ -59,7 +59,7 @@ test("a colour copy, a scan and an A3 copy each move their own price; the comman
   assert.deepEqual(place.jobs(), []);
 });
 
-test("copies that also move the scan counter fail the trial, and pass once that counter is ignored", {
+test("a copier whose copies also count as scans fails its setup test until that counter is ignored", {
   skip,
 }, async (t) => {
   const place = await startSnmpCopierBox(t, "canon-scanning-copies", { profile: "canon" });
@@ -108,7 +108,7 @@ async function controlAfter(part: TrialPart, moved: Record<string, number>): Pro
   });
 }
 
-test("an act that moves two prices, or the wrong one, fails the trial", async () => {
+test("a copier's setup test fails if a step increases two counters or the wrong one", async () => {
   const acts: readonly (readonly [TrialPart, Record<string, number>, string])[] = [
     ["counted", { copy: 1 }, "counted"],
     ["counted", { copy: 1, fax: 1 }, "none"],

@@ -29,7 +29,7 @@ async function startRicoh(t: TestContext) {
   return { ...place, list, upload };
 }
 
-test("an uploaded file is charged; an older one is refused with an alarm, until the operator tells of a reset", async (t) => {
+test("an uploaded counter file is charged, and an older one is refused until a reset is declared", async (t) => {
   const { upload, booked, call } = await startRicoh(t);
   const view = async () => (await call("GET", "copiers")).json.copiers[0];
   assert.deepEqual((await upload(30)).json, { people: 1, pages: 30, unknown: ["99"] });
@@ -48,7 +48,7 @@ test("an uploaded file is charged; an older one is refused with an alarm, until 
   assert.deepEqual((await upload(30)).json, { people: 1, pages: 0, unknown: ["99"], repeat: true });
 });
 
-test("a file in which nothing is understood is refused and changes nothing; A3 in a good one costs A3", async (t) => {
+test("an unreadable counter file is refused, and A3 pages in a valid one are charged as A3", async (t) => {
   const { it, list, booked, call } = await startRicoh(t);
   const code = /^\d{8}/m.exec(await list())?.[0];
   const send = (...lines: readonly string[]) =>
@@ -77,7 +77,7 @@ test("a file in which nothing is understood is refused and changes nothing; A3 i
   assert.deepEqual([counters.sizes, counters.color, counters.scans], ["programs", "unknown", "unknown"]);
 });
 
-test("outside the printer's hours the list is whole, and a file is charged without a review", async (t) => {
+test("a printer's opening hours affect neither the copier code list nor the charging of counter files", async (t) => {
   const { world, by, list, upload, booked } = await startRicoh(t);
   const inThreeDays = ((new Date().getUTCDay() + 2) % 7) + 1;
   const open = { hours: [{ from: "08:00", to: "09:00", days: [inThreeDays] }], zone: "UTC" };
@@ -87,7 +87,7 @@ test("outside the printer's hours the list is whole, and a file is charged witho
   assert.deepEqual(await booked(1), [["copy", 3, "ann", 1_500, undefined]]);
 });
 
-test("a user who left is on no list, and their last pages are booked", async (t) => {
+test("a former user is dropped from the copier code list, and their last pages are booked", async (t) => {
   const { world, by, ann, list, upload, booked } = await startRicoh(t);
   world.must({ name: "close-user", by, user: ann, jobs: [], reason: "left" });
   assert.doesNotMatch(await list(), /Ann Martin/);
@@ -159,7 +159,7 @@ test("a user's page shows what each copier asks for: Canon's id and PIN, or the 
   });
 });
 
-test("an operator of one site sees the codes of its people alone", async (t) => {
+test("an operator limited to one site sees only the copier codes of its people", async (t) => {
   const { it, call } = await startCopierBox(t, { interface: "codes", profile: "ricoh" });
   for (const [login, site] of Object.entries({ bob: "north", eve: "south" })) {
     await call("PUT", `sites/${site}`, {});
@@ -172,7 +172,7 @@ test("an operator of one site sees the codes of its people alone", async (t) => 
   assert.match((await requestApi(it.web, "GET", path)).text, /eve/);
 });
 
-test("an operator's list has no code of somebody who has more rights", async (t) => {
+test("an operator cannot list the copier codes of users with more rights", async (t) => {
   const { it, list } = await startRicoh(t);
   await signInBrowser(it, "chief", ["administrator"]);
   const { text } = await requestApi(await signInBrowser(it, "desk", ["operator"]), "GET", path);

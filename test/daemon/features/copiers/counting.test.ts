@@ -19,7 +19,7 @@ const findingsOf = async ({
   (await call("GET", "findings")).text;
 
 for (const profile of ["hp", "xerox-totals", "standard"] as const)
-  test(`${profile}: a print that begins and ends between two looks is no copy, and the next visitor pays only theirs`, {
+  test(`${profile}: a print between two counter readings is not charged as a copy to the next user`, {
     skip,
   }, async (t) => {
     const { it, world, by, ann, clock, machine, signIn, passUntil, record, booked } =
@@ -50,7 +50,7 @@ for (const profile of ["hp", "xerox-totals", "standard"] as const)
     ]);
   });
 
-test("a counter that dips and returns is an alarm while it is low, and charges only what was made", {
+test("a copier counter that drops and recovers raises an alert and causes no extra charge", {
   skip,
 }, async (t) => {
   const place = await startSnmpCopierBox(t, "kyocera");
@@ -65,7 +65,7 @@ test("a counter that dips and returns is an alarm while it is low, and charges o
   assert.equal((await status()).alarm, undefined);
 });
 
-test("counters that stay low are believed after trial copies; the pages in between are listed", {
+test("copier counters that stay low are accepted after test copies, and the gap is listed", {
   skip,
 }, async (t) => {
   const { machine, signIn, passUntil, during, record, booked, status, call, copiers } =
@@ -89,7 +89,7 @@ test("counters that stay low are believed after trial copies; the pages in betwe
   ]);
 });
 
-test("a fax that is sent is the visitor's; one that comes in is counted for no user", { skip }, async (t) => {
+test("a sent fax is charged to the signed-in user, and a received fax to nobody", { skip }, async (t) => {
   const { machine, signIn, booked, call, jobs } = await startSnmpCopierBox(t, "kyocera");
   await call("PUT", "prices/default", { copier: { fax: 1_000 } });
   await signIn();
@@ -121,7 +121,7 @@ const locked = {
   trial: { ...goodTrial, locked: true, runsOn: 2 },
 } as const;
 
-test("credit closes a copier as many sheets early as it runs on", async (t) => {
+test("a copier is locked before credit runs out, by as many sheets as it overruns", async (t) => {
   const { copiers, signIn, passUntil, booked } = await startCopierBox(t, locked);
   const press = (pages: number): boolean => copiers.panel(terminal)?.press("copy", pages) === undefined;
   await signIn();
@@ -133,7 +133,7 @@ test("credit closes a copier as many sheets early as it runs on", async (t) => {
   assert.deepEqual((await booked(2))[1], ["copy", 1, "ann", 500, undefined]);
 });
 
-test("a copier that does not stop in a second test of its lock is locked no longer", async (t) => {
+test("locking is turned off for a copier that fails a repeated lock test", async (t) => {
   const { copiers, call, passUntil, during } = await startCopierBox(t, locked);
   const trial = call("POST", "copiers/library/trial", { part: "stopped", made: 10 });
   await passUntil("all ten copies", () => copiers.panel(terminal)?.press("copy", 10) === undefined);
@@ -141,7 +141,7 @@ test("a copier that does not stop in a second test of its lock is locked no long
   assert.deepEqual([json.control, json.trial], ["counted", goodTrial]);
 });
 
-test("a sign-in beside a copier that another box counts is a finding, until the copier is given to this box", async (t) => {
+test("signing in at a copier monitored by another box raises a warning until it is reassigned", async (t) => {
   const place = await startCopierBox(t, locked);
   const { it, world, by, ann, copiers, call, signIn, passUntil, record } = place;
   const annex = "0199a0c0-0000-7000-8000-000000000002" as BoxId;
@@ -168,7 +168,7 @@ test("a sign-in beside a copier that another box counts is a finding, until the 
   assert.doesNotMatch(await findingsOf(place), /copier-elsewhere/);
 });
 
-test("a card that comes while the copier is being saved opens it", async (t) => {
+test("a card tapped while a copier's settings are being saved still unlocks it", async (t) => {
   const { it, by, copiers, signIn, booked } = await startCopierBox(t, locked);
   await it.box.deps.accounting.execute({
     name: "set-copier",

@@ -69,7 +69,7 @@ const expected: Readonly<Record<keyof typeof layouts, readonly [profile: string,
 };
 
 for (const [machine, [profile, counted]] of Object.entries(expected))
-  test(`${machine}: its profile is proposed, and tells pages apart as far as the machine does`, {
+  test(`${machine}: the right counter profile is proposed and separates the page types`, {
     skip: needs("snmpd"),
   }, async (t) => {
     const copier = await startCopier(machine as keyof typeof layouts);
@@ -119,7 +119,7 @@ function describePages(made: MadePages): string {
     .join(", ");
 }
 
-test("an agent that speaks only version 1 is recognised and read", { skip: needs("snmpd") }, async (t) => {
+test("a copier that supports only SNMP v1 is recognised and read", { skip: needs("snmpd") }, async (t) => {
   const copier = await startCopier("lexmark", { isVersion1: true });
   t.after(() => copier.close());
   const deps = {
@@ -135,7 +135,9 @@ test("an agent that speaks only version 1 is recognised and read", { skip: needs
   assert.deepEqual([layout, copy, scan], ["lexmark", 12_000, 300]);
 });
 
-test("the profile of another maker finds no counters, and says so", { skip: needs("snmpd") }, async (t) => {
+test("reading a copier with another vendor's profile reports missing counters", {
+  skip: needs("snmpd"),
+}, async (t) => {
   const copier = await startCopier("ricoh");
   t.after(() => copier.close());
   const deps = {
@@ -149,7 +151,7 @@ test("the profile of another maker finds no counters, and says so", { skip: need
   );
 });
 
-test("counters that wrap go on, one that goes down is an alarm, and another machine is told", () => {
+test("counter wrap-around is handled, while a decrease or a replaced copier is reported", () => {
   const end = 2 ** 32;
   assert.deepEqual(pagesMadeBetween({ copy: end - 2 }, { copy: 3 }), [
     { service: "copy", mono: 5, color: 0 },
@@ -164,7 +166,7 @@ test("counters that wrap go on, one that goes down is an alarm, and another mach
   ]);
 });
 
-test("an I/O module counts pulses while the box is away, opens the copier, and its trial learns how far it runs on", async (t) => {
+test("an I/O module counts pulses while the box is down, unlocks the copier and measures its overrun", async (t) => {
   const module = await startModule();
   t.after(() => module.close());
   const io = openIoModule(module.address, () => new BlockList());
@@ -196,7 +198,7 @@ test("an I/O module counts pulses while the box is away, opens the copier, and i
   assert.equal(module.isOpen(), false);
 });
 
-test("a module at a closed address is not asked", async () => {
+test("the box does not contact an I/O module at a forbidden address", async () => {
   const closed = new BlockList();
   closed.addAddress("127.0.0.1");
   const module = await startModule();

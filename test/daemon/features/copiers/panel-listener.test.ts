@@ -61,7 +61,7 @@ const exchange = (socket: Socket, bytes: Uint8Array = whoAmI): Promise<string> =
     socket.write(bytes);
   });
 
-test("no server exists until a panel is set up, and a port that was taken is opened once it is free", async (t) => {
+test("the LDAP listener starts only when a copier panel is set up, and retries a busy port", async (t) => {
   const other = createServer().listen(0, host);
   await once(other, "listening");
   const { panels, setSecret, clock } = startPanels(t, { port: (other.address() as AddressInfo).port });
@@ -74,7 +74,7 @@ test("no server exists until a panel is set up, and a port that was taken is ope
   await until("the port", async () => panels.problem === undefined || undefined);
 });
 
-test("a copier is known by its host name; another address and a connection too many get no byte", async (t) => {
+test("the LDAP listener accepts a copier by host name, and drops unknown or excess connections", async (t) => {
   const { panels, setSecret, open } = startPanels(t, { address: "localhost" });
   await setSecret("one");
   await until("the name", async () => panels.server?.known.at(host)[0]);
@@ -83,7 +83,7 @@ test("a copier is known by its host name; another address and a connection too m
   assert.equal(await exchange(open()), "");
 });
 
-test("a silent handshake and an idle connection are closed, and half a request prolongs nothing", async (t) => {
+test("the LDAP listener closes stalled handshakes and idle connections, despite partial requests", async (t) => {
   const { panels, setSecret, open, clock } = startPanels(t);
   await setSecret("one");
   const silent = open(host, "ldaps");
@@ -124,7 +124,7 @@ test("a failed bind leaves a connection anonymous, and a new secret ends the con
   assert.equal(await exchange(socket), "");
 });
 
-test("after a burst, look-ups wait their turn, and a long line is refused", async (t) => {
+test("LDAP look-ups are queued after a burst, and refused when the queue is full", async (t) => {
   const { panels, setSecret, clock } = startPanels(t);
   await setSecret("one");
   const fates: string[] = [];
@@ -138,7 +138,7 @@ test("after a burst, look-ups wait their turn, and a long line is refused", asyn
   assert.deepEqual(fates.sort(), ["refused", ...Array(lookUpBurst + 1).fill("served")]);
 });
 
-test("every login comes back from its distinguished name", () => {
+test("every login round-trips through its LDAP distinguished name", () => {
   for (const login of ["renée", "a+b", "#1", "jean dupont", "o'neil", "ann@school.example"])
     assert.deepEqual(parseName(personNameOf(login)), { kind: "person", login });
   assert.deepEqual(parseName("uid=ren\\C3\\A9e,dc=quoin"), { kind: "person", login: "renée" });

@@ -5,7 +5,7 @@ import { buildPersonEntry } from "../../../../daemon/features/copiers/panel/ldap
 import { parseName } from "../../../../daemon/features/copiers/panel/ldap/names.ts";
 import { CopierClient } from "../../../../daemon/features/copiers/panel/panel-client.ts";
 
-test("the entry of a namesake keeps the domain, since the login alone finds nobody", async () => {
+test("a user's LDAP entry keeps the domain when the bare login is ambiguous", async () => {
   const adam = { id: "u-adam", login: "adam", name: "Adam" };
   const lea = { id: "u-lea", login: "lea", name: "Léa" };
   const byName = { "SCHOOL\\adam": adam, "adam@school.example": adam, "SCHOOL\\lea": lea, lea };

@@ -86,7 +86,7 @@ async function startPanelBox(t: TestContext, { printer = "", hasStatus = false }
   return { ...place, applySetup, copier, pass, admit, tryPanel, pagesByOwner, signedIn };
 }
 
-test("a session lasts while pages come, and ends at the next sign-in or when the counters rest", {
+test("a copier session ends at the next sign-in, or when the counters stop rising", {
   skip,
 }, async (t) => {
   const { machine, admit, pass, pagesByOwner, call, copiers, ann } = await startPanelBox(t);
@@ -106,7 +106,9 @@ test("a session lasts while pages come, and ends at the next sign-in or when the
   assert.deepEqual(await pagesByOwner(), { ann: 3, bob: 5, "copied-by-nobody": 7 });
 });
 
-test("a run that goes on after the next sign-in is not charged to the next person", { skip }, async (t) => {
+test("a copy run that continues after the next sign-in is not charged to the next person", {
+  skip,
+}, async (t) => {
   const { machine, admit, pass, pagesByOwner } = await startPanelBox(t);
   const run = async (pages: number): Promise<void> => {
     for (let n = 0; n < pages; n++) await machine.press({ copy: 1 }).then(() => pass(1_000));
@@ -157,7 +159,9 @@ test("a scan from a terminal is not charged to the person at the panel", { skip 
   assert.deepEqual(await pagesByOwner(), { "copied-by-two": 7, bob: 3 });
 });
 
-test("a run that resumes after a jam is charged to its owner or listed", { skip }, async (t) => {
+test("a copy run that resumes after a jam is charged to its owner or listed as unassigned", {
+  skip,
+}, async (t) => {
   const { machine, admit, pass, pagesByOwner, stoppedPrinters, record } = await startPanelBox(t, {
     printer: "hall",
   });
@@ -182,7 +186,7 @@ test("a run that resumes after a jam is charged to its owner or listed", { skip 
 const jammed = { device: 5, errors: "04" };
 const oneTrayEmpty = { device: 3, errors: "00 04" };
 
-test("a stop that only the copier's own status shows keeps a run from the next person", {
+test("a paused copy run, visible only in the copier's status, is not charged to the next person", {
   skip,
 }, async (t) => {
   const { machine, admit, pass, pagesByOwner } = await startPanelBox(t, { hasStatus: true });
@@ -212,7 +216,7 @@ test("a stop that only the copier's own status shows keeps a run from the next p
   assert.deepEqual(await pagesByOwner(), { ann: 5, bob: 3, "copied-by-two": 20 }, "another tray has paper");
 });
 
-test("somebody at a terminal does not pay for a stranger's jammed run", { skip }, async (t) => {
+test("a user at a terminal does not pay for somebody else's jammed copy run", { skip }, async (t) => {
   const { machine, pass, pagesByOwner, call, applySetup, signIn } = await startPanelBox(t, {
     hasStatus: true,
   });
@@ -229,7 +233,9 @@ test("somebody at a terminal does not pay for a stranger's jammed run", { skip }
   assert.deepEqual(await pagesByOwner(), { "copied-by-nobody": 2, "copied-by-two": 8, ann: 1 });
 });
 
-test("a copier is locked only after a sign-in led to a copy and a refusal to none", { skip }, async (t) => {
+test("a copier counts as locked only after a test shows that it copies for accepted users alone", {
+  skip,
+}, async (t) => {
   const { machine, admit, tryPanel, pagesByOwner, copier, call, signedIn, ann } = await startPanelBox(t);
   const copy = () => machine.press({ copy: 1 });
   const signIn = async (outcome: string): Promise<void> => assert.equal(await admit("ann"), outcome);

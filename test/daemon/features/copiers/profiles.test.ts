@@ -20,7 +20,7 @@ const skip = needs("snmpd");
 const waitForReport = ({ it, passUntil }: Awaited<ReturnType<typeof startSnmpCopierBox>>): Promise<void> =>
   passUntil("the report", () => it.box.deps.accounting.query({ name: "copiers" })[0]?.found !== undefined);
 
-test("what a model lacks of its profile is shown as unknown, and its scans are booked when they arrive", {
+test("counters that a copier lacks are shown as unknown, and its scans are booked on arrival", {
   skip,
 }, async (t) => {
   const place = await startSnmpCopierBox(t, "xerox-totals", { profile: "xerox" });
@@ -42,7 +42,7 @@ test("what a model lacks of its profile is shown as unknown, and its scans are b
   assert.match(profiles.stdout, /^sharp +counters +Sharp +Recording of a real device +Paper size$/m);
 });
 
-test("a Sharp that is counted by the life counter is a finding; a brand names its profile, and a typing error is refused", {
+test("a Sharp read by its lifetime counter gets a warning, and a profile can be chosen by brand", {
   skip,
 }, async (t) => {
   const place = await startSnmpCopierBox(t, "sharp", { profile: "standard" });
@@ -71,7 +71,7 @@ function afterUpgrade(stored: Counts, counts: Counts): readonly unknown[] {
   return [alarm?.why, ...unbooked.map(({ service, mono, color }) => `${service} ${mono}+${color}`)];
 }
 
-test("after an upgrade, counters that are read from the same place go on, and the others begin anew without an alarm", () => {
+test("after an upgrade, unchanged copier counters continue and the others restart without an alert", () => {
   const kyocera = { layout: "kyocera", copy: 12, "copy-color": 5, scan: 300, "copy:a3": 9 };
   assert.deepEqual(afterUpgrade({ copy: 10, "copy-color": 5, scan: 1_320 }, kyocera), [
     undefined,
@@ -98,7 +98,7 @@ test("after an upgrade, counters that are read from the same place go on, and th
   ]);
 });
 
-test("a box that is rolled back finds no look to compare, and its own look wins after the next upgrade", async (t) => {
+test("a rolled-back box takes a fresh counter reading, which is used after the next upgrade", async (t) => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-copier-file-"));
   t.after(() => rm(directory, { recursive: true }));
   const path = join(directory, "library.json");
@@ -112,7 +112,7 @@ test("a box that is rolled back finds no look to compare, and its own look wins 
   assert.deepEqual(CopierFile.open(path).record, { visits: [], unbooked: [], look: older });
 });
 
-test("the table of makes in the documentation says of each profile what the product says", async () => {
+test("the documented table of copier makes matches the profiles in the code", async () => {
   const text = await readFile(new URL("../../../../docs/copiers.md", import.meta.url), "utf8");
   const marks = { recording: "R", programs: "P", none: "N", unknown: "–" };
   for (const { interface: way, name, counters } of copierProfiles.filter(

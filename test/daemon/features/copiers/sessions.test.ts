@@ -187,7 +187,7 @@ async function simulateSessions(seed: number, isLocked: boolean, sessionCount: n
 const seeds = isSweep ? Array.from({ length: 20 }, (_, i) => i + 1) : [11];
 
 for (const isLocked of [false, true])
-  test(`200 visits at a copier that is ${isLocked ? "locked" : "only counted"}: booked is made, or listed`, async (t) => {
+  test(`in 200 sessions at a copier that is ${isLocked ? "locked" : "only counted"}, each page is charged or listed`, async (t) => {
     for (const seed of seeds) {
       const { made, of, total } = await simulateSessions(seed, isLocked, 200);
       const booked = people.map((user) => of(user));

@@ -26,7 +26,7 @@ function copiesFor(moved: Counts, rule?: SizeRule): string {
     .join(", ");
 }
 
-test("a counter of sizes never adds a side, and one without colours takes black sides first", () => {
+test("a paper-size counter never adds sides, and is matched to black sides first", () => {
   assert.equal(copiesFor({ copy: 2, "copy:a3": 5 }), "2 a3");
   assert.equal(copiesFor({ copy: 0, "copy:a3": 1 }), "");
   assert.equal(copiesFor({ copy: 3, "copy:a3": -4 }), "3 a4");
@@ -34,13 +34,13 @@ test("a counter of sizes never adds a side, and one without colours takes black 
   assert.equal(copiesFor({ copy: 3, "copies:letter": 2, "copies:ledger": 1 }), "1 ledger, 2 letter");
 });
 
-test("large sides that a print can explain are no copies", () => {
+test("large-format sides that belong to a print job are not charged as copies", () => {
   assert.equal(copiesFor({ copy: 4, machine: 4, "machine-black:a3": 3 }), "1 a4, 3 a3");
   assert.equal(copiesFor({ copy: 4, machine: 6, "machine-black:a3": 3 }), "3 a4, 1 a3");
   assert.equal(copiesFor({ copy: 4, "machine-black:a3": 3 }), "4 a4");
 });
 
-test("a machine that may count A3 twice is charged the fewest sides until a trial has measured it", () => {
+test("a copier that may count A3 twice is charged the lower count until it is tested", () => {
   const assumed = { total: 2, size: 1, isAssumed: true } as const;
   assert.equal(copiesFor({ copy: 6, "copy:a3": 3 }, assumed), "3 a3");
   assert.equal(copiesFor({ copy: 3, "copy:a3": 3 }, assumed), "3 a3");
@@ -94,7 +94,7 @@ test("A3 copies cost A3 at the terminal and in the ledger, and count as one side
   assert.deepEqual(world.breaches(), []);
 });
 
-test("A3 that a rule refuses is charged and listed, and waits with its size while the box is cut off", {
+test("A3 copies that break a rule are charged and listed, and keep their size while the box is offline", {
   skip,
 }, async (t) => {
   const { it, machine, world, by, signIn, passUntil, record, booked } = await startSnmpCopierBox(

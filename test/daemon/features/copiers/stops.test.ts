@@ -35,7 +35,7 @@ async function passUntil(clock: ManualClock, isSo: () => boolean): Promise<void>
   }
 }
 
-test("a copier that a killed box left open is closed at its next start, and by every stop", async () => {
+test("a copier left unlocked by a crash is locked at the next start, and at every shutdown", async () => {
   const clock = new ManualClock();
   let record: CopierRecord = { visits: [], unbooked: [] };
   let isOpen = true;

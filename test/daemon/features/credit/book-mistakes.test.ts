@@ -84,7 +84,7 @@ const oldRows = [
 const write = (world: World, rows: readonly Row[]): void =>
   world.apply(new Map(rows.map((row) => [keys.row(row.id), row])));
 
-test("wrong VAT and receipt numbers are findings until each row has its correcting entry, which it gets once", async () => {
+test("wrong VAT and receipt numbers are reported until each gets its single correcting entry", async () => {
   await using it = await startFurnishedApi();
   write(it.box.world, oldRows);
   const get = async (path: string) => (await requestApi(it.socket, "GET", `/api/v1/${path}`)).json;
@@ -135,7 +135,7 @@ const reviewOf = (books: Books, pause = async (): Promise<void> => {}): BookRevi
   new BookReview({ books, rateAt: () => 55, pause });
 const hasPython = spawnSync("python3", ["--version"]).status === 0;
 
-test("the archive of a year verifies once an entry of a later year explains its receipts", {
+test("a year's archive verifies once a later entry corrects its receipts", {
   skip: !hasPython,
 }, async (t) => {
   const { books, folder } = booksWith(t, oldRows);
@@ -190,7 +190,7 @@ test("a rule whose words were deleted has the rate of the next payment at anothe
   );
 });
 
-test("a review lets other work run, reads no row twice, and names lines and closings that no entry can correct", async (t) => {
+test("the ledger review yields to other work, reads each row once and reports uncorrectable errors", async (t) => {
   const closing = { span: "day", receipts: 2, taken: 1, back: 0 };
   const closed = {
     ...base,

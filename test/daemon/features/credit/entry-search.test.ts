@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 
-test("entries are found by kind, amount, person and reason, newest first, and go on where a page ended", async () => {
+test("ledger entries are filtered by kind, amount, person and reason, and paged newest first", async () => {
   await using it = await startFurnishedApi();
   await requestApi(it.socket, "POST", "/api/v1/users", { body: { login: "bob", limited: false } });
   const move = (path: string, amount: number, reason: string) =>

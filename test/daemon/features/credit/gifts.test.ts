@@ -31,7 +31,7 @@ async function readCredit({ web }: ServedBox, login: string): Promise<number[]> 
 
 const listMovements = ({ box }: ServedBox) => box.world.rows.filter(isMoneyRow).map(movementOfRow);
 
-test("offered credit lasts until the school year ends, and from July until the next one does", () => {
+test("free credit expires at the end of the school year, or of the next one if given from July", () => {
   assert.deepEqual(
     ["2026-09-01", "2027-06-30", "2027-07-01", "2027-08-31"].map((day) =>
       defaultLastDay(Date.parse(day), "UTC"),
@@ -40,7 +40,7 @@ test("offered credit lasts until the school year ends, and from July until the n
   );
 });
 
-test("2.00 each for a class is priced first, given once as free credit, and taken back without own money", async () => {
+test("a gift of 2.00 to a class is previewed, granted once, and undone without touching paid credit", async () => {
   await using it = await startTestApi();
   const users = await addClass(it);
   const cost = await must(it.web, "POST /gifts/preview", gift);
@@ -64,7 +64,7 @@ test("2.00 each for a class is priced first, given once as free credit, and take
   assert.deepEqual(await readCredit(it, "noe"), [50_000, 65_000]);
 });
 
-test("nothing is given to a class that grew since its preview, to an empty one, or until a day that is over", async () => {
+test("a gift is refused if the class grew since the preview, is empty, or the expiry date has passed", async () => {
   await using it = await startTestApi();
   await addClass(it);
   for (const [change, sentence] of [
@@ -76,7 +76,7 @@ test("nothing is given to a class that grew since its preview, to an empty one, 
   assert.deepEqual(listMovements(it), []);
 });
 
-test("the sum of a gift decides on fresh proof and approval, and roles decide who gives to whom", async () => {
+test("a gift's total decides if re-authentication and approval are needed, and roles limit who may give", async () => {
   await using site = await startWithTwoAdministrators();
   const { it, boss, other } = site;
   const users = await addClass(it);
@@ -111,7 +111,7 @@ test("the command line gives to a class, names the gift in statements, and still
   assert.match(await quoin("ledger statement lina"), /free credit .*Prize/);
 });
 
-test("a guest's credit is a payment unless it is offered, and then lasts for the whole stay", async () => {
+test("a guest's credit is booked as a payment, unless it is free credit for the whole stay", async () => {
   await using it = await startTestApi();
   const guest = { endsAt: it.box.deps.clock.now() + 800 * dayMs, credit: 20_000 };
   assert.equal((await must(it.web, "POST /guests", guest)).user.own, 20_000);
@@ -120,7 +120,7 @@ test("a guest's credit is a payment unless it is offered, and then lasts for the
   assert.ok(Date.parse(user.grants[0].until) > guest.endsAt - 2 * dayMs);
 });
 
-test("payments that should have been gifts are undone once, out of the takings, by whoever booked them", async () => {
+test("payments booked instead of gifts can be reversed once by the operator who booked them", async () => {
   await using it = await startTestApi();
   const users = await addClass(it);
   const paid = { amount: 20_000, reason: "Trip" };
@@ -137,7 +137,7 @@ test("payments that should have been gifts are undone once, out of the takings, 
   assert.deepEqual(await readCredit(it, "lina"), [0, 0]);
 });
 
-test("while a box is too old to reverse a payment, its undo is a correction, once", async () => {
+test("undoing a payment books one correction while a box is too old for reversals", async () => {
   await using it = await startTestApi();
   const users = await addClass(it);
   const { world } = it.box;

@@ -19,7 +19,7 @@ import { ownFeatureLevel } from "../../../../daemon/state/feature-levels.ts";
 import { requestApi, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 import { box } from "../../state/world.ts";
 
-test("the receipts of a month and its VAT are the same money, to the last digit", async () => {
+test("a month's VAT report matches its receipts exactly", async () => {
   await using it = await startFurnishedApi();
   const { world, deps } = it.box;
   const ann = await signInBrowser(it, "ann");
@@ -88,7 +88,7 @@ test("the receipts of a month and its VAT are the same money, to the last digit"
   );
 });
 
-test("what is given back of a print lowers the VAT of the month, once, and the job says so", async () => {
+test("refunding a print lowers the month's VAT once and shows on the job", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   assert.equal(
@@ -155,7 +155,7 @@ test("what is given back of a print lowers the VAT of the month, once, and the j
   );
 });
 
-test("by a number that two jobs had, nobody is given another's money; a number is this box's, or of the box that is named", async () => {
+test("a job number shared by two boxes never refunds the wrong user", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const { id } = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;
@@ -210,7 +210,7 @@ test("by a number that two jobs had, nobody is given another's money; a number i
   assert.match((await shown("9@south")).detail, /9@south/);
 });
 
-test("where several boxes have one name, a job's number still says whose it is", async () => {
+test("job numbers stay unambiguous when several boxes have the same name", async () => {
   await using it = await startFurnishedApi();
   const { world } = it.box;
   const by = { kind: "operator", name: "cli" } as const;
@@ -247,7 +247,7 @@ test("where several boxes have one name, a job's number still says whose it is",
   assert.equal((await requestApi(it.socket, "GET", "/api/v1/jobs/7@quoin")).json.code, "no-such-thing");
 });
 
-test("a charge that was found right is to be looked at no more", async () => {
+test("a confirmed charge leaves the review list", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const { id } = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;
@@ -268,7 +268,7 @@ test("a charge that was found right is to be looked at no more", async () => {
   assert.equal(await toReview(), 0);
 });
 
-test("what the phone says of a printer is what a page costs there, its paper included", async () => {
+test("the page price shown on a phone includes the paper", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const price = { sheet: 100, groups: { staff: 500 } };
@@ -281,7 +281,7 @@ test("what the phone says of a printer is what a page costs there, its paper inc
   assert.deepEqual([mono, colorPrice, sheet], [250, 1_000, 50]);
 });
 
-test("nobody reads another's receipt, nor one of what was neither charged nor paid in", async () => {
+test("users can read only their own receipts, and only for charges and top-ups", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const ben = await signInBrowser(it, "ben");
@@ -310,7 +310,7 @@ test("nobody reads another's receipt, nor one of what was neither charged nor pa
   );
 });
 
-test("a receipt says what was not paid: on an account without a limit, and where credit did not cover it", async () => {
+test("a receipt shows the unpaid part, on an unlimited account or when credit ran out", async () => {
   await using it = await startFurnishedApi();
   const { world, deps } = it.box;
   const ann = await signInBrowser(it, "ann");
@@ -351,7 +351,7 @@ test("a receipt says what was not paid: on an account without a limit, and where
   assert.deepEqual([partly.total, partly.owed, partly.uncovered], [700, undefined, 300]);
 });
 
-test("a month begins and ends by the clock of the place, also where that was put forward or back in it", async () => {
+test("months follow the site's time zone, including daylight saving changes", async () => {
   await using it = await startFurnishedApi();
   const { rows } = it.box.world;
   const charged = (at: string): void => {

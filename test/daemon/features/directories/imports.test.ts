@@ -8,7 +8,7 @@ const list = (lines: readonly string[]) => ({
   headers: { "content-type": "application/octet-stream" },
 });
 
-test("a list is previewed without a change, taken in as one act, and taken back whole", async () => {
+test("a user import can be previewed, applied in one step and fully undone", async () => {
   await using it = await startTestApi();
   const people = async (): Promise<string[]> => {
     const { users } = (await requestApi(it.web, "GET", "/api/v1/users")).json;
@@ -55,7 +55,7 @@ test("a list is previewed without a change, taken in as one act, and taken back 
   assert.equal((await requestApi(it.web, "DELETE", `/api/v1/imports/${done.id}`)).status, 404, "once");
 });
 
-test("who has credit or was changed since stays when an import is taken back", async () => {
+test("undoing an import keeps users who have credit or were edited since", async () => {
   await using it = await startTestApi();
   const done = (await requestApi(it.web, "POST", "/api/v1/imports", list(["login", "bob", "eve"]))).json;
   const paid = { body: { amount: 50_000, reason: "cash" }, headers: { "idempotency-key": "import-test-1" } };
@@ -66,7 +66,7 @@ test("who has credit or was changed since stays when an import is taken back", a
   });
 });
 
-test("columns can be said; a file that is no list is refused with the way out", async () => {
+test("import columns can be mapped by hand, and an invalid file is refused with advice", async () => {
   await using it = await startTestApi();
   const headless = list(["3a,Bob Lee,bob", "3a,Eve,eve"]);
   const { added } = (
@@ -78,7 +78,7 @@ test("columns can be said; a file that is no list is refused with the way out", 
   assert.match(wrong.json.detail, /neither Excel nor CSV/);
 });
 
-test("the same list taken in twice at once adds everybody once, and says who was quicker", async () => {
+test("two concurrent imports of one list add each user once and report the conflict", async () => {
   await using it = await startTestApi();
   const file = list(["login", "bob", "eve"]);
   const [one, two] = await Promise.all(

@@ -33,7 +33,7 @@ for (const [query, booking, own] of [
     assert.deepEqual(describeRows(it), [`${booking} 125000`, `${booking} -125000`]);
   });
 
-test("a balance that was carried over is paid out to a leaver, and an offered one is not", async () => {
+test("a carried-over balance is paid out to a user who leaves, but free credit is not", async () => {
   await using it = await startTestApi();
   await must(it.web, "POST /imports?creditAs=carried-over", list);
   await must(it.web, "POST /imports?creditAs=offered", "login;credit\nnoe;3");
@@ -42,7 +42,7 @@ test("a balance that was carried over is paid out to a leaver, and an offered on
   assert.equal((await must(it.web, "GET /pay-outs")).total, 125_000);
 });
 
-test("a debt is only carried over, and a last day needs offered credit and a day to come", async () => {
+test("debts can only be imported as carried over, and only free credit takes a future expiry date", async () => {
   await using it = await startTestApi();
   const debts = "login;credit;limited\nlina;-2;no\nnoe;3;yes";
   const offered = await must(it.web, "POST /imports/preview?creditAs=offered", debts);
@@ -54,7 +54,7 @@ test("a debt is only carried over, and a last day needs offered credit and a day
   assert.deepEqual([carried.added, carried.credit.after], [2, 10_000]);
 });
 
-test("at feature level 2 balances are carried over as before, and what older boxes cannot undo or read is refused", () => {
+test("at feature level 2 imports carry balances over, and refuse options that older boxes lack", () => {
   const deps = { accounting: { query: () => 2 as never }, clock: systemClock, zone: "UTC" };
   const refused = { refused: "upgrade-under-way" };
   assert.deepEqual(chooseCreditTerms(deps, { creditAs: "carried-over" }), {});
@@ -64,7 +64,7 @@ test("at feature level 2 balances are carried over as before, and what older box
   assert.partialDeepStrictEqual(choiceToStore(deps, "offered"), refused);
 });
 
-test("a synchronised list keeps what its credit is, also when a later upload does not say", async () => {
+test("a synchronised list keeps its credit type when a later upload omits it", async () => {
   await using it = await startTestApi();
   await must(it.web, "PUT /sources/pupils", { list: { file: "pupils.csv", creditAs: "taken" } });
   assert.equal((await must(it.web, "POST /sources/pupils/file", list)).list.creditAs, "taken");

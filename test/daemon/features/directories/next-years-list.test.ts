@@ -21,7 +21,7 @@ async function openSchool() {
 const kinds = ({ toCheck }: { toCheck: { row: number; kind: string }[] }): string[] =>
   toCheck.map(({ row, kind }) => `${row} ${kind}`);
 
-test("number and birth date find namesakes again, and neither is stored", async () => {
+test("pupil number and birth date tell same-named people apart, without being stored", async () => {
   await using school = await openSchool();
   const { send, user, classes } = school;
   const head = "Nom;Prénom;Né(e) le;INE;Classe;Groupes";
@@ -55,7 +55,7 @@ test("number and birth date find namesakes again, and neither is stored", async 
   assert.deepEqual(kinds(other), ["2 doubt"], "a known number under quite another name");
 });
 
-test("names alone find one person, and two namesakes wait for an answer without leaving", async () => {
+test("an import matches a unique name, and asks about two people with the same name", async () => {
   await using school = await openSchool();
   const { send, user, classes } = school;
   const head = "Nom;Prénom;Classe";
@@ -82,7 +82,7 @@ test("names alone find one person, and two namesakes wait for an answer without 
   assert.deepEqual([user("paul.roux")?.department, user("paul.roux2")?.department], ["5A", "6C"]);
 });
 
-test("a column ends accounts, never one with a role, and an undo lifts the end", async () => {
+test("an end-date column expires accounts except those of operators, and undo reverts it", async () => {
   await using school = await openSchool();
   const { it, send, user } = school;
   const entra = (enabled: string) => [
@@ -111,7 +111,7 @@ test("a column ends accounts, never one with a role, and an undo lifts the end",
   assert.equal(user("lea.alpha")?.endsAt, Date.UTC(2099, 6, 1));
 });
 
-test("an erasure removes the keys, and the person is new to the next list", async () => {
+test("an erased person is treated as new by the next import", async () => {
   await using school = await openSchool();
   const { it, send, user } = school;
   const list = ["Nom;Prénom;INE", "ALPHA;Léa;150000001AA"];
@@ -133,7 +133,7 @@ test("an erasure removes the keys, and the person is new to the next list", asyn
   assert.equal((await send("imports/preview", list)).added, 1);
 });
 
-test("a cover sheet is passed over, and unknown columns are asked for", async () => {
+test("the import skips a workbook's cover sheet and asks about unknown columns", async () => {
   await using school = await openSchool();
   const { send } = school;
   const sheet = (name: string, lines: string[]) => ({
@@ -177,7 +177,7 @@ test("a newcomer does not get the account of a namesake whose class has left", a
   assert.deepEqual([teachers.added, teachers.changed, kinds(teachers)], [1, 0, ["2 doubt"]]);
 });
 
-test("a new surname is asked about, and a twin is somebody else", async () => {
+test("the import asks about a changed surname, and treats a twin as another person", async () => {
   await using school = await openSchool();
   const head = "Nom;Prénom;Né(e) le";
   await school.send("imports", [head, "MARTIN;Léa;24/03/2015"]);
@@ -218,7 +218,7 @@ test("a list with logins is compared with the accounts of a list without", async
   );
 });
 
-test("a parent's name is not the pupil's, and surnames alone ask for the columns", async () => {
+test("the import ignores parents' names, and asks for a column mapping if it finds only surnames", async () => {
   await using school = await openSchool();
   const preview = (...rows: string[]) => school.send("imports/preview", rows);
   const { made, ignored } = await preview("Nom;Prénom;Nom;Prénom;Email", "ROUX;;ROUX;Marc;marc@firm.example");
@@ -226,7 +226,7 @@ test("a parent's name is not the pupil's, and surnames alone ask for the columns
   assert.equal((await preview("Name;Vorname;Klasse", "MÜLLER;Jan;7B", "MEIER;Eva;7B")).needsColumns, true);
 });
 
-test("a mistyped number makes no leaver, a listed leaver is named, and an answer adds a person once", async () => {
+test("a mistyped pupil number closes no account, and resolving a doubt adds the person once", async () => {
   await using school = await openSchool();
   const { send, user } = school;
   const head = "Nom;Prénom;INE";

@@ -54,7 +54,7 @@ const stateOf = async (it: ServedBox) => {
   ]);
 };
 
-test("the dry run tells the sums that the act then has, and one press takes all of it back", async () => {
+test("the new school year's preview matches its result, and one step undoes it all", async () => {
   await using it = await startSchool();
   const before = await stateOf(it);
   const tried = (await requestApi(it.web, "POST", `/api/v1/school-year/preview?${query(it)}`, list)).json;
@@ -77,7 +77,7 @@ test("the dry run tells the sums that the act then has, and one press takes all 
   assert.equal(await stateOf(it), before);
 });
 
-test("everybody in the list joins the group, and credit without its last day is refused", async () => {
+test("a new school year adds everybody listed to the group, and its credit needs an expiry date", async () => {
   await using it = await startSchool();
   const groupsOf = async (login: string) =>
     (await requestApi(it.web, "GET", `/api/v1/users/${login}`)).json.groups;
@@ -99,7 +99,7 @@ test("everybody in the list joins the group, and credit without its last day is 
   assert.deepEqual([refused.status, refused.json.code], [400, "bad-input"]);
 });
 
-test("one person can be taken back alone; who paid since stays", async () => {
+test("a new school year can be undone for one person, but not for one who has paid since", async () => {
   await using it = await startSchool();
   const { id } = (await requestApi(it.web, "POST", `/api/v1/school-year?${query(it)}`, list)).json;
   assert.deepEqual((await requestApi(it.web, "DELETE", `/api/v1/imports/${id}?login=bob`)).json, {
@@ -119,7 +119,7 @@ test("one person can be taken back alone; who paid since stays", async () => {
   );
 });
 
-test("a year that is begun again, as after a lost answer, gives nobody its credit twice", async () => {
+test("starting a school year twice grants nobody its credit twice", async () => {
   await using it = await startSchool();
   const path = `/api/v1/school-year?${query(it)}`;
   const { id } = (await requestApi(it.web, "POST", path, list)).json;
@@ -157,7 +157,7 @@ test("pupils whose class is in the group count as its members, leave with it, an
   );
 });
 
-test("the year's pages leave the group's limit on colour, and are refused where it has another period", async () => {
+test("a school year's page quota keeps the group's colour limit, and is refused if their periods differ", async () => {
   await using it = await startSchool();
   const begin = async (span: string) => {
     const body = { pages: 100, color: 20, span, offered: true };

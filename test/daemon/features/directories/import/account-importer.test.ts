@@ -111,7 +111,7 @@ async function setUp(t: TestContext) {
 
 const choices = { kind: "activity" } as const;
 
-test("a line of dashes or other signs is no account", async (t) => {
+test("the account import skips separator lines", async (t) => {
   const { accounts } = await setUp(t);
   const looked = await accounts.preview(
     list(["Account Name,Balance", "-----,", "Physics,5.00", "```"]),
@@ -121,7 +121,7 @@ test("a line of dashes or other signs is no account", async (t) => {
   assert.deepEqual([looked.added, ...looked.refused.map(({ why }) => why)], [1, "no-name", "no-name"]);
 });
 
-test("PaperCut's shared accounts become activities, with their rest as a budget and their people", async (t) => {
+test("PaperCut's shared accounts are imported as activities, with their members and balance", async (t) => {
   const { accounting, accounts, people, of, budgets } = await setUp(t);
   const looked = await accounts.preview(list(exported), choices);
   assert.ok(!isRefusal(looked));
@@ -183,7 +183,7 @@ test("PaperCut's shared accounts become activities, with their rest as a budget 
   );
 });
 
-test("a person has one department, and a quota of this site stays", async (t) => {
+test("an account import gives each person one department and keeps existing quotas", async (t) => {
   const { accounting, accounts, people, of, budgets } = await setUp(t);
   const owner = { kind: "department", name: "Letters" } as const;
   await accounting.execute({
@@ -219,7 +219,7 @@ test("a person has one department, and a quota of this site stays", async (t) =>
   assert.deepEqual([of("bob")?.department, of("eve")?.department], [undefined, "Sciences"]);
 });
 
-test("a file that is imported twice, even at once, allocates once, and a budget that changed outlasts the undo", async (t) => {
+test("importing accounts twice funds each budget once, and undo keeps a budget changed since", async (t) => {
   const { accounting, accounts, people, budgets } = await setUp(t);
   const rows = ["Account;Balance;Users", "Chess;10.00;bob", "Choir;;bob"];
   const [first] = await Promise.all([1, 2].map(() => accounts.run(list(rows), by, choices)));
@@ -241,7 +241,7 @@ test("a file that is imported twice, even at once, allocates once, and a budget 
   assert.deepEqual(budgets(), [["Chess", 99_000, true, undefined]]);
 });
 
-test("while a box is too old for budgets, a balance is planned as a quota", () => {
+test("a balance is imported as a quota while a box is too old for budgets", () => {
   const [account] = finishAtOnce(
     parseAccountList([{ row: 1, cells: ["Chess", "", "Y", "", "12.50", "Y"] }], "EUR"),
   ).accounts;
@@ -258,7 +258,7 @@ test("while a box is too old for budgets, a balance is planned as a quota", () =
   );
 });
 
-test("whatever stands in a cell, a name stays one line of text, or its row is told", async () => {
+test("an imported account name is one line of text, or its row is reported", async () => {
   const rows = [
     ["Account", "Balance", "Notes"],
     ["<script>\u0007\nalert(1)</script>", "1,00", "n".repeat(10_000)],
@@ -284,7 +284,7 @@ test("whatever stands in a cell, a name stays one line of text, or its row is to
   );
 });
 
-test("columns that a person chose count, whatever their heads are", async () => {
+test("manually chosen columns override the file's headers", async () => {
   const rows = await readSheetRows(Buffer.from("Konto;Rest\nChor;12,00\n"));
   assert.ok(typeof rows !== "string");
   const { accounts, refused } = finishAtOnce(parseAccountList(rows, "EUR", ["name", "credit"]));

@@ -36,7 +36,7 @@ async function read(file: string | Uint8Array, choices: Partial<ListChoices> = {
   return { list, added, toCheck, reasons, logins: added.map(({ login }) => login) };
 }
 
-test("the exports of six products are recognised, and who has left gets no account", async () => {
+test("user exports of six products are recognised, and former pupils get no account", async () => {
   const files = [
     ...Object.entries(schoolExports).map(([layout, lines]) => [layout, lines.join("\r\n")] as const),
     ["siecle", siecleXml],
@@ -65,7 +65,7 @@ test("the exports of six products are recognised, and who has left gets no accou
   assert.equal(await readSheetRows(siecleXml.subarray(0, 400)), "damaged");
 });
 
-test("logins can be typed on any keyboard, whatever the name", async () => {
+test("generated logins can be typed on any keyboard, whatever the name", async () => {
   const names = {
     "DE LA FONTAINE;Jean-Éloi": "jean-eloi.de-la-fontaine",
     "N’DIAYE;Maëlle, Awa": "maelle.ndiaye",
@@ -89,7 +89,7 @@ test("logins can be typed on any keyboard, whatever the name", async () => {
   assert.deepEqual(whole.logins, ["anne-sophie.le-gall", "jean.de-la-tour", "paul.roux", "zoe.petit"]);
 });
 
-test("the school's addresses give logins, and the families' do not", async () => {
+test("logins are derived from school mail addresses, but not from family addresses", async () => {
   const withMail = (a: string, b: string) => read(`Nom;Prénom;Mail\nALPHA;Léa;${a}\nBRAVO;Hugo;${b}`);
   assert.deepEqual((await withMail("LA@school.example", "hb@school.example")).logins, ["la", "hb"]);
   assert.deepEqual((await withMail("mum@gmail.com", "dad@gmail.com")).logins, ["lea.alpha", "hugo.bravo"]);
@@ -126,7 +126,7 @@ test("a first name is never taken for a login", async () => {
   assert.deepEqual(chosen.logins, ["lea.alpha"]);
 });
 
-test("a list with logins is read as ever, and a column of ends is only pointed out", async () => {
+test("a user list with logins is imported as usual, and its end-date column is only pointed out", async () => {
   assert.deepEqual((await read("JDUPONT;Jean Dupont;eleve\nPROUX;Paul Roux;eleve")).logins, [
     "jdupont",
     "proux",
@@ -139,7 +139,7 @@ test("a list with logins is read as ever, and a column of ends is only pointed o
   assert.deepEqual(chosen.reasons, ["2 has-left"]);
 });
 
-test("rows that are no person, or whose cells are unclear, are named", async () => {
+test("the import reports rows that are not a person or have unclear cells", async () => {
   const head = "Nom;Prénom;Né(e) le;Actif";
   const lines = [
     head,
@@ -170,7 +170,7 @@ test("rows that are no person, or whose cells are unclear, are named", async () 
   ]);
 });
 
-test("the model file is read whole in both languages", async () => {
+test("the import template is read completely in both languages", async () => {
   for (const language of ["en", "fr"] as const) {
     const { list, added } = await read(say(language, "import.model.text"));
     assert.deepEqual(

@@ -87,7 +87,7 @@ const people = "login;name;department;card;code\nann;Ann B;3eA;C0FFEE;87654321\n
 /** Number of commands in the import: Ann's name, card and code, and Bob and his card. */
 const commands = 5;
 
-test("an import taken back gives people their name, cards and code of before", async (t) => {
+test("undoing an import restores people's previous names, cards and codes", async (t) => {
   const { accounting, importer } = await setUp(t);
   await accounting.execute({ name: "set-code", by, user: ann, index: index("12345678"), digits: 8 });
   const one = importer();
@@ -110,7 +110,7 @@ test("an import taken back gives people their name, cards and code of before", a
   assert.deepEqual(await one.past(), []);
 });
 
-test("a code that an import gave to somebody who had none is taken back, unless they have another by now", async (t) => {
+test("undoing an import removes a code that it added, unless the code has changed since", async (t) => {
   const { accounting, importer } = await setUp(t);
   const one = importer();
   for (const [later, left, kept] of [
@@ -126,7 +126,7 @@ test("a code that an import gave to somebody who had none is taken back, unless 
   }
 });
 
-test("what a killed import did is listed by the next life of the box, and taken back", async (t) => {
+test("an import interrupted by a crash is listed after the restart and can be undone", async (t) => {
   const { accounting, importer } = await setUp(t);
   await accounting.execute({ name: "set-code", by, user: ann, index: index("12345678"), digits: 8 });
   for (let steps = 0; steps < commands; steps++) {
@@ -156,7 +156,7 @@ test("what a killed import did is listed by the next life of the box, and taken 
   }
 });
 
-test("credit of another product is given once, adds up, and goes with the import; who paid since keeps it", async (t) => {
+test("imported credit is granted once and removed by undo, except for users who have paid since", async (t) => {
   const { accounting, importer } = await setUp(t);
   const balance = (login: string): number => {
     const user = accounting.query({ name: "user-by-login", login });
@@ -198,7 +198,7 @@ test("credit of another product is given once, adds up, and goes with the import
   );
 });
 
-test("PaperCut's list has no heads: logins, credit, limits, names and mail addresses are read by its order", async (t) => {
+test("PaperCut's user export has no headers and is read by column order", async (t) => {
   const { importer } = await setUp(t);
   const preview = await importer().preview(
     list("bob\t4.50\tY\tBob Lee\tbob@school.example\t3eA\neve\t-1.00\tN\tEve\t\t\n"),
@@ -212,7 +212,7 @@ test("PaperCut's list has no heads: logins, credit, limits, names and mail addre
   assert.equal(preview.credit?.after, 35_000);
 });
 
-test("Gespage's columns are known by their names, with a person's other login and how their jobs are released", async (t) => {
+test("Gespage's export is read by its headers, including aliases and release mode", async (t) => {
   const { accounting, importer } = await setUp(t);
   const heads = [
     "Nom",
@@ -270,7 +270,7 @@ test("Gespage's columns are known by their names, with a person's other login an
   );
 });
 
-test("first PINs follow in the background, and an import taken back takes only those that are still its own", async (t) => {
+test("initial PINs are set in the background, and undo removes only the unchanged ones", async (t) => {
   const { accounting, importer, pins } = await setUp(t);
   const pinOf = (login: string): string | undefined =>
     accounting.query({ name: "user-by-login", login })?.pin;

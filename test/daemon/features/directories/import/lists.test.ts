@@ -49,7 +49,7 @@ const lines = [
 const text = lines.join("\r\n");
 const latin = Buffer.from(text, "latin1");
 
-test("a list is the same list in every form in which people save it", async () => {
+test("a user list parses the same in every file format", async () => {
   const forms: Readonly<Record<string, Uint8Array>> = {
     "UTF-8": Buffer.from(text),
     "UTF-8 with its mark": Buffer.from(`\ufeff${text}`),
@@ -86,7 +86,7 @@ test("a list is the same list in every form in which people save it", async () =
   }
 });
 
-test("the row that is named is the row that a spreadsheet shows", async () => {
+test("import errors use the row numbers that a spreadsheet shows", async () => {
   const { refused } = await planFromFile(Buffer.from(text));
   assert.deepEqual(
     refused.map(({ row }) => row),
@@ -94,7 +94,7 @@ test("the row that is named is the row that a spreadsheet shows", async () => {
   );
 });
 
-test("a number of sixteen digits that Excel kept as a number is lost, and told as that", async () => {
+test("a 16-digit number that Excel rounded is reported as damaged", async () => {
   const { refused } = await planFromFile(
     await workbook([
       ["login", "card"],
@@ -104,13 +104,13 @@ test("a number of sixteen digits that Excel kept as a number is lost, and told a
   assert.equal(refused[0]?.why, "spoilt-card");
 });
 
-test("what changes is what the list says otherwise; an empty cell takes nothing away", async () => {
+test("an import changes only fields that differ, and an empty cell clears nothing", async () => {
   const { changed, unchanged } = await planFromFile(Buffer.from("login,department,email\namelie,2nde4,\n"));
   assert.deepEqual([changed.length, unchanged], [1, 0]);
   assert.deepEqual(changed[0]?.to, { row: 2, login: "amelie", cards: [], department: "2nde4" });
 });
 
-test("a list without heads: logins first, then names and cards by how they look", async () => {
+test("without headers, the first column is the login and the others are guessed from their content", async () => {
   const { added } = await planFromFile(
     Buffer.from("karim\tKarim Benali\t04A1B2C3\nzoe\tZoé Petit\t04A1B2C4"),
   );
@@ -123,7 +123,7 @@ test("a list without heads: logins first, then names and cards by how they look"
   );
 });
 
-test("what is no list says what it is", async () => {
+test("a file that is not a user list is refused, naming its type", async () => {
   assert.equal(await readSheetRows(Buffer.from([0xd0, 0xcf, 0x11, 0xe0])), "old-excel");
   assert.equal(await readSheetRows(Buffer.from("PK\x03\x04 and no more")), "damaged");
   assert.equal(await readSheetRows(Buffer.from("%PDF-1.4\0\0")), "no-list");

@@ -32,7 +32,7 @@ async function people(
   return { added, credits, refused: reasons(refused), ignored: ignoredColumns(list) };
 }
 
-test("PaperCut's users are read by its order, however their cells look", async () => {
+test("PaperCut's user export is read by column order, whatever its cells look like", async () => {
   const first = [
     "ann",
     "10",
@@ -67,7 +67,7 @@ test("PaperCut's users are read by its order, however their cells look", async (
   );
 });
 
-test("a number that no head and no known order explains is not money, and is not dropped", async () => {
+test("an unidentified numeric column is neither imported as money nor silently dropped", async () => {
   assert.deepEqual((await people("ann\t51234\nbob\t51235")).refused, [
     "1 unclear-column",
     "2 unclear-column",
@@ -83,7 +83,7 @@ test("a number that no head and no known order explains is not money, and is not
     assert.deepEqual((await people(`login;${head}\nann;500.00`)).credits, { ann: 500 }, head);
 });
 
-test("totals, slipped cells, two balances, foreign money and unclear answers refuse their row", async () => {
+test("the import refuses total rows, shifted cells, foreign currencies and ambiguous values", async () => {
   const { credits, refused } = await people(
     [
       "login,name,balance,credit,restricted",
@@ -110,7 +110,7 @@ test("totals, slipped cells, two balances, foreign money and unclear answers ref
   ]);
 });
 
-test("debts may be written as accountants do, and line ends may be mixed", async () => {
+test("the import accepts debts in accounting notation and mixed line endings", async () => {
   assert.deepEqual((await people("login;solde\r\nann;(2,25 €)\nbob;2.25-\rcy;-2,25\r\n")).credits, {
     ann: -2.25,
     bob: -2.25,
@@ -137,7 +137,7 @@ test("a spreadsheet's computed balance and its percentages are read as they are 
   );
 });
 
-test("a price that cannot be read never takes that of another column", async () => {
+test("an unreadable imported price never falls back to another column", async () => {
   const lines = [
     "Tarif;N&B (€);Couleur;A3;Feuille;TVA",
     "a;0,05;0,25 ct;;;",
@@ -171,7 +171,7 @@ test("a price that cannot be read never takes that of another column", async () 
   );
 });
 
-test("a total is no shared account, and a balance is no sub-account", async () => {
+test("the import does not mistake a total for an account, or a balance for a sub-account", async () => {
   const headed = finishAtOnce(
     parseAccountList(
       await rowsOf("Compte;Solde;Limité\nPhysique;120;oui\nChimie;5;peut-être\nTotal;125;"),

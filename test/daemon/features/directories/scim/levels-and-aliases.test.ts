@@ -6,7 +6,7 @@ import { runQuoinInProcess } from "../../../cli/quoin.ts";
 import { ask, startWithTwoAdministrators } from "../../../http/safeguards-fixture.ts";
 import { startScim } from "./scim-fixture.ts";
 
-test("a cluster at level 2 takes no SCIM source, and says why", async () => {
+test("a cluster at feature level 2 refuses a SCIM source, and says why", async () => {
   await using site = await startWithTwoAdministrators();
   const { world } = site.it.box;
   world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));

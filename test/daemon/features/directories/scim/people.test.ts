@@ -9,7 +9,7 @@ import { enterprise, source, startScim } from "./scim-fixture.ts";
 
 const setActive = (value: string) => ({ op: "Replace", path: "active", value });
 
-test("pushed users become people by the mapping, with nested groups, and unused attributes are named", async () => {
+test("SCIM users are created by the attribute mapping, with nested groups, and unused attributes are listed", async () => {
   await using site = await startScim({ attributes: { cards: "badge" }, groupNames: "Year*,Pupils" });
   const nora = await site.addUser("Nora", {
     name: { givenName: "Nora", familyName: "Vidal" },
@@ -40,7 +40,7 @@ test("pushed users become people by the mapping, with nested groups, and unused 
   assert.equal((await site.apply()).source.run.run, after.run.run, "nothing is due without a push");
 });
 
-test("somebody who is disabled leaves and returns with their credit, and a namesake of a deleted user gets none", async () => {
+test("a user disabled by SCIM returns with their credit, but a new user of the same name gets none", async () => {
   await using site = await startScim();
   const ann = await site.addUser("ann");
   const { id } = site.person("ann") ?? {};
@@ -60,7 +60,7 @@ test("somebody who is disabled leaves and returns with their credit, and a names
   assert.equal((await must(site.boss, "GET /users/ann")).balance, 0);
 });
 
-test("when too many are disabled or deleted, nobody leaves until an administrator confirms", async () => {
+test("mass deactivation by SCIM closes no account until an administrator confirms", async () => {
   await using site = await startScim();
   const ids: string[] = [];
   for (let n = 0; n < 60; n++) ids.push(await site.addUser(`p${n}`));
@@ -79,7 +79,7 @@ test("when too many are disabled or deleted, nobody leaves until an administrato
   assert.equal(site.storedKeys().filter((key) => key.includes("/User/")).length, 31);
 });
 
-test("leavers of very many runs are all counted, in a short list", () => {
+test("departures over many SCIM runs are all counted, in a bounded list", () => {
   let left: ReturnType<typeof addRecentLeavers> = [];
   for (let n = 0; n < 5_000; n++) left = addRecentLeavers(left, { at: n * 100_000, people: 1 });
   assert.equal(
@@ -89,7 +89,7 @@ test("leavers of very many runs are all counted, in a short list", () => {
   assert.ok(left.length < 270);
 });
 
-test("a paused source receives people and shows them in the preview, and adds them afterwards", async () => {
+test("a paused SCIM source previews pushed users and adds them once resumed", async () => {
   await using site = await startScim();
   await must(site.boss, `PUT /sources/${source}`, { paused: true });
   await site.addUser("nora", { displayName: "Nora Vidal" });
@@ -118,7 +118,7 @@ test("a removed source leaves no records, and its people keep their accounts whe
   assert.ok(site.person("omar"), "somebody who was not sent again stays");
 });
 
-test("the token opens its own source and nothing else, and nothing else opens SCIM", async () => {
+test("a SCIM token gives access only to its own source, and SCIM accepts no other credential", async () => {
   await using site = await startScim();
   const nora = await site.addUser("nora");
   assert.equal((await requestApi(site.client, "GET", "/api/v1/users")).status, 401);
@@ -145,7 +145,7 @@ test("the token opens its own source and nothing else, and nothing else opens SC
   assert.notEqual((await site.push("GET /Users")).status, 200);
 });
 
-test("pushes are made in the name of the token's maker, and end with their rights", async () => {
+test("SCIM pushes run as the token's creator, and stop when that person loses their rights", async () => {
   await using site = await startScim();
   await site.addUser("nora");
   await site.apply();
@@ -166,7 +166,7 @@ test("pushes are made in the name of the token's maker, and end with their right
   assert.equal((await site.push("GET /Users")).status, 403, "a new key of that name is not the maker");
 });
 
-test("a token for the source of an administrator needs a second one's approval, and revoking it does not", async () => {
+test("a SCIM token that can affect an administrator needs a second approval, but revoking it does not", async () => {
   await using site = await startScim();
   await site.addUser("nora");
   await site.apply();

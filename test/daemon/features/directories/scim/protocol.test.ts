@@ -18,7 +18,7 @@ function contains(actual: unknown, expected: unknown): boolean {
 }
 
 for (const [client, steps] of Object.entries({ "Entra ID": entraSteps, Okta: oktaSteps }))
-  test(`${client} gets the answers that it expects`, async () => {
+  test(`${client} gets the SCIM responses that it expects`, async () => {
     await using site = await startScim();
     const ids = new Map<string, string>();
     for (const step of steps) {
@@ -44,7 +44,7 @@ for (const [client, steps] of Object.entries({ "Entra ID": entraSteps, Okta: okt
     }
   });
 
-test("filters find exactly who matches, with or without an index", async () => {
+test("SCIM filters return exactly the matching users, with or without an index", async () => {
   await using site = await startScim();
   const work = (value: string) => ({ type: "work", value });
   const nora = await site.addUser("Nora", {
@@ -94,7 +94,7 @@ test("filters find exactly who matches, with or without an index", async () => {
   }
 });
 
-test("a PATCH makes missing items, keeps custom attributes, and is applied wholly or not at all", async () => {
+test("a SCIM PATCH is atomic, creates missing items and keeps custom attributes", async () => {
   await using site = await startScim();
   const custom = "urn:ietf:params:scim:schemas:extension:School:2.0:User";
   const id = await site.addUser("nora", {
@@ -155,7 +155,7 @@ test("a PATCH makes missing items, keeps custom attributes, and is applied wholl
   assert.deepEqual(json, { schemas, id, userName: "nora@school.example", name: { givenName: "Nora" } });
 });
 
-test("changes that arrive together are all kept, and only one of two namesakes is made", async () => {
+test("concurrent SCIM changes are all kept, and a duplicate user name is created only once", async () => {
   await using site = await startScim();
   const id = await site.addUser("nora");
   const names = ["title", "nickName", "locale", "userType", "timezone"];
@@ -169,7 +169,7 @@ test("changes that arrive together are all kept, and only one of two namesakes i
   assert.deepEqual(made.map(({ status }) => status).sort(), [201, 409]);
 });
 
-test("pages give everybody once, and a large group changes by exactly what is named", async () => {
+test("SCIM paging returns each user once, and a large group changes only by the named members", async () => {
   await using site = await startScim();
   const ids: string[] = [];
   for (let n = 0; n < 260; n++) ids.push(await site.addUser(`p${n}`));
@@ -201,7 +201,7 @@ test("pages give everybody once, and a large group changes by exactly what is na
   assert.equal(await count(), 0);
 });
 
-test("every refusal is a SCIM error with a sentence, also in French", async () => {
+test("every refusal is a SCIM error with a message, also in French", async () => {
   await using site = await startScim();
   const deep = `{"userName":"a","urn:x:User":${'{"a":'.repeat(5_000)}1${"}".repeat(5_000)}}`;
   const refused: [string, object | string | undefined, number][] = [

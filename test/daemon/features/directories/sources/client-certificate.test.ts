@@ -7,7 +7,7 @@ import { checkUserSources } from "../../../../../daemon/features/system/findings
 import { createSelfSigned } from "../../../../fakes/clouds/self-signed.ts";
 import { needs } from "../../../../setup/tools.ts";
 
-test("a client certificate is advice 30 days before its end, and urgent from 7 days", {
+test("an LDAP client certificate gives a notice 30 days before expiry, and an urgent one from 7 days", {
   skip: needs("openssl"),
 }, () => {
   const { cert } = createSelfSigned("ec", ["reader"]);

@@ -68,7 +68,7 @@ async function setUp(t: TestContext) {
   return { accounting, must, sync, find, findByNameAndMail, setLogins };
 }
 
-test("a run names the aliases and cards that others have", async (t) => {
+test("a sync reports aliases and cards that already belong to other users", async (t) => {
   const { sync } = await setUp(t);
   assert.deepEqual(await sync("omar", { aliases: [email], cards: ["04a1b2c3"] }), []);
   assert.deepEqual(await sync("nora", { aliases: ["ann", email, "nora", "n.k"], cards: ["04a1b2c3"] }), [
@@ -78,7 +78,7 @@ test("a run names the aliases and cards that others have", async (t) => {
   ]);
 });
 
-test("an alias does not draw the jobs of whoever has that address in a directory", async (t) => {
+test("an alias does not capture the jobs of the directory user with that address", async (t) => {
   const { sync, find, must, findByNameAndMail } = await setUp(t);
   await sync("omar", { fields: { email } });
   assert.deepEqual(await sync("nora", { aliases: [email] }), [`alias-twice ${email} (omar)`]);
@@ -87,7 +87,7 @@ test("an alias does not draw the jobs of whoever has that address in a directory
   assert.deepEqual(findByNameAndMail(), ["omar", "omar"], "an address that she typed herself proves nothing");
 });
 
-test("an entered address does not draw the mails of whoever has it as an alias", async (t) => {
+test("a manually entered address does not capture mailed jobs of the user who has it as an alias", async (t) => {
   const { sync, must, findByNameAndMail } = await setUp(t);
   await sync("omar", { aliases: [email] });
   await must({ name: "change-user", by, user: ann, change: { email } });
@@ -107,7 +107,7 @@ test("an alias cannot be moved by hand until its source is removed", async (t) =
   assert.equal(find("omar").logins, undefined);
 });
 
-test("an alias that can be no login is named", () => {
+test("a sync reports an alias that is not a valid login", () => {
   const aliases = ["SCHOOL\\nora", "n_x#EXT#@t.example", "nora k@school.example", "n@school.example"];
   const { person, problems } = checkPerson(buildPerson("nora", { aliases }));
   assert.deepEqual(person?.aliases, ["n@school.example"]);
@@ -126,7 +126,7 @@ test("a directory's aliases are read only once every box can store them", () => 
   );
 });
 
-test("a SCIM token ends when its source becomes another kind", async (t) => {
+test("a SCIM token is revoked when its source changes type", async (t) => {
   const { accounting, must } = await setUp(t);
   const hasTokenAs = async (kind: "scim" | "list"): Promise<boolean> => {
     await must({ name: "set-source", by, source: { name: source, kind } });

@@ -55,7 +55,7 @@ const groups = [
   { cn: "school", members: ["group:level"] },
 ];
 
-test("each answer of a directory to a person's own sign-in refuses them; without one it is away", () => {
+test("any LDAP error on a user's bind refuses the sign-in, and no response means unreachable", () => {
   const problem = (code: number | string): string => toUserBindProblem(toSourceProblem({ code })).problem;
   for (const code of [19, 49, 50, 53]) assert.equal(problem(code), "password-wrong", `${code}`);
   assert.deepEqual(
@@ -64,7 +64,7 @@ test("each answer of a directory to a person's own sign-in refuses them; without
   );
 });
 
-describe("a directory", { skip: needs("slapd", "openssl") }, () => {
+describe("an OpenLDAP directory", { skip: needs("slapd", "openssl") }, () => {
   let server: Slapd;
   let options: DirectoryOptions;
   before(async () => {
@@ -96,7 +96,7 @@ describe("a directory", { skip: needs("slapd", "openssl") }, () => {
     }
   };
 
-  test("gives everybody with their fields, cards and the groups that hold their groups", async () => {
+  test("an LDAP read returns all users with their fields, cards and nested groups", async () => {
     const { end, found } = await everybody({ attributes: { groups: "member" } });
     assert.ok(!isSourceProblem(end) && /^\d{14}Z:/.test(end.marker ?? ""), JSON.stringify(end));
     assert.equal(found.length, people.length + many.length);
@@ -112,13 +112,13 @@ describe("a directory", { skip: needs("slapd", "openssl") }, () => {
     assert.equal(later.found.length, 0, "nobody changed since then");
   });
 
-  test("that gives an ordinary account ten people at most is never taken for a small school", async () => {
+  test("an LDAP result cut off by the server's size limit is never taken as complete", async () => {
     const { end } = await everybody({ account: limitedReaderOf(realm) });
     assert.ok(isSourceProblem(end) && end.problem === "size-limit", JSON.stringify(end));
     assert.equal(await problemWith({ account: limitedReaderOf(realm) }), "10 people");
   });
 
-  test("says what is wrong with certificate, password, base and filter", async () => {
+  test("LDAP errors explain a bad certificate, password, base or filter", async () => {
     const { authority: _trusted, ...untrusting } = options;
     const untrusted = await tryDirectory({ options: untrusting, password, clock });
     assert.ok(
@@ -141,7 +141,7 @@ describe("a directory", { skip: needs("slapd", "openssl") }, () => {
     assert.equal(await problemWith({ address: "ldaps://127.0.0.1:1" }), "unreachable");
   });
 
-  test("encrypts a plain port before the password leaves", async () => {
+  test("the LDAP client uses StartTLS before it sends a password on a plain port", async () => {
     const plain = { address: server.plain.replace("127.0.0.1", "localhost") };
     assert.equal(await problemWith(plain), "10 people");
     assert.equal(
@@ -150,7 +150,7 @@ describe("a directory", { skip: needs("slapd", "openssl") }, () => {
     );
   });
 
-  test("knows people by their password, whatever signs their login has", async () => {
+  test("LDAP sign-in works for logins with special characters", async () => {
     const check = async (login: string, typed: string): Promise<string> => {
       const found = await checkDirectoryPassword(
         options,
@@ -225,7 +225,7 @@ describe("an Active Directory", { skip: needs("slapd", "openssl") }, () => {
     }
   };
 
-  test("gives people with their unit or department, all groups above theirs, their end, and who is switched off", async () => {
+  test("an Active Directory read returns departments, nested groups, expiry dates and disabled users", async () => {
     const { end, found } = await read();
     assert.ok(
       !isSourceProblem(end) && end.marker?.startsWith(`${controller}:${newestChange}:`),
@@ -259,7 +259,7 @@ describe("an Active Directory", { skip: needs("slapd", "openssl") }, () => {
     assert.ok(found[0]?.id.endsWith(Buffer.from(rest.slice(-6)).toString("hex")));
   });
 
-  test("gives those who changed since its last count; another domain controller gives everybody", async () => {
+  test("Active Directory reads are incremental, but complete on another domain controller", async () => {
     const logins = async (since: string) => (await read(since)).found.map(({ login }) => login);
     const surroundings = (await read()).end.marker?.split(":")[2];
     assert.deepEqual(await logins(`${controller}:4000:${surroundings}`), ["amelie"]);
@@ -272,7 +272,7 @@ describe("an Active Directory", { skip: needs("slapd", "openssl") }, () => {
     assert.equal((await logins(`${controller}:4000`)).length, 3, "an earlier release left this marker");
   });
 
-  test("knows people by their password and their id of sixteen bytes", async () => {
+  test("Active Directory sign-in checks the password and identifies the user by GUID", async () => {
     const { found } = await read();
     const signIn = async (id: string, typed: string): Promise<string> => {
       const answer = await checkDirectoryPassword(

@@ -45,7 +45,7 @@ const read = (servers: readonly ScriptedLdap[], more?: object): Promise<WholeRea
   readWhole({ options: optionsOf(servers, more), password: "secret", clock });
 const loginsOf = ({ people }: WholeRead): string[] => people.map(({ login }) => login);
 
-test("a read goes on after empty pages, and fails if the server never says that it is over", async () => {
+test("an LDAP read continues past empty pages, and fails if paging never ends", async () => {
   const script: LdapScript = { pages: [[], [ada], [], [], [ben], []] };
   using server = await startScriptedLdap(script);
   const whole = await read([server]);
@@ -56,7 +56,7 @@ test("a read goes on after empty pages, and fails if the server never says that 
   assert.equal((await read([server])).problem, "connection-lost");
 });
 
-test("members and groups beyond the first 1 500 count, and a lost range is an error", async () => {
+test("LDAP ranged attributes are read past 1,500 values, and a missing range is an error", async () => {
   const others = Array.from({ length: 3_100 }, (_, n) => dnOf(`Other ${n}`));
   const script: LdapScript = {
     pages: [[ada, person("ben", { memberOf: [...others, dnOf("Chess")] })]],
@@ -73,7 +73,7 @@ test("members and groups beyond the first 1 500 count, and a lost range is an er
   assert.equal((await read([server], mapping)).problem, "incomplete");
 });
 
-test("a second controller gives the rest of a read that the first broke off, and nobody twice", async () => {
+test("a second domain controller completes an interrupted read without duplicates", async () => {
   using first = await startScriptedLdap({ pages: [[ada], "close"] });
   using second = await startScriptedLdap({ pages: [[ben, ada], [cleo]] });
   const whole = await read([first, second]);
@@ -86,7 +86,7 @@ test("a second controller gives the rest of a read that the first broke off, and
   assert.deepEqual(tried.failures, [{ problem: "connection-lost", server: first.address }]);
 });
 
-test("a second controller checks a password while the first is mute, and is then asked first", async () => {
+test("sign-in fails over to a second domain controller, which is then preferred", async () => {
   using first = await startScriptedLdap({ pages: [], isMute: true });
   using second = await startScriptedLdap({ pages: [[ada]] });
   const manual = new ManualClock();
@@ -101,7 +101,7 @@ test("a second controller checks a password while the first is mute, and is then
   assert.deepEqual([first.binds, second.binds], [["reader"], ["reader", ada.dn, "reader", ada.dn]]);
 });
 
-test("a refused password is told with its reason, and not tried again at the second controller", async () => {
+test("a rejected password is reported with its reason and not retried on another domain controller", async () => {
   const script: LdapScript = { pages: [[ada]] };
   using first = await startScriptedLdap(script);
   using second = await startScriptedLdap({ pages: [[ada]] });
@@ -128,7 +128,7 @@ test("a refused password is told with its reason, and not tried again at the sec
   assert.deepEqual(second.binds, []);
 });
 
-test("logins with a space or an underscore come in; a domain's own account and an unclear end are named", async () => {
+test("sync accepts logins with a space or underscore, and reports system accounts and unclear expiry dates", async () => {
   const entries = [person("Jean Dupont"), person("_svc", { accountExpires: "soon" }), person("OTHER$")];
   using server = await startScriptedLdap({ pages: [entries] });
   const whole = await read([server]);
@@ -139,7 +139,7 @@ test("logins with a space or an underscore come in; a domain's own account and a
   );
 });
 
-test("the principal name and all mail addresses are a person's further names, each of one person only", async () => {
+test("the principal name and mail addresses become aliases, each for one user only", async () => {
   const proxyAddresses = [
     "SMTP:Ada@school.example",
     "smtp:team@school.example",
@@ -159,7 +159,7 @@ test("the principal name and all mail addresses are a person's further names, ea
   assert.deepEqual(problems, [{ row: "ben", why: "alias-twice", what: "team@school.example (ada)" }]);
 });
 
-test("the end of an account is read in each directory's form", () => {
+test("account expiry dates are parsed in each directory's format", () => {
   const newYear = Date.UTC(2024, 0, 1);
   for (const [attribute, value, end] of [
     ["accountExpires", "133485408000000000", newYear],

@@ -89,7 +89,7 @@ async function setUp(t: TestContext) {
   return { accounting, data, folder, runs, pins, hashing, send, readLater, user };
 }
 
-test("a key's list changes no administrator and gives no credit, even when the box reads it later", async (t) => {
+test("a user list uploaded by API key cannot change administrators or grant credit, even if read later", async (t) => {
   const { accounting, folder, runs, send, readLater, user } = await setUp(t);
   const list = "login,name,email,balance\nsue,Sue,clerk@school.example,\ntom,Tom,new@school.example,5\n";
   const facts = () => [
@@ -123,7 +123,7 @@ test("a key's list changes no administrator and gives no credit, even when the b
   assert.deepEqual(facts(), ["clerk@school.example", "new@school.example", 50_000]);
 });
 
-test("a key's list sets no PIN of an administrator, even of one who was made while it was hashed", async (t) => {
+test("a user list uploaded by API key cannot set the PIN of an administrator, even a just promoted one", async (t) => {
   const { accounting, runs, pins, hashing, send, user } = await setUp(t);
   const list = "login,name,email,pin\nsue,Sue,sue@school.example,8642\ntom,Tom,tom@school.example,8642\n";
   assert.deepEqual(await send(key, list), ["sue: no-right-above"]);
@@ -139,7 +139,7 @@ test("a key's list sets no PIN of an administrator, even of one who was made whi
   assert.deepEqual(runs.problems(staff).at(-1), { row: "3", why: "no-right-above", what: "tom" });
 });
 
-test("a key for people exports no administrator, and nobody's titles", async (t) => {
+test("an API key for managing people cannot export an administrator's data or any job title", async (t) => {
   const { accounting, data, user } = await setUp(t);
   const row = { kind: "job", at: 0, title: "Dismissal.pdf", impressions: 1, charged: 0, ended: "completed" };
   const privacy = new Privacy({
@@ -161,7 +161,7 @@ test("a key for people exports no administrator, and nobody's titles", async (t)
   assert.doesNotMatch(page, /Dismissal/);
 });
 
-test("a list whose sender is erased changes nobody", async (t) => {
+test("a user list whose uploader was erased changes nobody", async (t) => {
   const { runs, readLater, user } = await setUp(t);
   const list = "login,name,email\nsue,Sue,sue@school.example\ntom,Tom,new@school.example\n";
   await runs.keepFile(staff, Buffer.from(list), { kind: "operator", name: "sue" });
@@ -170,7 +170,7 @@ test("a list whose sender is erased changes nobody", async (t) => {
   assert.equal(user("tom").email, "tom@school.example");
 });
 
-test("a list loses an erased person's row, and keeps its other cells and its sender's limits", async (t) => {
+test("erasure removes a person's row from a stored list, and keeps the rest and the uploader's rights", async (t) => {
   const { runs, folder, readLater, user } = await setUp(t);
   const rows = [
     "login,name,email,comment",

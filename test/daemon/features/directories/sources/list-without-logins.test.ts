@@ -32,7 +32,7 @@ async function openSchool() {
   return { it, accounting, send, waitForRun, user, [Symbol.asyncDispose]: () => it[Symbol.asyncDispose]() };
 }
 
-test("people get logins, are found again next year, leave by a column, and come back to their account", async () => {
+test("a synced list without logins generates them, and recognises people who stay, leave or return", async () => {
   await using school = await openSchool();
   const { send, user } = school;
   const head = "Nom;Prénom;INE;Classe;Sortie";
@@ -56,7 +56,7 @@ test("people get logins, are found again next year, leave by a column, and come 
   assert.deepEqual((await send(withLogins)).counts, [0, 3, 0], "a list may begin to name the made logins");
 });
 
-test("namesakes in doubt and rows with a bad cell stay, and an answer settles them", async () => {
+test("ambiguous names and invalid rows close no account, and an operator can resolve them", async () => {
   await using school = await openSchool();
   const { send, user } = school;
   const head = "Nom;Prénom;Classe;Actif;Solde";
@@ -71,7 +71,7 @@ test("namesakes in doubt and rows with a bad cell stay, and an answer settles th
   assert.deepEqual((await send(next)).rows, ["4"]);
 });
 
-test("a list that loses its logins changes nobody until logins are asked for", async () => {
+test("a synced list that loses its login column changes nobody until generated logins are requested", async () => {
   await using school = await openSchool();
   const { send, user } = school;
   await send(["Identifiant;Nom;Prénom", "la;ALPHA;Léa"]);

@@ -52,7 +52,7 @@ const person = (uid: string, ...lines: readonly string[]): string =>
 const group = (cn: string, kind: string, ...lines: readonly string[]): string =>
   entry(`cn=${cn},ou=groups,${root}`, `objectClass: ${kind}`, `cn: ${cn}`, ...lines);
 
-test("a person is in every group that records them, outside the search base too; a run of changes sees who joined", {
+test("LDAP groups are found outside the search base too, and an incremental sync sees new members", {
   skip,
 }, async () => {
   const unchanged = "modifyTimestamp: 20200101000000Z";
@@ -98,7 +98,9 @@ test("a person is in every group that records them, outside the search base too;
   });
 });
 
-test("a password policy's reset, expired and locked accounts are told as such", { skip }, async () => {
+test("accounts reset, expired or locked by an LDAP password policy are reported as such", {
+  skip,
+}, async () => {
   const policy = [
     "objectClass: device",
     "objectClass: pwdPolicy",
@@ -131,7 +133,7 @@ test("a password policy's reset, expired and locked accounts are told as such", 
   );
 });
 
-test("a client certificate opens a server that demands one, with or without an account", {
+test("a client certificate authenticates to an LDAP server, with or without a bind account", {
   skip,
 }, async () => {
   const [own, other] = [createSelfSigned("ec", ["reader"]), createSelfSigned("ec", ["stranger"])];

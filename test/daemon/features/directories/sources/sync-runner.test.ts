@@ -95,7 +95,7 @@ const rows = (from: number, to: number, more = ""): string =>
     ),
   ].join("\n");
 
-test("people come from a list, change with it, and are left alone when it says the same", async (t) => {
+test("syncing a list creates and updates users, and leaves unchanged ones alone", async (t) => {
   const { read, named, accounting } = await setUp(t);
   assert.deepEqual((await read(rows(0, 20))).counts, {
     read: 20,
@@ -111,7 +111,7 @@ test("people come from a list, change with it, and are left alone when it says t
   assert.equal(accounting.query({ name: "user-by-card", indexes: [index("C1000")] })?.login, "amelie");
 });
 
-test("a list gives credit and PIN once, whatever it says later", async (t) => {
+test("a synced list sets credit and PIN only once, whatever later versions say", async (t) => {
   const { read, named, accounting, given } = await setUp(t);
   const listed = (credit: string): string => `login;solde;pin\namelie;${credit};0420\npaul;-3,00;12`;
   const balance = (): number | undefined =>
@@ -123,7 +123,7 @@ test("a list gives credit and PIN once, whatever it says later", async (t) => {
   assert.equal(balance(), 125_000);
 });
 
-test("a list that a program put there is read by itself, once, whoever looks", async (t) => {
+test("a user list uploaded by a program is synced automatically, exactly once", async (t) => {
   const { reader, folder, accounting, named } = await setUp(t);
   const file = "export.csv";
   await accounting.execute({

@@ -11,7 +11,7 @@ const skip = needs("openssl");
 const isUserList = (address: string): boolean => address.includes("/users?");
 
 for (const preset of cloudPresets) {
-  test(`${preset}: people come with nested groups and units, stay themselves when renamed, leave and return`, {
+  test(`${preset}: sync imports users with nested groups, and follows renames, departures and returns`, {
     skip,
   }, async (t) => {
     const { tenant, runs, configure, read, named, logins } = await setUp(t, preset);
@@ -52,7 +52,7 @@ for (const preset of cloudPresets) {
     assert.equal(named("omar")?.id, omarBefore);
   });
 
-  test(`${preset}: only chosen groups and units come, and one that is gone makes nobody leave`, {
+  test(`${preset}: only selected groups are synced, and a deleted group closes no account`, {
     skip,
   }, async (t) => {
     const { tenant, configure, read, named, logins } = await setUp(t, preset);
@@ -74,7 +74,9 @@ for (const preset of cloudPresets) {
     assert.deepEqual([(await read()).problem, logins()], ["unit-unknown", ["nora", "omar"]]);
   });
 
-  test(`${preset}: throttling, an expired token and an expired page are waited out`, { skip }, async (t) => {
+  test(`${preset}: sync recovers from throttling, an expired token and an expired page`, {
+    skip,
+  }, async (t) => {
     const { clouds, tenant, read, pauses } = await setUp(t, preset);
     for (const name of ["a", "b", "c"]) tenant.add(name);
     tenant.service.habits.pageSize = 2;
@@ -89,7 +91,7 @@ for (const preset of cloudPresets) {
     assert.deepEqual([(await read()).problem, pauses.length], ["cloud-busy", 3]);
   });
 
-  test(`${preset}: when the cloud answers half, or nobody, no one leaves`, { skip }, async (t) => {
+  test(`${preset}: a partial or empty response closes no account`, { skip }, async (t) => {
     const { tenant, configure, read, gateway, logins } = await setUp(t, preset);
     for (const name of ["a", "b", "c"]) tenant.add(name);
     await configure({ attributes: { groups: "" } });
@@ -144,7 +146,9 @@ for (const preset of cloudPresets) {
     assert.deepEqual([(await read()).problem, logins()], [undefined, ["nora"]]);
   });
 
-  test(`${preset}: many leavers wait for an administrator, also through later runs`, { skip }, async (t) => {
+  test(`${preset}: mass departures wait for an administrator's confirmation, across later syncs`, {
+    skip,
+  }, async (t) => {
     const { tenant, read, logins } = await setUp(t, preset);
     const pupils = Array.from({ length: 51 }, (_, n) => tenant.add(`p${n}`));
     await read();

@@ -12,7 +12,7 @@ import { by, setUp, source } from "./cloud-fixture.ts";
 const skip = needs("openssl");
 const roles = ["User.Read.All", "GroupMember.Read.All"];
 
-test("Microsoft's guests, rooms and shared mailboxes are no people, also where they can sign in", {
+test("Microsoft guests, rooms and shared mailboxes are not imported as users", {
   skip,
 }, async (t) => {
   const { clouds, configure, read, logins, named } = await setUp(t, "entra");
@@ -35,7 +35,7 @@ test("Microsoft's guests, rooms and shared mailboxes are no people, also where t
   );
 });
 
-test("Microsoft's delta links spare a read while nothing changes, and an expired one reads everybody", {
+test("Microsoft delta links avoid a full read until something changes or the link expires", {
   skip,
 }, async (t) => {
   const { clouds, configure, read, named } = await setUp(t, "entra");
@@ -54,7 +54,7 @@ test("Microsoft's delta links spare a read while nothing changes, and an expired
   assert.deepEqual([await countRead(), named("nora")?.groups], [2, []], "new settings are a change");
 });
 
-test("a link to another host is not followed, and groups without their last page are not used", {
+test("directory sync follows no link to another host, and ignores incompletely read groups", {
   skip,
 }, async (t) => {
   const { clouds, tenant, read, gateway, named } = await setUp(t, "entra");
@@ -71,7 +71,9 @@ test("a link to another host is not followed, and groups without their last page
   assert.deepEqual([(await read()).problem, named("nora")?.groups], ["cloud-incomplete", ["Choir"]]);
 });
 
-test("a newer group cannot take an older one's name, and hidden members are named", { skip }, async (t) => {
+test("a synced group cannot take an older group's name, and hidden memberships are reported", {
+  skip,
+}, async (t) => {
   const { clouds, configure, read, runs, named } = await setUp(t, "entra");
   const { directory } = clouds.microsoft;
   const id = "0badc0de-0000-4000-8000-000000000000";
@@ -88,7 +90,7 @@ test("a newer group cannot take an older one's name, and hidden members are name
   assert.equal((await read()).problem, "group-hidden");
 });
 
-test("a secret is announced before it expires, and is kept only for its own application", {
+test("a client secret's expiry is announced, and the secret is kept only for its own application", {
   skip,
 }, async (t) => {
   const { accounting, clouds, configure, optionsWith, read } = await setUp(t, "entra");
@@ -108,7 +110,9 @@ test("a secret is announced before it expires, and is kept only for its own appl
   }
 });
 
-test("a trial at Microsoft shows people and attributes, or says what is wrong", { skip }, async (t) => {
+test("testing a Microsoft connection shows sample users and attributes, or the error", {
+  skip,
+}, async (t) => {
   const { clouds, tenant, runs, optionsWith } = await setUp(t, "entra");
   for (let n = 0; n < 12; n++) clouds.microsoft.directory.addUser(`p${n}`, { employeeId: `E${n}` });
   const sample = await runs.try(optionsWith(), tenant.secret);
@@ -128,7 +132,7 @@ test("a trial at Microsoft shows people and attributes, or says what is wrong", 
   assert.equal(await problemOf({ attributes: { cards: "badge" } }, tenant.secret), "attribute-unknown");
 });
 
-test("a trial at Google says what is wrong", { skip }, async (t) => {
+test("testing a Google connection explains what is wrong", { skip }, async (t) => {
   const { clouds, runs, optionsWith } = await setUp(t, "google");
   const account = clouds.google.identity.register({ delegatedScopes: [googleScopes.users] });
   clouds.google.directory.addUser("nora");
@@ -143,7 +147,7 @@ test("a trial at Google says what is wrong", { skip }, async (t) => {
   assert.equal(await problemOf({}), "api-disabled");
 });
 
-test("Google's rate limits, its group of everybody, its own fields, and a rename between two pages", {
+test("Google sync handles rate limits, the all-users group, custom fields and a rename between pages", {
   skip,
 }, async (t) => {
   const { clouds, configure, read, named, logins, pauses } = await setUp(t, "google");
@@ -177,7 +181,7 @@ test("a connection that fails during a read is tried again, and a cloud that is 
   assert.deepEqual([(await read()).counts?.added, pauses], [1, [1000]]);
 });
 
-test("an account from before the source goes to the namesake with its address, or to neither", {
+test("an existing account is linked to the same-named directory user only if the mail address matches", {
   skip,
 }, async (t) => {
   const { accounting, tenant, read, named } = await setUp(t, "google");
