@@ -195,7 +195,7 @@ describe("the executor's limits", () => {
   });
 });
 
-test("a guard that changed elsewhere makes a command wait for the keys behind it", async () => {
+test("a command waits for the local replica to catch up when a key that it depends on has changed", async () => {
   const store = world.bent();
   const current = (store as unknown as { projection: Projection }).projection;
   const writes = ["guard", "page"].map((key) => ({ key, value: "new" }));

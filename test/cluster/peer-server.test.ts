@@ -171,7 +171,7 @@ test("the peer server uses a renewed certificate for new connections without dow
   assert.deepEqual(await (await nodes.peers("a").call("b", "who")).json(), { node: "a" });
 });
 
-test("a stranger's address that is none is answered like any other", async () => {
+test("an unknown peer gets 403 even for a malformed path", async () => {
   await using nodes = await startNodes("b");
   nodes.peers("b").serve("money", async () => ({}));
   const stranger = await identityOf(await makeCa("Another", tools), "a");

@@ -272,7 +272,7 @@ test("status and doctor report the box's health, and doctor's exit code shows if
   assert.match(ill.stdout, /✗ hall doesn't answer\..*\n {2}→ /);
 });
 
-test("commands edit, list and close a user, whose history stays listed", async () => {
+test("commands edit, list and close a user", async () => {
   await runSuccessfully("user change ann --unlimited --name Anne");
   const changed = (await runSuccessfully("user show ann --json")).json;
   assert.deepEqual([changed.limited, changed.name], [false, "Anne"]);

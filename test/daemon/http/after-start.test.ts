@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { requestApi, signInBrowser, startTestApi } from "./api-fixture.ts";
 
-test("the console's lists wait for the index of people, while the portal answers", async () => {
+test("after a start, console lists wait for the user index while the portal keeps responding", async () => {
   const { promise: indexed, resolve: finishIndex } = Promise.withResolvers<void>();
   await using served = await startTestApi((box) => void Object.assign(box.deps, { indexed }));
   const browser = await signInBrowser(served, "root", ["administrator"]);

@@ -25,7 +25,7 @@ const post = (it: ServedBox, path: string, body: unknown, key?: string): Promise
 const get = (it: ServedBox, path: string, headers: Record<string, string> = {}): Promise<ApiAnswer> =>
   requestApi(it.socket, "GET", `/api/v1/${path}`, { headers });
 
-test("a name that could stand in no key, address or file is refused at the door", async () => {
+test("the API refuses names that are unsafe in store keys, URLs or file names", async () => {
   await using it = await startTestApi();
   for (const name of ["\ud800", "a/b", "-x", "a b", "n".repeat(64)]) {
     const body = { mode: "pull", printers: [name] };
@@ -34,7 +34,7 @@ test("a name that could stand in no key, address or file is refused at the door"
   }
 });
 
-test("no network of trusted computers holds everybody's, in whichever way IPv4 is written", () => {
+test("a trusted network cannot cover all addresses, however IPv4 is written", () => {
   const { body } = contract["PUT /api/v1/queues/{queue}"];
   const takes = (network: string): boolean =>
     body.safeParse({ mode: "pull", printers: ["hall"], trustedComputers: [network] }).success;
@@ -60,7 +60,7 @@ test("no network of trusted computers holds everybody's, in whichever way IPv4 i
   assert.deepEqual([fitting.filter((network) => !takes(network)), wide.filter(takes)], [[], []]);
 });
 
-test("a token that names several boxes, and a path, may be longer than what people type", () => {
+test("join tokens and file paths may exceed the length limit of ordinary text fields", () => {
   const long = "x".repeat(2_000);
   assert.equal(contract["POST /api/v1/cluster/membership"].body.safeParse({ token: long }).success, true);
   assert.equal(contract["POST /api/v1/backups"].body.safeParse({ file: long }).success, true);
@@ -70,7 +70,7 @@ test("a token that names several boxes, and a path, may be longer than what peop
   );
 });
 
-test("the parameters of every path are those of its schema, and every act that moves money needs a key", () => {
+test("each route's path parameters match its schema, and money routes need an idempotency key", () => {
   for (const [name, route] of Object.entries<Route>(contract)) {
     const inPath = [...name.matchAll(/\{(\w+)\}/g)].map((match) => match[1]);
     assert.deepEqual(Object.keys(route.params?.shape ?? {}), inPath, name);
@@ -83,7 +83,7 @@ test("the parameters of every path are those of its schema, and every act that m
     );
 });
 
-test("the same key is the same top-up, however often; another body under it is refused, another key is another act", async () => {
+test("a top-up runs once per idempotency key, and reusing the key with another body is refused", async () => {
   await using it = await startFurnishedApi();
   const first = await post(it, "users/ann/top-ups", { amount: 10_000, reason: "cash" }, "key-0001");
   const again = await post(it, "users/ann/top-ups", { amount: 10_000, reason: "cash" }, "key-0001");
@@ -98,7 +98,7 @@ test("the same key is the same top-up, however often; another body under it is r
   assert.equal(it.box.world.rows.filter((row) => row.kind === "top-up").length, 3);
 });
 
-test("a top-up whose answer was lost is found again under its key", async () => {
+test("a top-up whose response was lost is found again by its idempotency key", async () => {
   await using it = await startFurnishedApi();
   it.box.loseNext = true;
   const lost = await post(it, "users/ann/top-ups", { amount: 10_000, reason: "cash" }, "key-lost");
@@ -110,7 +110,7 @@ test("a top-up whose answer was lost is found again under its key", async () => 
   );
 });
 
-test("money never moves without a key, nor with a bad one", async () => {
+test("money never moves without a valid idempotency key", async () => {
   await using it = await startFurnishedApi();
   const before = it.box.proposals.length;
   for (const key of [undefined, "short", "with space", "x".repeat(129)]) {
@@ -120,7 +120,7 @@ test("money never moves without a key, nor with a bad one", async () => {
   assert.equal(it.box.proposals.length, before);
 });
 
-test("a key belongs to who used it: the same key at another door is another act", async () => {
+test("idempotency keys are separate for each caller", async () => {
   await using it = await startFurnishedApi();
   const headers = { "idempotency-key": "shared-key" };
   const body = { amount: 10_000, reason: "cash" };
@@ -129,7 +129,7 @@ test("a key belongs to who used it: the same key at another door is another act"
   assert.equal((await get(it, "users/ann")).json.balance, 70_000);
 });
 
-test("what does not fit is named, field by field, and nothing is changed", async () => {
+test("an invalid request is refused with an error for each field, and changes nothing", async () => {
   await using it = await startFurnishedApi();
   const before = it.box.proposals.length;
   const cases: [string, unknown, string][] = [
@@ -152,7 +152,7 @@ test("what does not fit is named, field by field, and nothing is changed", async
   assert.equal(it.box.proposals.length, before);
 });
 
-test("no answer ever holds a hash, an index or a secret", async () => {
+test("no API response contains a hash, a lookup index or a secret", async () => {
   await using it = await startFurnishedApi();
   await post(it, "users/ann/cards", { number: "0412345678" });
   await put(it, "users/ann/pin", { pin: "4711" });
@@ -169,7 +169,7 @@ test("no answer ever holds a hash, an index or a secret", async () => {
     assert.doesNotMatch(JSON.stringify(row), /0412345678|4711|123456|correct horse/);
 });
 
-test("refusals come in the reader's language, with the code programs read", async () => {
+test("API refusals have a message in the caller's language and a machine-readable code", async () => {
   await using it = await startFurnishedApi();
   const french = await get(it, "users/bob", { "accept-language": "fr-FR,fr;q=0.9,en;q=0.5" });
   const english = await get(it, "users/bob", { "accept-language": "en" });
@@ -182,7 +182,7 @@ test("refusals come in the reader's language, with the code programs read", asyn
   assert.deepEqual(french.json.with, { kind: "user", name: "bob" });
 });
 
-test("a fault is told as one, a bug keeps its inside to the log", async () => {
+test("the API reports a system failure as such, and a bug's details go only to the log", async () => {
   await using it = await startFurnishedApi();
   it.box.failNext = new Fault("store-unavailable", "the disk /dev/sda is gone", { retry: "later" });
   const fault = await post(it, "users", { login: "bob" });
@@ -197,7 +197,7 @@ test("a fault is told as one, a bug keeps its inside to the log", async () => {
   assert.ok(!bug.text.includes("secret inside"));
 });
 
-test("a job is released once under its key, and known by number and by id until after its end", async () => {
+test("releasing a job is idempotent, and the job is found by number or id even after it ends", async () => {
   await using it = await startFurnishedApi();
   const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" });
   const job = it.box.hold("Thesis", ann?.id);
@@ -242,7 +242,7 @@ test("a job is released once under its key, and known by number and by id until 
   assert.equal((await get(it, "jobs?ended=true")).json.jobs[0].id, job.id);
 });
 
-test("a release at a price the person did not see is refused with the price now", async () => {
+test("a release at an outdated price is refused with the current price", async () => {
   await using it = await startFurnishedApi();
   const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" });
   const job = it.box.hold("Thesis", ann?.id);
@@ -258,7 +258,7 @@ test("a release at a price the person did not see is refused with the price now"
   );
 });
 
-test("people come a page at a time, each once", async () => {
+test("paging through the user list returns each user once", async () => {
   await using it = await startFurnishedApi();
   for (let i = 0; i < 25; i++) await post(it, "users", { login: `pupil${String(i).padStart(2, "0")}` });
   const seen: string[] = [];
@@ -276,7 +276,7 @@ test("people come a page at a time, each once", async () => {
   );
 });
 
-test("a printer that is silent is kept and told so; a queue's printer stays", async () => {
+test("an unreachable printer is kept with a warning, and one used by a queue cannot be removed", async () => {
   await using it = await startFurnishedApi();
   const silent = (await put(it, "printers/attic", { uri: "ipp://silent/ipp/print" })).json;
   assert.equal(silent.reached, false);
@@ -285,7 +285,7 @@ test("a printer that is silent is kept and told so; a queue's printer stays", as
   assert.equal((await requestApi(it.socket, "DELETE", "/api/v1/printers/attic")).status, 200);
 });
 
-test("closing a person takes every job along, however many; one that prints is waited for", async () => {
+test("closing an account deletes all its jobs, and waits for one that is printing", async () => {
   await using it = await startFurnishedApi();
   const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" });
   const jobs = Array.from({ length: 300 }, () => it.box.hold("Thesis", ann?.id));

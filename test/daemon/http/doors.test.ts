@@ -16,7 +16,7 @@ import { pageCallers, routeCallers } from "./callers.ts";
 
 const matrix = { ...routeCallers, ...pageCallers };
 
-test("every route answers exactly those the matrix names", async () => {
+test("every route admits exactly the callers in the permission matrix", async () => {
   await using it = await startFurnishedApi();
   const trust = [
     "trust/quoin.pem",
@@ -80,7 +80,7 @@ test("every route answers exactly those the matrix names", async () => {
   }
 });
 
-test("pages of other sites and names of other networks are turned away before anything is read", async () => {
+test("cross-site requests and foreign host names are rejected before the body is read", async () => {
   await using it = await startTestApi();
   const post = (headers: Record<string, string>): Promise<{ status: number; json: { code: string } }> =>
     requestApi(it.web, "POST", "/api/v1/users", { body: { login: "ann" }, headers });
@@ -115,7 +115,7 @@ test("a body beyond the limit, or no JSON at all, is refused in a problem docume
   assert.equal(it.box.proposals.length, 0);
 });
 
-test("a client that never ends its head is let go, others are served meanwhile", async () => {
+test("a client that never finishes its HTTP headers is dropped without blocking others", async () => {
   await using it = await startTestApi();
   const slow = request(new URL(it.api.addresses.http), {
     method: "POST",

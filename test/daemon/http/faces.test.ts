@@ -6,7 +6,7 @@ import { createInterface } from "node:readline";
 import { test } from "node:test";
 import { requestApi, startTestApi } from "./api-fixture.ts";
 
-test("the first page says what runs and the next three commands, in the reader's language, without a script", async () => {
+test("the box's landing page shows its status and three next commands, translated and without scripts", async () => {
   await using it = await startTestApi((box) => {
     box.status = { name: '<b>"corridor"</b>' };
   });
@@ -26,7 +26,7 @@ test("the first page says what runs and the next three commands, in the reader's
   assert.equal(english.headers["x-content-type-options"], "nosniff");
 });
 
-test("the next commands follow what is there", async () => {
+test("the landing page's suggested commands depend on what is already set up", async () => {
   await using it = await startTestApi();
   const put = (path: string, body: unknown): Promise<unknown> =>
     requestApi(it.socket, "PUT", `/api/v1/${path}`, { body });
@@ -50,7 +50,7 @@ test("the next commands follow what is there", async () => {
   );
 });
 
-test("probes tell alive from ready", async () => {
+test("health probes distinguish liveness from readiness", async () => {
   await using it = await startTestApi((box) => {
     box.status = { ready: false };
   });
@@ -60,7 +60,7 @@ test("probes tell alive from ready", async () => {
   assert.equal((await requestApi({ url: it.api.addresses.http }, "GET", "/readyz")).status, 200);
 });
 
-test("gauges are real numbers in the text format, and names cannot break out of their labels", async () => {
+test("metrics are valid Prometheus text, with escaped label values", async () => {
   await using it = await startTestApi((box) => {
     box.conditions.set("x", { name: 'ha"ll\\\n', state: "stopped", reasons: [] });
   });
@@ -91,7 +91,7 @@ test("the metrics give the state of each reader and payment device, and no Raft 
   assert.doesNotMatch(text, /^quoin_raft/m);
 });
 
-test("a reader of the log neither sees nor finds a password in a URL", async () => {
+test("passwords in URLs can be neither seen nor searched in the log", async () => {
   const line = {
     level: 40,
     time: "2026-09-01T08:00:00Z",
@@ -110,7 +110,7 @@ test("a reader of the log neither sees nor finds a password in a URL", async () 
   assert.deepEqual((await requestApi(it.web, "GET", "/api/v1/log?text=hidden")).json.lines, []);
 });
 
-test("findings name what needs hands, and end when it is put right", async () => {
+test("a problem is reported until it is fixed", async () => {
   await using it = await startTestApi((box) => {
     box.status = {
       sandbox: "limits",
@@ -174,7 +174,7 @@ test("findings name what needs hands, and end when it is put right", async () =>
     assert.doesNotMatch(`${one.sentence} ${one.remedy}`, /\{\w+\}/, "every hole is filled");
 });
 
-test("codes that have become too short are told in both languages, with whose they are and how long a new one is", async () => {
+test("sign-in codes that became too short are reported with their owners and the new length", async () => {
   await using it = await startTestApi();
   const add = (login: string) => requestApi(it.socket, "POST", "/api/v1/users", { body: { login } });
   await add("ann");
@@ -204,7 +204,7 @@ test("codes that have become too short are told in both languages, with whose th
   }
 });
 
-test("books that stop, fall behind or do not verify, and a state that contradicts itself, are told in both languages", async () => {
+test("a stalled or corrupt ledger and an inconsistent state are reported in both languages", async () => {
   await using it = await startTestApi();
   const store = { engine: "embedded", revision: 1, keys: 1, bytes: 1, breaches: [] as string[] };
   const fetchSentences = async (language: string): Promise<string[]> => {
@@ -240,7 +240,7 @@ test("books that stop, fall behind or do not verify, and a state that contradict
   assert.deepEqual([json.books.verified.sentence, json.store.breaches.length], ["Row 4 is missing.", 2]);
 });
 
-test("a terminal followed live shows each change at once, and a follower who leaves is forgotten", async () => {
+test("a terminal's live view shows each change at once, and drops disconnected clients", async () => {
   await using it = await startTestApi();
   await requestApi(it.socket, "PUT", "/api/v1/printers/hall", { body: { uri: "folder:/srv/hall" } });
   await requestApi(it.socket, "PUT", "/api/v1/terminals/door", { body: { printers: ["hall"] } });
@@ -261,7 +261,7 @@ test("a terminal followed live shows each change at once, and a follower who lea
   assert.equal((await requestApi(it.socket, "GET", "/api/v1/terminals/nowhere/live")).status, 404);
 });
 
-test("the books come line by line", async () => {
+test("the API streams the ledger line by line", async () => {
   await using it = await startTestApi();
   for (let i = 0; i < 300; i++)
     it.box.world.must({

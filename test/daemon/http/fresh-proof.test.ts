@@ -14,7 +14,7 @@ import { ask, chosenPassword, must, startWithTwoAdministrators } from "./safegua
 const large = 9_000_000;
 type Request = readonly [string, (object | string)?];
 
-test("a browser left open is refused whatever gives much money or access, and nothing changes", async () => {
+test("an old browser session cannot grant large amounts or access without re-authentication", async () => {
   await using site = await startWithTwoAdministrators();
   const { it, boss } = site;
   const { world } = it.box;
@@ -83,7 +83,7 @@ test("a browser left open is refused whatever gives much money or access, and no
   await must(boss, "PATCH /users/ann", { roles: ["auditor"] });
 });
 
-test("approving and lifting the limits need a proof; so does a request before it is held", async () => {
+test("approving, lifting approval limits and submitting a request for approval need re-authentication", async () => {
   await using site = await startWithTwoAdministrators();
   const { it, boss, other } = site;
   await site.switchOnApprovals();

@@ -67,7 +67,7 @@ test("a second backup is refused while one is running, and allowed afterwards", 
   assert.ok(!isRefusal(await backups.takeBackup("passphrase", AbortSignal.abort())));
 });
 
-test("what stands on a disk lets the boxes forget; of what was taken away nobody knows whether it arrived", async (t) => {
+test("a backup written to disk is recorded in the state, but a downloaded one is not", async (t) => {
   const { data, made, recorded, backups } = await setUp(t);
   made.resolve();
   assert.ok(!isRefusal(await backups.takeBackup("passphrase", new AbortController().signal)));

@@ -175,7 +175,7 @@ test("a year's archive verifies once a later entry corrects its receipts", {
   assert.deepEqual([await review.mistakes(), await reviewOf(books).mistakes()], [[], []]);
 });
 
-test("a rule whose words were deleted has the rate of the next payment at another door, else the one that still holds", async (t) => {
+test("if a VAT rule's text was erased, its rate is inferred from a later payment or the current rule", async (t) => {
   const taxed = tillPaymentRow(1, "desk-1", 6, { vat: vatIn(money(60_000), 200) });
   const { books } = booksWith(t, [
     rule("r.1/0", "", ""),

@@ -30,7 +30,7 @@ async function createKeyEndpoint(
  */
 const letters = { read: "R", people: "P", jobs: "J", money: "M", counting: "C" } as const;
 
-test("every route knows its scopes: a resource opens just its own changes, a role what its people may do", async () => {
+test("every route enforces the resource and role scopes of API keys", async () => {
   await using it = await startFurnishedApi();
   const doors = new Map<KeyScope, readonly Endpoint[]>();
   for (const scope of keyScopes) {
@@ -68,7 +68,7 @@ test("every route knows its scopes: a resource opens just its own changes, a rol
   );
 });
 
-test("a key is shown once, kept as a hash, and worth nothing once taken back or over", async () => {
+test("an API key is shown once, stored hashed, and useless once revoked or expired", async () => {
   await using it = await startTestApi();
   const key = await createKeyEndpoint(it, ["read"], "dashboard");
   assert.match(key.token, /^quoin_[\w-]{32,}$/);
@@ -91,7 +91,7 @@ test("a key is shown once, kept as a hash, and worth nothing once taken back or 
   assert.equal((await requestApi({ ...key, token: short.json.token }, "GET", "/api/v1/users")).status, 401);
 });
 
-test("what a key does bears its name, and it takes over nobody who has a role", async () => {
+test("an API key's actions are logged under its name, and it cannot take over an operator's account", async () => {
   await using it = await startFurnishedApi();
   await signInBrowser(it, "boss", ["administrator"]);
   const money = await createKeyEndpoint(it, ["money"]);

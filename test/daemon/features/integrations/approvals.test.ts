@@ -37,7 +37,7 @@ const topUp = (amount: number, key: string) => ({
   headers: { "idempotency-key": `prize-${key}-1` },
 });
 
-test("money above the limit waits for another administrator, and is given once", async () => {
+test("a top-up above the limit waits for a second administrator's approval, and is booked once", async () => {
   const { it, boss, other, acts, judge } = await startWithApprovalRule();
   await using _it = it;
   const before = await balance(it);
@@ -73,7 +73,7 @@ test("money above the limit waits for another administrator, and is given once",
   assert.deepEqual([(await acts())[0].state, (await acts())[0].judge], ["done", "other"]);
 });
 
-test("a long list waits with its file; limits are not lifted alone", async () => {
+test("a large import, and lifting the approval limits, need a second administrator", async () => {
   const { it, boss, other, judge, acts } = await startWithApprovalRule();
   await using _it = it;
   const list = { raw: "login\nbob\neve\nzoe", headers: { "content-type": "application/octet-stream" } };
@@ -98,7 +98,7 @@ test("a long list waits with its file; limits are not lifted alone", async () =>
   assert.equal((await acts()).length, 2);
 });
 
-test("an act that nobody approves within a week is over", async () => {
+test("a request that nobody approves expires after a week", async () => {
   const { it, boss, other, acts, judge } = await startWithApprovalRule();
   await using _it = it;
   await requestApi(boss, "POST", "/api/v1/users/ann/top-ups", topUp(5_000_000, "late"));
@@ -107,7 +107,7 @@ test("an act that nobody approves within a week is over", async () => {
   assert.equal((await acts()).length, 1);
 });
 
-test("another request under the same key is another act: nobody approves a sum that they did not see", async () => {
+test("reusing an idempotency key cannot change the amount that an approver sees", async () => {
   const { it, boss, other, acts, judge } = await startWithApprovalRule();
   await using _it = it;
   const before = await balance(it);
@@ -137,7 +137,7 @@ test("nobody approves what their own API key asked for", async () => {
   assert.equal((await judge(other, true)).status, 200);
 });
 
-test("a cashier's sum above the limit waits, too, and so do vouchers", async () => {
+test("a cashier's top-ups and vouchers above the limit also need approval", async () => {
   const { it, boss, acts } = await startWithApprovalRule();
   await using _it = it;
   const cashier = await signInBrowser(it, "desk", ["cashier"]);
@@ -150,7 +150,7 @@ test("a cashier's sum above the limit waits, too, and so do vouchers", async () 
   assert.equal((await acts()).length, 2);
 });
 
-test("a list that waits is sealed, stays while others are carried out, and is never taken in twice", async () => {
+test("an import awaiting approval is stored encrypted and is never applied twice", async () => {
   const { it, boss, other, acts, judge } = await startWithApprovalRule();
   await using _it = it;
   const { deps } = it.box;
@@ -211,7 +211,7 @@ const sizeOf = ({ kind, people, amount }: { kind: string; people: number; amount
   amount,
 ];
 
-test("credit for many people waits, and each is given it once; so does lifting their limits", async () => {
+test("bulk credit and bulk removal of limits need approval, and apply once per person", async () => {
   const { it, boss, other, acts, judge } = await startWithApprovalRule();
   await using _it = it;
   const users = pupilsOf(it);
@@ -239,7 +239,7 @@ test("credit for many people waits, and each is given it once; so does lifting t
   assert.deepEqual([(await limit(false)).json.code, (await limit(true)).status], ["approval-needed", 200]);
 });
 
-test("a regular grant for a group waits with its sum for a year; a smaller one holds at once", async () => {
+test("a group's recurring grant needs approval only if its yearly total exceeds the limit", async () => {
   const { it, boss, other, acts, judge } = await startWithApprovalRule();
   await using _it = it;
   pupilsOf(it, ["Élèves"]);
@@ -258,7 +258,7 @@ test("a regular grant for a group waits with its sum for a year; a smaller one h
   assert.equal((await plan(10_000, "day")).json.code, "approval-needed");
 });
 
-test("many people do not join a group with a grant, and no guest is given a large sum, without approval", async () => {
+test("adding many people to a group with a grant, or giving a guest much credit, needs approval", async () => {
   const { it, boss, acts } = await startWithApprovalRule();
   await using _it = it;
   const users = pupilsOf(it);
@@ -282,7 +282,7 @@ test("many people do not join a group with a grant, and no guest is given a larg
   );
 });
 
-test("credit in a list that comes each night waits once", async () => {
+test("credit in a nightly synced list needs approval only once", async () => {
   const { it, boss, other, acts, judge } = await startWithApprovalRule();
   await using _it = it;
   const send = async (head: string) => {

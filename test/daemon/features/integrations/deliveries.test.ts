@@ -104,7 +104,7 @@ async function setUp() {
   return { receiver, box, it, id: made.json.id, deliveries, pay, later, close };
 }
 
-test("a receiver that is down for an hour gets everything once, signed and in order", async () => {
+test("a webhook receiver that was down for an hour gets every event once, signed and in order", async () => {
   const { receiver, it, id, pay, later, close } = await setUp();
   try {
     pay();
@@ -138,7 +138,7 @@ test("a receiver that is down for an hour gets everything once, signed and in or
   }
 });
 
-test("one box delivers; another takes over once it is silent", async () => {
+test("one box delivers webhooks, and another takes over when it stops responding", async () => {
   const { receiver, box, id, pay, later, close } = await setUp();
   try {
     const other = { name: "report-webhook", by, hook: id, box: "box-2" as BoxId } as const;
@@ -154,7 +154,7 @@ test("one box delivers; another takes over once it is silent", async () => {
   }
 });
 
-test("the box itself and what no receiver is are refused before anything is sent", async () => {
+test("webhook URLs that are invalid or point at the box itself are refused", async () => {
   const guard = new Guard();
   guard.addOwnPorts([8080]);
   assert.equal(findReceiverProblem(guard, "http://127.0.0.1:8080/api"), "own-address");
@@ -172,7 +172,7 @@ test("the box itself and what no receiver is are refused before anything is sent
   assert.equal(refused.status, 400);
 });
 
-test("the password in the address of an earlier version's webhook is sealed", async () => {
+test("a password in an earlier version's webhook URL gets encrypted", async () => {
   const box = fakeBox(new ManualClock());
   const url = "http://hook:in-the-clear@127.0.0.1:9/events";
   box.world.must({ name: "set-webhook", by, hook: { id: "old", url, topics: [], secret: "", upTo: 0 } });

@@ -9,12 +9,12 @@ import { toWebhookEvent } from "../../../../daemon/features/integrations/webhook
 import { Bursary, euro, pagePrice } from "../../state/pockets.ts";
 import { operator as by } from "../../state/school.ts";
 
-test("no two movements have the same kind of row and the same account", () => {
+test("each type of money movement has a unique pair of row kind and account", () => {
   for (const [name, { kind, account }] of Object.entries(movements))
     assert.equal(findMovement(kind, account), name);
 });
 
-test("each event about money names its movement", () => {
+test("each webhook event about money states the type of movement", () => {
   const site = new Bursary();
   const ann = site.add("ann");
   const bob = site.add("bob", { limited: false });

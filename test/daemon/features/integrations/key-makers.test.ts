@@ -17,7 +17,7 @@ for (const [how, request, body] of [
   ["loses the role", "PATCH /users/boss", { roles: ["auditor"] }],
   ["is limited to a site", "PATCH /users/boss", { scope: { sites: ["north"] } }],
 ] as const)
-  test(`keys and the keys that they made end when their maker ${how}, until one is taken over`, async () => {
+  test(`API keys and their child keys stop working when their creator ${how}, until taken over`, async () => {
     await using site = await startWithTwoAdministrators();
     const first = await site.makeKey(site.boss, "one");
     const second = await site.makeKey(first, "two", "read");
@@ -29,7 +29,7 @@ for (const [how, request, body] of [
     assert.deepEqual([await works(first), await works(second)], [false, true]);
   });
 
-test("a key ends when its maker's account expires, and does not come back with it", async () => {
+test("an API key stops working when its creator's account expires, even if that is renewed", async () => {
   await using site = await startWithTwoAdministrators();
   const { world } = site.it.box;
   const key = await site.makeKey(site.boss, "one", "read");
@@ -41,7 +41,7 @@ test("a key ends when its maker's account expires, and does not come back with i
   assert.equal(await works(key), false);
 });
 
-test("a key makes no key that outlasts it, and takes none over", async () => {
+test("an API key cannot create a longer-lived key or take over another", async () => {
   await using site = await startWithTwoAdministrators();
   const endsAt = site.it.box.world.now + dayMs;
   const key = site.withToken(
@@ -51,7 +51,7 @@ test("a key makes no key that outlasts it, and takes none over", async () => {
   assert.equal((await ask(key, "POST /api-keys/two/takeover")).status, 403);
 });
 
-test("a key of an earlier version goes on if its maker had left, with a finding; else it ends with them", async () => {
+test("an old API key whose creator left before the upgrade keeps working, with a warning", async () => {
   await using site = await startWithTwoAdministrators();
   const { world, deps } = site.it.box;
   const stored = (name: string, by: string): ApiKey => ({
@@ -70,7 +70,7 @@ test("a key of an earlier version goes on if its maker had left, with a finding;
   assert.deepEqual((await listKeyFindings(site.other)).toSorted(), ["key-ended", "key-orphaned"]);
 });
 
-test("in a cluster with older boxes a key ends with its maker too, by a field that they know", async () => {
+test("an API key also ends with its creator's account in a cluster with older boxes", async () => {
   await using site = await startWithTwoAdministrators();
   const { world, deps } = site.it.box;
   world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
@@ -80,7 +80,7 @@ test("in a cluster with older boxes a key ends with its maker too, by a field th
   assert.deepEqual([key?.endsAt, key?.makers], [world.now, undefined]);
 });
 
-test("a new key does not inherit the waiting request of a deleted key of the same name", async () => {
+test("a new API key does not inherit the pending request of a deleted key of the same name", async () => {
   await using site = await startWithTwoAdministrators();
   const key = await site.makeKey(site.boss, "shop", "money");
   await site.switchOnApprovals();

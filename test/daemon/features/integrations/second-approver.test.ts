@@ -12,7 +12,7 @@ const askGift = async (caller: Caller) =>
   );
 const lifted = { amount: 0, people: 0 };
 
-test("nobody approves the act of a key that descends from them, also through a deleted one", async () => {
+test("nobody can approve a request from an API key that they created, even indirectly", async () => {
   await using site = await startWithTwoAdministrators();
   const { boss, other } = site;
   const second = await site.makeKey(await site.makeKey(boss, "one"), "two", "money");
@@ -24,7 +24,7 @@ test("nobody approves the act of a key that descends from them, also through a d
   assert.equal(await site.judge(other), undefined);
 });
 
-test("for a week nobody approves as, or for, somebody whose password they set, also in a chain or by a key", async () => {
+test("setting somebody's password rules out mutual approvals for a week, even if done indirectly", async () => {
   await using site = await startWithTwoAdministrators();
   const { it, boss } = site;
   await signInBrowser(it, "third", ["administrator"]);
@@ -48,7 +48,7 @@ test("for a week nobody approves as, or for, somebody whose password they set, a
   assert.equal(await site.judge(await site.signIn("other")), undefined);
 });
 
-test("whoever gave a role or a mail address this week is no second person to its holder", async () => {
+test("whoever set a user's role or mail address this week cannot be their second approver", async () => {
   await using site = await startWithTwoAdministrators();
   const { it, boss, other } = site;
   const third = await signInBrowser(it, "third");
@@ -60,7 +60,7 @@ test("whoever gave a role or a mail address this week is no second person to its
   assert.equal(await site.judge(boss), "approval-own");
 });
 
-test("new administrators, overdrafts and unlimited credit wait, and are then carried out", async () => {
+test("new administrators, overdrafts and unlimited credit take effect only after approval", async () => {
   await using site = await startWithTwoAdministrators();
   const { it, boss, other } = site;
   await signInBrowser(it, "local", ["administrator"], { sites: ["north"] });
@@ -85,7 +85,7 @@ test("new administrators, overdrafts and unlimited credit wait, and are then car
   await must(boss, "PATCH /users/new", { roles: ["cashier"] });
 });
 
-test("an administrator's key is made by asking again after the approval, and only once", async () => {
+test("an administrator API key is issued once, when the request is repeated after approval", async () => {
   await using site = await startWithTwoAdministrators();
   const { boss, other } = site;
   await site.switchOnApprovals();
@@ -107,7 +107,7 @@ test("a site's only administrator needs no approval to name another or lift the 
   assert.equal((await ask(boss, "PUT /approvals", lifted)).json.code, "approval-needed");
 });
 
-test("whoever removes the other administrator does not count as the only one for a week", async () => {
+test("removing the only other administrator does not bypass approvals for a week", async () => {
   await using site = await startWithTwoAdministrators();
   const { boss } = site;
   const key = await site.makeKey(boss, "mine");
@@ -119,7 +119,7 @@ test("whoever removes the other administrator does not count as the only one for
   await must(key, "PUT /approvals", lifted);
 });
 
-test("a sign-in service that is offered waits, and so does a restore", async () => {
+test("enabling a sign-in service and restoring a backup both need approval", async () => {
   await using site = await startWithTwoAdministrators();
   const { boss, other } = site;
   await site.switchOnApprovals();
@@ -149,7 +149,7 @@ test("an approval is used once, also if the request comes again with its idempot
   assert.equal((await must(boss, "GET /vouchers")).batches.length, 1);
 });
 
-test("another file under the same idempotency key does not replace the one that waits", async () => {
+test("a file awaiting approval cannot be replaced by reusing its idempotency key", async () => {
   await using site = await startWithTwoAdministrators();
   const { boss, other } = site;
   await site.switchOnApprovals();
@@ -186,7 +186,7 @@ test("an approved request fails if it now names another person, has grown, or it
   assert.deepEqual(await listStates(other), ["failed", "failed", "failed"]);
 });
 
-test("an uploaded list is measured with the columns of every source that reads its file", async () => {
+test("an uploaded list is checked against approval limits for every source that reads it", async () => {
   await using site = await startWithTwoAdministrators();
   const { boss } = site;
   await site.switchOnApprovals();

@@ -38,7 +38,7 @@ test("private addresses and the box's own public network are on site; the rest o
     assert.equal(isOnSite(address, own), false, address);
 });
 
-test("from outside the site's network a document is printed with the code on the printer's screen, however the printer was chosen", async () => {
+test("releasing a job from outside the site's network requires the code on the printer's screen", async () => {
   const { deps, world, hold } = fakeBox();
   const by = { kind: "operator", name: "cli" } as const;
   const ann = "u-ann" as UserId;
@@ -90,7 +90,7 @@ test("from outside the site's network a document is printed with the code on the
   assert.equal(await release("90.12.33.4"), "printed");
 });
 
-test("a code is good for a quarter of an hour at most, and at its own printer", () => {
+test("a printer's on-screen code is valid for 15 minutes at most, and only at that printer", () => {
   let now = Date.UTC(2026, 0, 1);
   const parts = {
     clock: { now: () => now },

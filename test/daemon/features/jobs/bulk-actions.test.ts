@@ -10,7 +10,7 @@ const post = (it: ServedBox, path: string, body: unknown, key = "a-key-of-its-ow
 const idOf = async (it: ServedBox, login: string): Promise<UserId> =>
   (await requestApi(it.socket, "GET", `/api/v1/users/${login}`)).json.id;
 
-test("several jobs are assigned, moved, released and deleted, and the sum set aside is told", async () => {
+test("jobs are assigned, moved, released and deleted in bulk, and the reserved total is returned", async () => {
   await using it = await startFurnishedApi();
   await requestApi(it.socket, "POST", "/api/v1/users", { body: { login: "bob", name: "Bob" } });
   await requestApi(it.socket, "PUT", "/api/v1/queues/other", { body: { mode: "pull", printers: ["hall"] } });
@@ -46,7 +46,7 @@ test("several jobs are assigned, moved, released and deleted, and the sum set as
   assert.equal(again.json.failed.length, 1);
 });
 
-test("deleted jobs are kept while they can be; one that is destroyed is named as lost", async () => {
+test("undoing a bulk deletion restores jobs, and reports those already destroyed", async () => {
   await using it = await startFurnishedApi();
   const ann = await idOf(it, "ann");
   const one = it.box.hold("one", ann).id;

@@ -11,7 +11,7 @@ const fields = [
   { name: "cost", title: "Cost centre", required: false, choices: ["A", "B"] },
 ];
 
-test("a required field is asked for, checked, and kept in the history", async () => {
+test("a job's required custom field is asked for, validated and kept in the history", async () => {
   await using it = await startFurnishedApi();
   assert.equal((await requestApi(it.web, "PUT", "/api/v1/job-fields", { body: { fields } })).status, 200);
   const ann = await signInBrowser(it, "ann");

@@ -54,7 +54,7 @@ const flushPromises = async (): Promise<void> => {
   for (let turn = 0; turn < 20; turn++) await new Promise((resolve) => setImmediate(resolve));
 };
 
-test("a deletion is undone in time, and refused to be once the document is destroyed", async () => {
+test("a job's deletion can be undone until its document is destroyed", async () => {
   const { clock, deps, job, isThere, deletion } = setUpHeldJob();
   assert.deepEqual(await deleteSoon(deps, deletion, 10, "en"), { done: true, pending: true });
   assert.deepEqual(await keepJob(deps, job, asAnn), refuse("job-not-possible"), "its owner cannot");
@@ -74,7 +74,7 @@ const asOtherBox = (deps: BoxParts, clock: ManualClock): BoxParts => ({
   deletions: new PendingJobDeletions(clock),
 });
 
-test("no other box releases a job while its deletion can be undone; undone there, it waits again", async () => {
+test("no other box can release a job whose deletion is pending, and undo makes it held again", async () => {
   const { clock, deps, job, isThere, deletion } = setUpHeldJob();
   const other = asOtherBox(deps, clock);
   const release = () => deps.release({ id: `c-${clock.now()}` as CommandId, job, printer: hall, by: asAnn });
@@ -105,7 +105,7 @@ test("a job that another box released meanwhile is stopped and deleted", async (
   assert.equal(isThere(), false);
 });
 
-test("a document at a silent box is decided at once: a box that is cut off says so", async () => {
+test("deleting a job stored on an unreachable box is decided at once, or refused by an offline box", async () => {
   const { deps, job, isThere, deletion } = setUpHeldJob();
   const silent: BoxParts = { ...deps, unreachableBox: () => ({ box: "south" }) };
   const cutOff: BoxParts = {
@@ -118,7 +118,7 @@ test("a document at a silent box is decided at once: a box that is cut off says 
   assert.equal(isThere(), false);
 });
 
-test("a store that does not answer when the time is over is asked again", async () => {
+test("a pending job deletion is retried if the store does not respond", async () => {
   const { clock, deps, job, isThere, deletion } = setUpHeldJob();
   let attempts = 0;
   const propose = (async (command: Command) => {

@@ -104,7 +104,7 @@ const intakeOptions = {
 const heldTitles = ({ deps }: FakeBox, user: UserId = amelie) =>
   deps.accounting.query({ name: "jobs", user }).map(({ title }) => title);
 
-test("a signed mail becomes a job for each document, once, and the answer says price, place and what was wrong", async (t) => {
+test("a signed mail creates one job per attachment, and the reply gives price, printer and errors", async (t) => {
   await using answers = await startSmtpServer();
   const fake = boxWithAmelie(answers.port);
   const listener = await startSmtpListener(
@@ -146,7 +146,7 @@ test("a mail's subject chooses the budget that pays, and the answer names it", a
   assert.match(text.replaceAll(/=\n/g, ""), /CV\.pdf.*Paid by the budget of .*Letters/);
 });
 
-test("the answer to a mail says that a quota is too small, and what would print", async () => {
+test("the reply to a mailed job says that the quota is too small, and what could be printed", async () => {
   await using answers = await startSmtpServer();
   const fake = boxWithAmelie(answers.port);
   setQuota(fake.world, { kind: "user", name: amelie }, { pages: 1 });
@@ -157,7 +157,7 @@ test("the answer to a mail says that a quota is too small, and what would print"
   assert.match(text, /CV\.pdf.*2 pages.*1 page left.*you can choose: Print the first page/);
 });
 
-test("a mail server hands documents over with TLS, also with a later certificate, and must where the settings ask for it", async (t) => {
+test("the SMTP listener offers TLS, picks up a new certificate, and can require TLS", async (t) => {
   const making = { clock: systemClock, random: systemRandom };
   const authority = await makeAuthority("the school", making);
   const names = { dns: ["quoin.school.example"], ip: [] };
@@ -189,7 +189,7 @@ test("a mail server hands documents over with TLS, also with a later certificate
   assert.equal(taken.length, 1);
 });
 
-test("an unsigned mail, or one with a second author, waits for its owner's word, and an answering machine is left alone", async () => {
+test("an unsigned or two-author mail needs its owner's confirmation, and auto-replies are ignored", async () => {
   await using answers = await startSmtpServer();
   const fake = boxWithAmelie(answers.port);
   const strengths = (): string[] =>
@@ -245,7 +245,7 @@ test("two boxes that read one mailbox make one job of each document", {
   assert.deepEqual(heldTitles(fake), ["CV.pdf"]);
 });
 
-test("a scanner's mails in a mailbox are scans, each taken once; a mail that only bears its address is dropped", {
+test("a scanner's mails are imported once as scans, and mails that spoof its address are dropped", {
   skip: needs("dovecot", "root"),
 }, async () => {
   await using answers = await startSmtpServer();
@@ -290,7 +290,7 @@ test("a scanner's mails in a mailbox are scans, each taken once; a mail that onl
 const head = "From: amelie@school.example\r\n";
 const tooManyParts = `${head}Content-Type: multipart/mixed; boundary=b\r\n\r\n${"--b\r\n\r\na\r\n".repeat(2_000)}`;
 
-test("a mail server is told for good that a mail cannot be read", async (t) => {
+test("an unreadable mail gets a permanent SMTP error", async (t) => {
   const fake = boxWithAmelie(1);
   const listener = await startSmtpListener(
     { host: "127.0.0.1", port: 0 },
@@ -339,7 +339,7 @@ const worksheet = attachedPart("Worksheet.pdf", "application/pdf", "%PDF");
 const failingNames: MailResolver = () =>
   Promise.reject(Object.assign(new Error("server failure"), { code: "ESERVFAIL" }));
 
-test("a signature over part of a mail proves nothing", async () => {
+test("a DKIM signature over only part of a mail does not authenticate the sender", async () => {
   await using answers = await startSmtpServer();
   const fake = boxWithAmelie(answers.port);
   const sign = async (raw: Buffer, maxBodyLength?: number, headerList = "from:subject"): Promise<Buffer> => {
@@ -362,7 +362,7 @@ test("a signature over part of a mail proves nothing", async () => {
   assert.equal(await strengthOf(fake, await withField("Message-ID: <again@school.example>")), "named");
 });
 
-test("the verdict of the site's mail service proves a sender once the settings name that service", async () => {
+test("the mail service's authentication result is trusted only once that service is configured", async () => {
   await using answers = await startSmtpServer();
   const fake = boxWithAmelie(answers.port);
   const internal = (): Buffer =>
@@ -384,7 +384,7 @@ test("a mail through a group address is printed, and a delivery report is not", 
   assert.equal(await strengthOf(fake, mailWith(worksheet, rewritten)), "named");
 });
 
-test("the answer says which pages are offered, what all documents cost together, and what was left out", async () => {
+test("the reply to a mailed job lists the free pages, the total price and skipped attachments", async () => {
   await using answers = await startSmtpServer();
   const fake = boxWithAmelie(answers.port);
   setQuota(fake.world, { kind: "user", name: amelie }, { pages: 3 }, { offered: { beyond: "credit" } });
@@ -412,7 +412,7 @@ test("a person whose mail in the mailbox is too large is told so, once", async (
   assert.deepEqual([heldTitles(fake), answers.mails.length], [[], 1]);
 });
 
-test("mails whose name servers fail keep no other mail out, and are taken without proof after ten minutes", {
+test("mails with failing DNS block no others, and are accepted as unverified after ten minutes", {
   skip: needs("dovecot", "root"),
 }, async () => {
   await using answers = await startSmtpServer();

@@ -25,7 +25,7 @@ async function print(it: ServedBox, endpoint: Endpoint, title: string): Promise<
   await new Promise(setImmediate);
 }
 
-test("each job with the lines of its charge, newest first, a page at a time, without those that did not come out", async () => {
+test("a user's history pages through printed jobs, newest first, with their price breakdown", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   for (const title of ["One", "Two", "Three"]) await print(it, ann, title);
@@ -66,7 +66,7 @@ test("the statement tells what each charge was for, with the balance after it", 
   ]);
 });
 
-test("use is told in shares, in sheets and in trees, for a month, thirty days or a year", async () => {
+test("a user's usage is shown as percentages, sheets and trees, for a month, 30 days or a year", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   await print(it, ann, "Essay");

@@ -12,7 +12,7 @@ import { setQuota } from "../../state/counted-jobs.ts";
 const userOf = ({ box }: ServedBox, login: string): UserId =>
   (box.deps.accounting.query({ name: "user-by-login", login }) as User).id;
 
-test("pages are written as people write them; what is none of the document's is told, and nothing changes", async () => {
+test("a user can type page ranges freely, and pages outside the document are refused", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const job = it.box.hold("Essay", userOf(it, "ann"));
@@ -48,7 +48,7 @@ test("pages are written as people write them; what is none of the document's is 
   assert.deepEqual((await change({ pages: "" })).json.impressions, 6, "all of them again");
 });
 
-test("a printer without colour says that it prints my coloured pages in black, before anybody presses", async () => {
+test("the user is warned before release that a monochrome printer prints colour pages in black", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const facts = packFacts({ pages: [{ color: true, size: "a4" }], copiesInside: 1, engine: "test" });
@@ -79,7 +79,7 @@ test("a printer without colour says that it prints my coloured pages in black, b
   assert.deepEqual(await places(), [{ printer: "hall", state: "unknown", price: 2000 }]);
 });
 
-test("the printer proposed first works, keeps the colours and is covered by my credit; among those, it is the cheapest", async () => {
+test("the first printer proposed is the cheapest that works, keeps colour and fits the user's credit", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const { world, conditions, hold } = it.box;
@@ -129,7 +129,7 @@ test("the printer proposed first works, keeps the colours and is covered by my c
   );
 });
 
-test("what credit lacks is told before anybody presses; several jobs have one price, and only mine are in it", async () => {
+test("missing credit is shown before release, and a combined quote covers only the user's own jobs", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const ben = await signInBrowser(it, "ben");
@@ -168,7 +168,7 @@ test("what credit lacks is told before anybody presses; several jobs have one pr
   assert.equal((await requestApi(ann, "GET", "/api/v1/me/quote?jobs=1;2")).json.code, "bad-input");
 });
 
-test("a job over a quota keeps its price and its missing credit in the answers, and is named as refused", async () => {
+test("a job over quota is marked as refused, but still shows its price and missing credit", async () => {
   await using it = await startFurnishedApi();
   const ben = await signInBrowser(it, "ben");
   setQuota(it.box.world, { kind: "user", name: userOf(it, "ben") }, { pages: 1 });
@@ -180,7 +180,7 @@ test("a job over a quota keeps its price and its missing credit in the answers, 
   assert.deepEqual([own.price, own.missing, own.lacks.code], [1000, 1000, "quota-reached"]);
 });
 
-test("a deletion can be undone for as long as I asked; nobody else can, and without that it is done at once", async () => {
+test("only the owner can undo a job's deletion, and only within the requested delay", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const ben = await signInBrowser(it, "ben");
@@ -204,7 +204,7 @@ test("a deletion can be undone for as long as I asked; nobody else can, and with
   assert.equal((await requestApi(ann, "DELETE", `/api/v1/me/jobs/${one.id}?undo=61`)).json.code, "bad-input");
 });
 
-test("a document that an administrator deletes leaves my page, and I cannot take that back", async () => {
+test("a job deleted by an administrator leaves its owner's list, and the owner cannot undo that", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const { id } = it.box.hold("One", userOf(it, "ann"));
@@ -216,7 +216,7 @@ test("a document that an administrator deletes leaves my page, and I cannot take
   assert.equal((await requestApi(ann, "GET", "/api/v1/me/jobs")).json.jobs.length, 1);
 });
 
-test("of a document that was sent twice the second says so, and only while it waits for me", async () => {
+test("a document sent twice is marked as a duplicate while it is held", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const one = it.box.hold("Essay", userOf(it, "ann"));
@@ -241,7 +241,7 @@ test("of a document that was sent twice the second says so, and only while it wa
   assert.equal(released.status, 200, "whoever wants it twice gets it");
 });
 
-test("a job sent for later says when it prints by itself, where it is surely mine: by a mere name it never does", async () => {
+test("a scheduled job shows its automatic print time only if its sender was authenticated", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const sent = it.box.hold("Poster", userOf(it, "ann"));
@@ -273,7 +273,7 @@ test("a job sent for later says when it prints by itself, where it is surely min
   );
 });
 
-test("where a card prints, or a word of mine is awaited, no job says that it prints by itself later", async () => {
+test("a job that needs a card or its owner's confirmation shows no automatic print time", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const job = it.box.hold("Essay", userOf(it, "ann"));
@@ -303,7 +303,7 @@ test("where a card prints, or a word of mine is awaited, no job says that it pri
   assert.equal(await later(), undefined, "it waits for its owner's word");
 });
 
-test("a staple is offered where a printer of the queue has a stapler, priced by the copy, and taken back", async () => {
+test("stapling is offered if a printer of the queue can staple, is priced per copy and can be removed", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const job = it.box.hold("Essay", userOf(it, "ann"));
@@ -350,7 +350,7 @@ test("a staple is offered where a printer of the queue has a stapler, priced by 
   assert.equal((await change({ finishing: "none" })).places[0].price, 2 * price);
 });
 
-test("a job's options are those of its queue's printers; a change is priced, and a value that none has is refused", async () => {
+test("a job offers only the options of its queue's printers, and is repriced when they change", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const job = it.box.hold("Essay", userOf(it, "ann"));
@@ -406,7 +406,7 @@ test("what I type on my page counts until I sign out there", async () => {
   assert.equal(lasts(), false);
 });
 
-test("the first page of my document is shown to me alone, and to nobody while it is locked", async () => {
+test("only the owner sees a job's preview, and nobody does while the job is locked", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const eve = await signInBrowser(it, "eve");
@@ -422,7 +422,7 @@ test("the first page of my document is shown to me alone, and to nobody while it
   assert.equal((await requestApi(ann, "GET", "/api/v1/me/jobs")).json.jobs[0].picture, undefined);
 });
 
-test("another paper size is priced and can be taken back", async () => {
+test("changing a job's paper size reprices it and can be undone", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const job = it.box.hold("Essay", userOf(it, "ann"));

@@ -46,7 +46,7 @@ async function permit(person: Endpoint, cloud: Nextcloud): Promise<void> {
   assert.deepEqual((await asks()).json, { given: true });
 }
 
-test("a file is chosen and waits to be printed; permission taken back at the cloud, or here, is over at once", {
+test("a Nextcloud file becomes a held job, and revoking access on either side works at once", {
   skip,
 }, async () => {
   await using cloud = await startNextcloud();
@@ -90,7 +90,7 @@ test("a file is chosen and waits to be printed; permission taken back at the clo
   assert.equal((await requestApi(ann, "GET", "/api/v1/me/clouds")).json.clouds[0].login, undefined);
 });
 
-test("a folder of 50,000 files is refused with a sentence, and not read to its end", { skip }, async () => {
+test("a Nextcloud folder of 50,000 files is refused without being read in full", { skip }, async () => {
   await using cloud = await startNextcloud();
   await using it = await startFurnishedApi();
   withCloud(it, cloud.address);
@@ -103,7 +103,7 @@ test("a folder of 50,000 files is refused with a sentence, and not read to its e
   assert.ok(cloud.sent.bytes < 20_000_000, `${cloud.sent.bytes} bytes of some 30 million`);
 });
 
-test("a cloud whose address is the box's own is not spoken to, and one that is away is said to be", {
+test("the box refuses a Nextcloud URL that points at itself, and reports an unreachable server", {
   skip,
 }, async () => {
   const cloud = await startNextcloud();

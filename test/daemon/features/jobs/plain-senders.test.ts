@@ -23,7 +23,7 @@ async function addUser(it: ServedBox, login: string, site: string): Promise<User
   return it.box.deps.accounting.query({ name: "user-by-login", login })?.id ?? assert.fail();
 }
 
-test("the list keeps the latest senders for a month, across a restart, and says since when it is whole", async () => {
+test("the list of users printing without TLS covers a month and survives a restart", async () => {
   await using it = await startFurnishedApi();
   const clock = new ManualClock(100 * dayMs);
   const first = await openList(it, clock);
@@ -45,7 +45,7 @@ test("the list keeps the latest senders for a month, across a restart, and says 
   await anew.close();
 });
 
-test("an operator of one site sees only its people; a closed account leaves the list and its file", async () => {
+test("the list of users printing without TLS respects site scope and drops closed accounts", async () => {
   await using it = await startFurnishedApi();
   const plainSenders = await openList(it);
   Object.assign(it.box.deps.plainSenders, { list: () => plainSenders.list() });

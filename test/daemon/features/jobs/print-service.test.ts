@@ -76,7 +76,7 @@ function setUp(
   return { clock, arrivals, accounting, service, job: hold("letter") };
 }
 
-test("a job let go and canceled at once does not come back", async () => {
+test("a job canceled right after its hold is lifted stays canceled", async () => {
   const { clock, arrivals, accounting, service, job } = setUp();
   await service.change(job.id, { heldByClient: true }, by);
   await service.change(job.id, { heldByClient: false }, by);
@@ -116,7 +116,7 @@ test("a job canceled while it waits for a busy printer is gone, not held again",
   );
 });
 
-test("a printer that takes long to stop keeps nobody who cancels waiting", async () => {
+test("canceling a job returns promptly even if the printer is slow to stop", async () => {
   const running = { stop: () => undefined, done: new Promise<SettlementAnswer>(() => undefined) };
   const { clock, accounting, service, job } = setUp(() => running as unknown as RunningRelease);
   const canceling = service.cancel(job.id, by);
@@ -126,7 +126,7 @@ test("a printer that takes long to stop keeps nobody who cancels waiting", async
   assert.equal(accounting.query({ name: "job", id: job.id })?.id, job.id);
 });
 
-test("whoever sent a job that is not taken, or not printed at once, is told why; nobody else, and nothing of a request in a wrong order", async () => {
+test("only the sender is notified of why a job was rejected or not printed at once", async () => {
   const by = { kind: "operator", name: "cli" } as const;
   const ann = "user-ann" as UserId;
   for (const [refusal, expected] of [
@@ -172,7 +172,7 @@ test("whoever sent a job that is not taken, or not printed at once, is told why;
 
 async function* nothing(): AsyncGenerator<Uint8Array> {}
 
-test("however many jobs with PINs come at once, their hashes leave room for people who sign in", async () => {
+test("hashing the PINs of many simultaneous jobs does not starve sign-ins", async () => {
   let now = 0;
   let most = 0;
   const hashSecret = async (text: string): Promise<string> => {

@@ -11,7 +11,7 @@ import { must } from "../../http/safeguards-fixture.ts";
 import { setQuota } from "../../state/counted-jobs.ts";
 import { byBox } from "../../state/school.ts";
 
-test("offered pages that a cut-off box holds are paid for only with --pay", async (t) => {
+test("`job release` needs --pay to charge for free pages that an offline box is holding", async (t) => {
   await using it = await startFurnishedApi();
   const { world, deps } = it.box;
   const ann = deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;

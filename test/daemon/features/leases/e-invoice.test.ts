@@ -37,13 +37,13 @@ async function assertRead(
   }
 }
 
-test("clicks, their price by the piece or the thousand, and the rent are read from CII and UBL", async () => {
+test("page counts, unit prices and rent are read from CII and UBL e-invoices", async () => {
   for (const change of [{}, { price: 38.5, base: 1_000 }, { quantity: 4.21, unit: "MIL", price: 38.5 }])
     await assertRead({ ...priced, ...rent }, /^$/, [rentLine, { ...colorLine, ...change }]);
   await assertRead({ ...head, from: rent.rentFrom, to: rent.rentTo, ...rent }, /Only the rent/, [rentLine]);
 });
 
-test("indexes are found in a line's description", async () => {
+test("meter readings are extracted from an invoice line's description", async () => {
   for (const note of [
     "Ancien index : 34 702\nNouvel index : 38 912",
     "Ancien relevé au 31/12/2024 : 34702, nouveau relevé au 31/03/2025 : 38912",
@@ -54,7 +54,7 @@ test("indexes are found in a line's description", async () => {
     ]);
 });
 
-test("a line that may not be all the clicks, or the rent, is named", async () => {
+test("an e-invoice line that may be only part of the page count or rent is flagged", async () => {
   for (const change of [
     { name: "Copies couleur A3" },
     { name: "Toner couleur" },
@@ -82,7 +82,7 @@ test("credit notes and prepayments give no figures, and another currency gives n
   await assertRead(clicks, /uses CHF.*not taken: “Location/s, [colorLine, rentLine], { currency: "CHF" });
 });
 
-test("the clicks of other devices, and a rent that may be theirs too, are left out", async () => {
+test("invoice lines for other devices, and rent that may be shared with them, are ignored", async () => {
   const ours = { ...colorLine, note: "W512K700123" };
   const other = { ...colorLine, name: "Copies N&amp;B", note: "Matricule E174M510456" };
   await assertRead(priced, /another device.*not taken: “Location/s, [rentLine, ours, other]);
@@ -91,7 +91,7 @@ test("the clicks of other devices, and a rent that may be theirs too, are left o
   await assertRead({}, /is for E174M510456/, [other]);
 });
 
-test("a discount on the whole invoice is named, in each encoding", async () => {
+test("an invoice-wide discount is flagged, however it is encoded", async () => {
   const discount =
     "<cac:AllowanceCharge><ChargeIndicator>false</ChargeIndicator><AllowanceChargeReason>Fidélité</AllowanceChargeReason><Amount>5.00</Amount></cac:AllowanceCharge>";
   const xml = writeUbl([colorLine]).replace("<cac:Legal", `${discount}$&`);
@@ -106,7 +106,7 @@ test("a discount on the whole invoice is named, in each encoding", async () => {
     });
 });
 
-test("other XML is refused with the reason", () => {
+test("XML that is not an e-invoice is refused with the reason", () => {
   const xml = writeCii([colorLine]);
   assert.deepEqual(
     [

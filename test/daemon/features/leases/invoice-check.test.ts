@@ -27,7 +27,7 @@ function check(
   return { verdict, counted: [least, most], excess, amount, doubts };
 }
 
-test("340 clicks too many cost 13.09, and only what lies beyond the included pages is priced", () => {
+test("an invoice's 340 excess pages are valued at 13.09, counting only those above the included volume", () => {
   assert.deepEqual(check(tooMany), {
     verdict: "over",
     counted: [3_870, 3_870],
@@ -44,7 +44,7 @@ test("340 clicks too many cost 13.09, and only what lies beyond the included pag
   );
 });
 
-test("readings that are missing at the ends widen the count, or leave it open", () => {
+test("missing meter readings at a period's ends make its page count a range, or unknown", () => {
   assert.deepEqual(check(tooMany, [-2, 1, 89, 91].map(readingOn)), {
     verdict: "over",
     counted: [88 * 43, 93 * 43],
@@ -67,7 +67,7 @@ test("readings that are missing at the ends widen the count, or leave it open", 
   assert.deepEqual(check(tooMany, [atNoon, readingOn(90)]).doubts, ["no-start"]);
 });
 
-test("a changed board leaves the count open, unless it lies outside the period", () => {
+test("replacing a printer's board during the billing period makes its page count unknown", () => {
   const changedOn = (day: string) =>
     dailyReadings.map((each) => (each.day < day ? each : { ...each, serial: "NEW" }));
   assert.deepEqual(check(tooMany, changedOn("2025-02-10")), {
@@ -80,7 +80,7 @@ test("a changed board leaves the count open, unless it lies outside the period",
   assert.equal(check(tooMany, changedOn("2025-04-04")).verdict, "over");
 });
 
-test("an invoice that catches up on earlier pages is not accused of them", () => {
+test("an invoice that catches up on earlier pages is not flagged as overbilling", () => {
   const from = (oldIndex: number) =>
     check({ color: { clicks: 4_210, oldIndex, newIndex: oldIndex + 4_210 } });
   assert.partialDeepStrictEqual(from(34_702 - 340), { verdict: "unproven", doubts: ["earlier-index"] });
@@ -113,7 +113,7 @@ test("A3 counts as the lease says, and a device with one counter is compared by 
   });
 });
 
-test("no gap, late reading, reset, new board or missing counter gets an honest invoice accused", () => {
+test("gaps, resets and other meter problems never get a correct invoice flagged as overbilling", () => {
   const rarely = fc.integer({ min: 0, max: 24 }).map((n) => n === 12);
   const day = fc.record({
     black: fc.nat(900),
@@ -173,7 +173,7 @@ test("no gap, late reading, reset, new board or missing counter gets an honest i
   assert.ok(caught > 20, "a dishonest invoice is found in the lives without a break");
 });
 
-test("under the default A3 terms, an index that is the device's own counter holds no second clicks", () => {
+test("by default, an invoiced reading that equals the device's counter does not count A3 twice", () => {
   const judge = (oldIndex: number, readings: readonly MeterReading[], difference = 4_210) =>
     check({ color: { clicks: 4_210, oldIndex, newIndex: oldIndex + difference } }, readings, { a3: "two" });
   const withA3 = dailyReadings.map((each, n) => ({ ...each, colorLarge: 7_000 + 4 * n }));
@@ -194,7 +194,7 @@ test("under the default A3 terms, an index that is the device's own counter hold
   assert.partialDeepStrictEqual(judge(34_702, offAtNight), { verdict: "over", counted: [3_827, 3_913] });
 });
 
-test("a black printer that counts sheets is not held against an invoice of sides", () => {
+test("a monochrome printer's sheet counter is not used to dispute an invoice for sides", () => {
   const sheets = dailyReadings.map(
     (each) => ({ ...each, total: each.black, color: 0, source: "standard", unit: "sheets" }) as const,
   );
@@ -204,7 +204,7 @@ test("a black printer that counts sheets is not held against an invoice of sides
   });
 });
 
-test("a lease that says nothing of A3 is compared with the counter, and no excess is claimed that A3 explains", () => {
+test("if a lease has no A3 terms, an excess that A3 pages could explain is not claimed", () => {
   const judge = (clicks: number, readings: readonly MeterReading[] = dailyReadings) =>
     check({ color: { clicks } }, readings, { a3: "unstated" });
   assert.deepEqual(
@@ -221,7 +221,7 @@ test("a lease that says nothing of A3 is compared with the counter, and no exces
   );
 });
 
-test("a wrong price and wrong clicks together cost what was billed less what was due", () => {
+test("with both a wrong price and a wrong page count, the claim is billed minus due", () => {
   const at = (price: number, own: Partial<LeaseTerms> = {}) =>
     check({ ...tooMany, colorPerThousand: money(price) }, dailyReadings, own).amount;
   assert.equal(at(420_000), 4_210 * 420 - 3_870 * 385);
@@ -230,7 +230,7 @@ test("a wrong price and wrong clicks together cost what was billed less what was
   assert.equal(at(420_000, { colorPerThousand: zero }), 340 * 420);
 });
 
-test("the rent is held against its own days, and is not accused while those are unclear", () => {
+test("invoiced rent is checked against its own period, and not disputed if that is unclear", () => {
   assert.equal(check({ color: { clicks: 3_870 }, rent: money(2 * terms.rent) }).verdict, "unproven");
   const days = (rentFrom: string, rentTo: string) => ({ rentFrom, rentTo });
   for (const [euros, invoice, own, verdict, excess] of [
@@ -264,7 +264,7 @@ test("a counter from IPP may lack the copies, so it confirms an invoice and neve
   });
 });
 
-test("no money is claimed for clicks that the year's included pages may still cover", () => {
+test("no refund is claimed for pages that the lease's yearly included volume may still cover", () => {
   // 200 days of the lease's year, with 8,600 colour pages, come before the invoice.
   const readings = [readingOn(-200), ...dailyReadings];
   const judge = (colorIncluded: number, billed: Partial<Invoice> = tooMany, starts = readingOn(-200).day) =>
@@ -276,7 +276,7 @@ test("no money is claimed for clicks that the year's included pages may still co
   assert.equal(judge(8_000, tooMany, "2024-02-01").amount, 0, "a new year begins within the invoice");
 });
 
-test("a price is held against those of its days, and across a revision only against the higher", () => {
+test("an invoiced price is checked against its period's price, or the higher one across a revision", () => {
   const judge = (until: string, billed: Partial<Invoice>) => {
     const revised = {
       rent: money(4_800_000),

@@ -80,7 +80,7 @@ for (const [name, lines] of Object.entries(layouts))
   test(`an invoice with ${name} is read`, async () =>
     assert.deepEqual((await read(...lines)).invoice, invoiceFigures));
 
-test("a line that may not be all the clicks of its kind is named instead of taken", async () => {
+test("an invoice line that may hold only part of a page count is flagged instead of used", async () => {
   for (const line of [
     "Copieur couleur C450;2",
     "Toner couleur 5000 pages;3",
@@ -99,7 +99,7 @@ test("a line that may not be all the clicks of its kind is named instead of take
   }
 });
 
-test("what has two meanings stays empty", async () => {
+test("an ambiguous invoice figure is left empty", async () => {
   const head = "Désignation;Qté";
   for (const [lines, expected] of [
     [[head, "Copies couleur;100", "Impressions couleur;200"], /several lines/],
@@ -118,7 +118,7 @@ test("what has two meanings stays empty", async () => {
   }
 });
 
-test("scans, supplies and a part of the pages are not taken where the colour has a cell of its own", async () => {
+test("invoice lines for scans, supplies or partial counts are skipped when colour is a separate cell", async () => {
   for (const lines of [
     ["Désignation;Type;Qté", "Forfait;Couleur;9000"],
     ["Désignation;Type;Qté", "Pages supplémentaires;Couleur;210"],
@@ -134,7 +134,7 @@ test("scans, supplies and a part of the pages are not taken where the colour has
   assert.deepEqual(invoice, { color: { clicks: 4_210 } });
 });
 
-test("a price is taken only before VAT, in the lease's currency, and if it gives the line's amount", async () => {
+test("an invoice price is used only if it excludes VAT, is in the lease's currency and fits the line total", async () => {
   for (const [heads, cells, price, problem] of [
     ["P.U. H.T.;Montant HT", "0,0385 €;162,09 €", 385_000, /^No period/],
     ["Prix / 1000", "38,50", 385_000, /^No period/],
@@ -150,7 +150,7 @@ test("a price is taken only before VAT, in the lease's currency, and if it gives
   }
 });
 
-test("the rent is read from its line or its column, fees are named, and a credit note gives nothing", async () => {
+test("the invoice reader finds the rent, flags fees and takes nothing from a credit note", async () => {
   const lines = [
     "Désignation;Montant HT",
     "Loyer trimestriel;1 450,00",
@@ -169,7 +169,7 @@ test("the rent is read from its line or its column, fees are named, and a credit
   assert.deepEqual(fleet.invoice, { color: { clicks: 4_210 }, colorPerThousand: 385_000, rent: 4_500_000 });
 });
 
-test("a discount or a fee is named however its amount is written", async () => {
+test("an invoice's discount or fee is flagged however its amount is written", async () => {
   for (const amount of ["-5,00", "5,00-", "(5.00)", "1,250"])
     assert.match(
       (await read("Désignation;Montant HT", `Divers;${amount}`)).problems,

@@ -21,7 +21,7 @@ test("periods follow the lease's first day, and the reminder comes three months 
   );
 });
 
-test("a page costs its click, its share of the rent, its paper and the VAT", () => {
+test("a page's true cost is the lessor's page price plus a share of the rent, paper and VAT", () => {
   const spans = [{ ...quarter, black: 40_000, color: 5_000 }];
   const { total, perPage } = computePageCost(
     { ...terms, ream: money(50_000), vat: 200 },
@@ -39,7 +39,7 @@ test("a page costs its click, its share of the rent, its paper and the VAT", () 
   });
 });
 
-test("included pages that a quarter leaves unused are lost", () => {
+test("a lease's included pages do not carry over to the next quarter", () => {
   const spans = [{ ...quarter, black: 0, color: 5_000 }];
   const { total } = computePageCost(
     { ...terms, colorIncluded: 3_000 },
@@ -50,7 +50,7 @@ test("included pages that a quarter leaves unused are lost", () => {
   assert.equal(total, 2 * terms.rent + 2_000 * 385);
 });
 
-test("the forecast follows last year's days where they are known, and else the pace so far", () => {
+test("the page forecast follows last year's pattern if known, and otherwise the current pace", () => {
   const own = { ...terms, colorIncluded: 2_000 };
   const january = { from: "2025-01-01", to: "2025-01-30", black: 0, color: 1_000 };
   assert.deepEqual(measureIncludedUse(own, [january], january, "2025-01-31").forecast, {
@@ -66,7 +66,7 @@ test("the forecast follows last year's days where they are known, and else the p
   });
 });
 
-test("prices and clicks are read as invoices write them, or not at all", () => {
+test("prices and page counts are parsed in invoice number formats, or rejected", () => {
   for (const text of ["0,00385", "0.00385 €", ",00385", "0,00385 EUR HT"])
     assert.equal(readClickPrice(text), 38_500, text);
   for (const text of ["", "-0,1", "0,00000001", "38,5", "1e-3"])

@@ -41,7 +41,7 @@ async function startLeasedHall(readings = dailyReadings): Promise<ServedBox> {
   return it;
 }
 
-test("billed 4 210 colour clicks, the machine counted 3 870, with the readings that prove it", {
+test("an invoice for 4,210 colour pages against 3,870 counted is flagged, with the meter readings", {
   skip: needs("pdftoppm"),
 }, async () => {
   await using it = await startLeasedHall();
@@ -107,7 +107,7 @@ test("an invoice is read from CSV, XLSX and PDF, and other files are refused wit
   assert.deepEqual(await must(it.socket, "GET /leases/hall/invoices"), { invoices: [] });
 });
 
-test("a lease with only its dates says billed 4,210, counted 3,870, and invents no price", async () => {
+test("a lease without prices compares billed and counted pages, but claims no amount", async () => {
   await using it = await startLeasedHall([0, 90].map(readingOn));
   await must(it.socket, "DELETE /leases/hall");
   // A printer that has not told its paper sizes may print A3.
@@ -120,7 +120,7 @@ test("a lease with only its dates says billed 4,210, counted 3,870, and invents 
   );
 });
 
-test("the reply asks for no credit note where the counter comes from IPP, which may leave out copies", {
+test("the letter to the lessor claims nothing based on an IPP counter, which may omit copies", {
   skip: needs("pdftotext"),
 }, async () => {
   await using it = await startLeasedHall([0, 90].map((n) => ({ ...readingOn(n), source: "ipp" })));
@@ -131,7 +131,7 @@ test("the reply asks for no credit note where the counter comes from IPP, which 
   assert.doesNotMatch(letter, /credit/);
 });
 
-test("a Factur-X invoice's clicks, price and rent are claimed in one letter", {
+test("errors in a Factur-X invoice's page count, price and rent are claimed in one letter", {
   skip: needs("pdftotext"),
 }, async () => {
   await using it = await startLeasedHall([0, 90].map(readingOn));
@@ -167,7 +167,7 @@ test("a Factur-X invoice's clicks, price and rent are claimed in one letter", {
   assert.equal(invoices.length, 2, "the rent's own invoice stands beside that of the clicks");
 });
 
-test("the cost of a page stands beside its price and the charges of the same days", async () => {
+test("a page's true cost is shown beside its price and the charges for the same period", async () => {
   await using it = await startLeasedHall([0, 90].map(readingOn));
   const asked: PeriodsQuery[] = [];
   const sums = [{ ...noSums, charged: 7_000_000, establishment: 500_000 }];
@@ -212,7 +212,7 @@ test("a copier without readings is costed by its jobs, and keeps its lease when 
   assert.deepEqual((await must(it.socket, "GET /leases/copier:office")).cost, json.cost);
 });
 
-test("wrong terms and figures are refused, and the kept invoices do not grow", async () => {
+test("invalid lease terms and invoice figures are refused, and stored invoices are bounded", async () => {
   await using it = await startLeasedHall([]);
   for (const [words, reason] of [
     ["set hall --ends 2023-01-01", /first day comes before/],
@@ -242,7 +242,7 @@ test("wrong terms and figures are refused, and the kept invoices do not grow", a
   assert.deepEqual([kept.length, kept[0]?.black, kept[1]?.black], [60, { clicks: 129 }, { clicks: 127 }]);
 });
 
-test("the home page reminds of the notice until the end is settled, and again for a new end", async () => {
+test("the home page shows a lease's notice deadline until it is dealt with, and again for a new end date", async () => {
   await using it = await startLeasedHall([]);
   const administrator = await signInBrowser(it, "bernard", ["administrator"]);
   const remindersAfter = async (change: object): Promise<string[]> => {
@@ -269,7 +269,7 @@ test("an administrator of one site sees only its leases, without the charges", a
     assert.equal((await requestApi(south, "GET", `/api/v1/leases/hall${path}`)).status, 404);
 });
 
-test("a revision leaves earlier invoices and costs as they were, and a correction changes them", async () => {
+test("revising lease terms leaves earlier invoices and costs unchanged, but correcting them does not", async () => {
   await using it = await startLeasedHall([0, 90].map(readingOn));
   await quoin(it, `lease check hall ${days} --color 4210 --color-price 0,0385 --rent 450`);
   const set = async (options: string) => (await quoin(it, `lease set hall ${options} --json`)).json;
@@ -292,7 +292,7 @@ test("a revision leaves earlier invoices and costs as they were, and a correctio
   assert.match((await quoin(it, "lease set hall --rent 1 --prices-from 2027-01-01")).stderr, /20 at most/);
 });
 
-test("the list names an overbilled invoice until it is corrected", async () => {
+test("the lease list flags an overbilled invoice until it is corrected", async () => {
   await using it = await startLeasedHall([-200, 0, 90].map(readingOn));
   await quoin(it, "lease set hall --starts 2024-06-01 --color-included 9000 --included-per year");
   await quoin(it, `lease check hall ${days} --color 4210 --number F-1`);
@@ -302,7 +302,7 @@ test("the list names an overbilled invoice until it is corrected", async () => {
   assert.doesNotMatch((await quoin(it, "lease list")).stdout, /invoice/i);
 });
 
-test("the readings are listed briefly unless days are asked for", async () => {
+test("a lease's meter readings are summarised unless specific days are requested", async () => {
   await using it = await startLeasedHall();
   const listDays = async (options: string) =>
     (await quoin(it, `meter list${options}`)).stdout.match(/^20\S+/gm);

@@ -12,7 +12,7 @@ import { operator } from "../../state/school.ts";
 
 const letters = "department:Lettres";
 
-test("an administrator opens a budget, allocates once for a key, takes back, and sets who pays", async () => {
+test("an administrator creates a budget, funds it idempotently, withdraws from it and sets who pays", async () => {
   await using it = await startFurnishedApi();
   const run = (...words: string[]) => runQuoinInProcess([...words, "--data", it.data]);
   const say = async (...words: string[]): Promise<string> => {
@@ -79,7 +79,7 @@ test("an administrator opens a budget, allocates once for a key, takes back, and
   }
 });
 
-test("a head sees their department's budget and no other; a large allocation waits for a second administrator", async () => {
+test("a department head sees only their own budget, and a large allocation needs approval", async () => {
   await using site = await startWithTwoAdministrators();
   const { it, boss, other } = site;
   const head = await signInBrowser(it, "head", ["department-head"]);
@@ -100,7 +100,7 @@ test("a head sees their department's budget and no other; a large allocation wai
   assert.equal((await ask(head, "GET /budgets/department/Maths")).status, 404);
 });
 
-test("webhooks tell a budget's money apart from the person's", () => {
+test("webhooks distinguish a budget's money from a person's", () => {
   const world = createBudgetSchool();
   print(world, 2);
   assert.partialDeepStrictEqual(world.rows.flatMap((row) => toWebhookEvent(row) ?? []).slice(-3), [
@@ -116,7 +116,7 @@ test("webhooks tell a budget's money apart from the person's", () => {
   ]);
 });
 
-test("a new member of a budget without limit needs a fresh proof, and an approval that its head cannot skip", async () => {
+test("adding a member to an unlimited budget needs re-authentication and approval, even by its head", async () => {
   await using site = await startWithTwoAdministrators();
   const { it } = site;
   const head = await signInBrowser(it, "head");
@@ -140,7 +140,7 @@ test("a new member of a budget without limit needs a fresh proof, and an approva
   assert.equal(await payerOfAnn(), letters);
 });
 
-test("a search finds a member beyond the first 500, and nobody who is not a member", async () => {
+test("searching a budget's members finds those past the first 500, and no non-members", async () => {
   await using it = await startFurnishedApi();
   const head = await signInBrowser(it, "head");
   for (let n = 100; n <= 600; n++) {

@@ -5,7 +5,7 @@ import type { ExceptionsView, OverviewView } from "../../../../daemon/features/l
 import { signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 import { must } from "../../http/safeguards-fixture.ts";
 
-test("a group's warning follows its people's credit, offered pages, payer, quota and rights", async () => {
+test("a group's cannot-print warning reflects credit, free pages, payer, quota and rights", async () => {
   await using it = await startFurnishedApi();
   const call = (route: string, body?: object) => must(it.socket, route, body);
   for (const login of ["eve", "max"]) await call("POST /users", { login, name: login });
@@ -37,7 +37,7 @@ test("a group's warning follows its people's credit, offered pages, payer, quota
   await expect("right", ["establishment"]);
 });
 
-test("a head of department counts only the people of their department", async () => {
+test("a department head's group overview counts only their department's people", async () => {
   await using it = await startFurnishedApi();
   await must(it.socket, "POST /users", { login: "eve", name: "Eve" });
   await must(it.socket, "PATCH /users/eve", { groups: ["staff"], department: "Vie" });
@@ -54,7 +54,7 @@ test("a head of department counts only the people of their department", async ()
   );
 });
 
-test("the exceptions are the people with a quota or a payer of their own, as far as the reader may see them", async () => {
+test("the group overview lists people with an individual quota or payer, within the viewer's scope", async () => {
   await using it = await startFurnishedApi();
   for (const [login, name, department] of [
     ["zoe", "Anne Zoé", "Lettres"],
@@ -85,7 +85,7 @@ test("the exceptions are the people with a quota or a payer of their own, as far
   await must(it.socket, "PUT /payers/user/bob", { pays: "credit", version: 0 });
 });
 
-test("the overview has only the cards that are asked for, and an outline of all", async () => {
+test("the group overview returns details for the requested groups and an outline of all", async () => {
   await using it = await startFurnishedApi();
   for (const name of ["art", "band", "choir"]) await must(it.socket, `PUT /groups/${name}`, {});
   await must(it.socket, "PATCH /users/ann", { groups: ["band", "choir"] });

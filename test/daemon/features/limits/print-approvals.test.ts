@@ -22,7 +22,7 @@ async function askTwice(it: ServedBox) {
   return { ann, martin, jobs };
 }
 
-test("an administrator lists the open requests and answers each once, in their own name", async () => {
+test("an administrator lists pending print approvals and decides each once, in their own name", async () => {
   await using it = await startFurnishedApi();
   const { ann, jobs } = await askTwice(it);
   const run = (...words: string[]) => runQuoinInProcess(["print-approval", ...words, "--data", it.data]);
@@ -44,7 +44,7 @@ test("an administrator lists the open requests and answers each once, in their o
   assert.deepEqual([await release(jobs[0]), await release(jobs[1])], [undefined, "rule-approval-declined"]);
 });
 
-test("the command line approves the rest of a stopped print", async () => {
+test("the command line can approve the remainder of a stopped print", async () => {
   await using it = await startFurnishedApi();
   const { ann } = await askTwice(it);
   const first = it.box.hold("Thesis", findUser(it, "ann").id);
@@ -69,7 +69,7 @@ test("an administrator does not approve their own print", async () => {
   assert.equal(status, 403);
 });
 
-test("each person's stored facts are their payer, budgets and requests, without the other party", async () => {
+test("a person's data export has their payer, budgets and approval requests, but not the other party", async () => {
   await using it = await startFurnishedApi();
   const { martin, jobs } = await askTwice(it);
   await must(martin, `POST /me/approvals/${jobs[0]}`, { number: 1, approves: true });

@@ -8,7 +8,7 @@ import { colorCapabilities, hall, operator } from "../../state/school.ts";
 const toLines = (steps: TrialView["steps"]): string[] =>
   steps.map(({ outcome, title, sentence }) => `${outcome} ${title}: ${sentence}`.replaceAll("\u00a0", " "));
 
-test("a trial tells the steps of a refusal and what works instead, and stores nothing", async () => {
+test("a release dry run explains a refusal, suggests alternatives and stores nothing", async () => {
   await using it = await startFurnishedApi();
   const call = async (method: string, path: string, body: object, language = "en") => {
     const answer = await requestApi(it.socket, method, `/api/v1/${path}`, {
@@ -74,7 +74,7 @@ test("a trial tells the steps of a refusal and what works instead, and stores no
   );
 });
 
-test("a trial names what it does not understand", async () => {
+test("a release dry run reports input that it does not recognise", async () => {
   await using it = await startFurnishedApi();
   const codeOf = async (body: object): Promise<string> =>
     (

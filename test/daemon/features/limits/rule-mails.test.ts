@@ -16,7 +16,7 @@ const by = { kind: "operator", name: "cli" } as const;
 const hall = "hall" as PrinterName;
 const queue = "main" as QueueName;
 
-test("the office is mailed about each print that a rule names, once", async (t) => {
+test("the office gets one mail for each print that matches a notification rule", async (t) => {
   await using server = await startSmtpServer();
   const { deps, world, config, hold, tell } = fakeBox();
   config.mail = mailSettings(server.port);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 
-test("rules of before are brought back as they were, and count as the newest", async () => {
+test("restoring earlier print rules saves them unchanged as the newest version", async () => {
   await using it = await startFurnishedApi();
   const put = (rules: readonly object[], version: number) =>
     requestApi(it.socket, "PUT", "/api/v1/rules", { body: { rules, version } });
@@ -17,7 +17,7 @@ test("rules of before are brought back as they were, and count as the newest", a
   assert.deepEqual([now.version, now.rules], [3, [black]]);
 });
 
-test("a rule is tried on the last prints, and changes none", async () => {
+test("a print rule is simulated on recent prints without changing them", async () => {
   await using it = await startFurnishedApi();
   const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" });
   assert.ok(ann);

@@ -14,7 +14,7 @@ import { operator as by } from "../../state/school.ts";
 const findUser = ({ box }: ServedBox, login: string) =>
   (box.deps.accounting.query({ name: "user-by-login", login }) as User).id;
 
-test("an order says beforehand why placing or accepting it would be refused", async () => {
+test("a print-room order shows in advance why placing or accepting it would be refused", async () => {
   await using it = await startFurnishedApi();
   const { world } = it.box;
   const [ben, user] = [await signInBrowser(it, "ben"), findUser(it, "ben")];
@@ -60,7 +60,7 @@ test("a terminal sends nobody to another printer at which their quota would refu
   assert.equal(findOther(), undefined);
 });
 
-test("a copier that stays locked has a reason", () => {
+test("the user is given the reason why a copier stays locked", () => {
   const price = money(500);
   const terms: CopierTerms = {
     functions: ["copy", "scan"],

@@ -59,7 +59,7 @@ test("the timer mails a lessor its own device's reading after each month", async
   assert.equal(server.mails.length, 2);
 });
 
-test("a machine that is two printers is reported by the one that is still read", async () => {
+test("a device registered as two printers is reported by the one that still has meter readings", async () => {
   await using server = await startSmtpServer();
   const { deps, world, record } = furnishSite(server.port, { hall: "a.example", tray: "a.example" });
   record("tray", -90, 20_000);

@@ -54,7 +54,7 @@ async function createSite(t: TestContext) {
   return site;
 }
 
-test("two boxes that read at once leave one row a day, and ask no more that day", async (t) => {
+test("two boxes reading the same meter store one reading a day", async (t) => {
   const { startBox, pass, rows, device } = await createSite(t);
   const boxes = [startBox(), startBox()];
   for (const ms of [0, minuteMs, dayMs, minuteMs]) {
@@ -69,7 +69,7 @@ test("two boxes that read at once leave one row a day, and ask no more that day"
   assert.equal(device.questions, questions);
 });
 
-test("a device that is off is asked ever less often, and is read when it returns", async (t) => {
+test("meter reading backs off while a device is off, and resumes when it returns", async (t) => {
   const { startBox, pass, rows, device } = await createSite(t);
   const rounds = startBox();
   device.isOn = false;
@@ -84,7 +84,7 @@ test("a device that is off is asked ever less often, and is read when it returns
   assert.deepEqual(rows(), ["hall 2026-03-01 100"]);
 });
 
-test("a cut-off box keeps its readings through restarts, and has them recorded when it is back", async (t) => {
+test("an offline box keeps its meter readings across restarts and records them on reconnection", async (t) => {
   const { startBox, pass, rows, device, deps } = await createSite(t);
   for (const ms of [minuteMs, dayMs, dayMs]) {
     await startBox({ cutOff: { ...deps.cutOff, since: () => 1 } }).run();
@@ -96,7 +96,7 @@ test("a cut-off box keeps its readings through restarts, and has them recorded w
   assert.deepEqual(rows(), ["hall 2026-03-01 100", "hall 2026-03-02 120", "hall 2026-03-03 130"]);
 });
 
-test("a copier is read under its own name unless it is one of the printers", async (t) => {
+test("a copier gets its own meter reading unless it is also a registered printer", async (t) => {
   const { startBox, rows, world } = await createSite(t);
   for (const [name, address] of [
     ["same", "192.0.2.5"],
@@ -111,7 +111,7 @@ test("a copier is read under its own name unless it is one of the printers", asy
   assert.deepEqual(rows(), ["hall 2026-03-01 100", "copier:alone 2026-03-01 100"]);
 });
 
-test("a day that a wrong clock recorded is read again when it comes, and the later row counts", async (t) => {
+test("a meter reading dated ahead by a wrong clock is superseded when that day comes", async (t) => {
   const { record, world, deps } = await createSite(t);
   for (const [day, total] of [
     [9, 100],
@@ -129,7 +129,7 @@ test("a day that a wrong clock recorded is read again when it comes, and the lat
   );
 });
 
-test("a reading that cannot be true is refused", async (t) => {
+test("an impossible meter reading is refused", async (t) => {
   const { record, rows } = await createSite(t);
   const wrongs = [
     { total: -1 },
@@ -143,7 +143,7 @@ test("a reading that cannot be true is refused", async (t) => {
   assert.deepEqual(rows(), []);
 });
 
-test("the lessor's file has each machine once, and names a changed board and what was not read", async (t) => {
+test("the lessor's meter report lists each device once, and flags replaced boards and missing readings", async (t) => {
   const { record, pass, addPrinter, deps, world } = await createSite(t);
   addPrinter("hall-raw", "192.0.2.5");
   addPrinter("mute", "192.0.2.7");
@@ -173,7 +173,7 @@ test("the lessor's file has each machine once, and names a changed board and wha
   assert.ok(isRefusal(await listReadings(deps, { printer: "none", limit: 3 })));
 });
 
-test("the toner mail waits for somebody to get it, and names a machine once that is two printers", async (t) => {
+test("the toner order mail waits until it has a recipient, and lists each physical device once", async (t) => {
   const { startBox, addPrinter, pass, deps } = await createSite(t);
   addPrinter("hall-raw", "192.0.2.5");
   const mailer = { ...deps.mailer, isSetUp: true };

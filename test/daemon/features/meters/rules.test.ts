@@ -27,14 +27,14 @@ const series: readonly [string, readonly (number | Partial<MeterReading>)[], num
   ["other counters", [100, { total: 300, source: "ricoh" }], 0, ["other-counters"]],
 ];
 for (const [name, values, total, causes] of series)
-  test(`the clicks over ${name}`, () => {
+  test(`pages are counted from meter readings over ${name}`, () => {
     const clicks = countClicks(
       values.map((each, day) => readingOf(day, typeof each === "number" ? { total: each } : each)),
     );
     assert.deepEqual([clicks?.total, clicks?.breaks.map(({ cause }) => cause)], [total, causes]);
   });
 
-test("a counter that one reading lacks is named, and one reading proves nothing", () => {
+test("a counter missing from a reading is flagged, and a single reading gives no page count", () => {
   const first = readingOf(0, { total: 10, black: 8, color: 2 });
   assert.deepEqual(countClicks([first, readingOf(1, { total: 30, black: 20 })]), {
     total: 20,
@@ -60,16 +60,16 @@ function play(levels: readonly (number | undefined)[], colorOn = (day: number) =
   return { ...forecastToner(record)[0], orderDays };
 }
 
-test("yellow lasts by the colour pages since its change, whatever the cartridge before it yielded", () => {
+test("the yellow toner forecast uses only colour pages since the last cartridge change", () => {
   const { days, pages, since } = play([60, 30, 100, 98, 96]);
   assert.deepEqual({ days, pages, since }, { days: 48, pages: 200, since: "2026-03-03" });
 });
 
-test("a cartridge is ordered once, also if it is shaken or taken out, and the next one again", () => {
+test("toner is reordered once per cartridge, even if the cartridge is shaken or reinserted", () => {
   assert.deepEqual(play([32, 30, 28, 26, 33, undefined, 20, 100, 80, 60]).orderDays, [2, 8]);
 });
 
-test("no days are guessed before the level has fallen, but a low cartridge is ordered", () => {
+test("no toner forecast is made until the level drops, but a low cartridge is still reordered", () => {
   for (const [level, expected] of [
     [50, []],
     [8, [0]],
@@ -79,16 +79,16 @@ test("no days are guessed before the level has fallen, but a low cartridge is or
   }
 });
 
-test("the days go down between two steps of a printer that tells only tenths", () => {
+test("the toner forecast keeps counting down for a printer that reports levels in 10 % steps", () => {
   const levels = [50, 50, 50, 50, 50, 40];
   assert.deepEqual([play(levels).days, play([...levels, 40, 40]).days], [20, 18]);
 });
 
-test("a reset counter leaves the forecast as it was going", () => {
+test("a page counter reset does not disturb the toner forecast", () => {
   assert.equal(play([60, 58, 56, 54, 52], (day) => 100 * (day % 3)).days, 26);
 });
 
-test("the first week after holidays sets the pace", () => {
+test("the toner forecast takes its pace from the first week after the holidays", () => {
   const levels = [...Array<number>(30).fill(60), 58, 56, 54, 52, 50, 48, 46];
   assert.equal(play(levels, (day) => 100 * Math.max(0, day - 29)).days, 23);
 });

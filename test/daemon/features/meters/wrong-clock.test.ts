@@ -10,7 +10,7 @@ import { byBox, operator } from "../../state/school.ts";
 import { box } from "../../state/world.ts";
 import { readingOf } from "./readings-fixture.ts";
 
-test("a clock that is ten years ahead is not believed after a reading and a restart", (t) => {
+test("a meter reading and a restart do not make the box trust a clock that is ten years ahead", (t) => {
   const { world } = fakeBox(new ManualClock(Date.UTC(2026, 2, 1)));
   world.must({ name: "set-printer", by: operator, printer: "hall" as PrinterName, uri: "ipp://a.example/" });
   const rightTime = world.now;

@@ -32,7 +32,7 @@ const buildState = (of: Partial<CertificateState>): CertificateState => ({
   ...of,
 });
 
-test("one name for all boxes is answered to, and stands where people are told an address", async () => {
+test("a box answers to the cluster's shared host name and uses it in the URLs that it shows", async () => {
   await using it = await startTestApi((box) => {
     Object.assign(box.deps.certificates, {
       isOwnName: (host: string) => coversHost([name], host),
@@ -54,7 +54,7 @@ test("one name for all boxes is answered to, and stands where people are told an
   assert.match(json.address, /^https:\/\/print\.school\.example:8443\/kiosk#/);
 });
 
-test("a browser is told to come over TLS only where somebody else vouches for the box, at the usual port, and never over HTTP", async () => {
+test("HSTS is sent only over HTTPS on the standard port, with an externally issued certificate", async () => {
   const box = fakeBox();
   Object.assign(box.deps.certificates, {
     isOwnName: (host: string) => host === name,
@@ -97,7 +97,7 @@ test("a browser is told to come over TLS only where somebody else vouches for th
   }
 });
 
-test("what is to be done about a certificate is found: its end, names it lacks, an order that fails", async () => {
+test("the box warns about an expiring certificate, missing host names and a failed ACME order", async () => {
   const found = async (of: Partial<CertificateState>): Promise<string[]> => {
     await using it = await startTestApi((box) =>
       Object.assign(box.deps.certificates, { state: () => buildState(of) }),
@@ -137,7 +137,7 @@ test("what is to be done about a certificate is found: its end, names it lacks, 
   ]);
 });
 
-test("an order that cannot succeed is refused with the field that is wrong", async () => {
+test("an invalid certificate order is refused, naming the wrong field", async () => {
   await using it = await startTestApi();
   const right = {
     directory: "https://ca.example/dir",

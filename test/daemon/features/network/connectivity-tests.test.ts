@@ -16,7 +16,7 @@ import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { parseHostAndPort } from "../../../../daemon/runtime/network-test.ts";
 import { startNameServer, startTimeServer } from "../../../fakes/site-servers.ts";
 
-test("a name server that knows a name, one that does not, and one that is silent", async (t) => {
+test("the DNS check distinguishes a known name, an unknown name and a silent server", async (t) => {
   const server = await startNameServer({ "printer.school.example": "192.0.2.7" });
   t.after(() => server.close());
   assert.deepEqual(await testNameLookup("printer.school.example", server.at), {
@@ -30,12 +30,12 @@ test("a name server that knows a name, one that does not, and one that is silent
   assert.equal((await testNameLookup("localhost", undefined)).said, "name-found", "by the machine's own");
 });
 
-test("the name of the boxes has to lead to one of them", async () => {
+test("the cluster's host name must resolve to one of its boxes", async () => {
   assert.equal((await testBoxName("localhost", ["192.0.2.7", "127.0.0.1"])).said, "name-of-box");
   assert.equal((await testBoxName("localhost", ["192.0.2.7"])).said, "name-elsewhere");
 });
 
-test("a time server's answer says how far this clock is from it", async (t) => {
+test("the NTP check reports the local clock's offset", async (t) => {
   const answers = async (offsetMs: number, more = {}) => {
     const server = await startTimeServer({ offsetMs, ...more });
     t.after(() => server.close());
@@ -55,7 +55,7 @@ test("a time server's answer says how far this clock is from it", async (t) => {
   assert.equal((await testTimeServer("no.such.host.invalid", systemClock)).said, "host-unknown");
 });
 
-test("past 2036 the seconds of NTP begin anew and the offset is right all the same", () => {
+test("the NTP offset stays correct after the 2036 rollover", () => {
   const sentAt = Date.UTC(2036, 1, 7, 6, 30);
   const request = buildNtpRequest(sentAt);
   const reply = Buffer.alloc(48);
@@ -77,7 +77,7 @@ const startProxyWithStatus = async (t: TestContext, status: number): Promise<str
   return `127.0.0.1:${(server.address() as { port: number }).port}`;
 };
 
-test("a proxy that answers, wants a password, is a web server, or is not there", async (t) => {
+test("the proxy check distinguishes a working proxy, a password prompt, a web server and no answer", async (t) => {
   const probeWith = async (status: number) =>
     (await testProxy(await startProxyWithStatus(t, status), "example.org", systemClock)).said;
   assert.equal(await probeWith(200), "proxy-answers");
@@ -93,7 +93,7 @@ test("a proxy that answers, wants a password, is a web server, or is not there",
   );
 });
 
-test("hosts and ports as people write them", () => {
+test("hosts and ports are parsed in the forms that people type", () => {
   assert.deepEqual(parseHostAndPort(" ntp.example ", 123), { host: "ntp.example", port: 123 });
   assert.deepEqual(parseHostAndPort("ntp.example:1123", 123), { host: "ntp.example", port: 1123 });
   assert.deepEqual(parseHostAndPort("2001:db8::1", 123), { host: "2001:db8::1", port: 123 });

@@ -32,7 +32,9 @@ function optionsOf(zone: string): string[] {
 const problemsAt = async (server: string, wanted = service) =>
   (await checkDiscoveryZone(domain, [wanted], [server])).map(({ problem }) => problem);
 
-test("the lines as they are shown are found; what is missing or old is named", { skip }, async (t) => {
+test("the DNS-SD check accepts the suggested records and reports missing or outdated ones", {
+  skip,
+}, async (t) => {
   const host = "--host-record=box.school.example,192.0.2.7";
   const options = optionsOf(formatZoneLines([school], "box.school.example"));
   const whole = await startNameServer(t, domain, host, ...options);
@@ -44,6 +46,6 @@ test("the lines as they are shown are found; what is missing or old is named", {
   assert.deepEqual(await problemsAt(await startNameServer(t, domain, host)), ["browse", "missing"]);
 });
 
-test("a name server that is away is not taken for one without printers", async () => {
+test("an unreachable DNS server is not mistaken for one without printer records", async () => {
   assert.deepEqual(await problemsAt(`127.0.0.1:${await freePort()}`), ["silent"]);
 });

@@ -39,7 +39,7 @@ async function setUpAppliance(t: TestContext) {
   return { directory, clock, open, link };
 }
 
-test("what systemd is told", () => {
+test("network settings are written as systemd configuration", () => {
   assert.match(
     formatLinkFile(fixed),
     /\[Network\]\nAddress=192\.0\.2\.20\/24\nGateway=192\.0\.2\.1\nDNS=192\.0\.2\.1\n$/,
@@ -54,7 +54,7 @@ test("what systemd is told", () => {
   assert.match(formatTimeFile(fixed), /\[Time\]\nNTP=ntp\.example 2001:db8::5\n$/);
 });
 
-test("what cannot be right is refused, and nothing that ends a line gets into a file", () => {
+test("invalid network settings are refused, and no line break reaches a configuration file", () => {
   assert.equal(validateNetworkPlan(fixed), undefined);
   const with_ = (more: object): NetworkPlan => ({
     ...fixed,
@@ -81,7 +81,7 @@ test("what cannot be right is refused, and nothing that ends a line gets into a 
     assert.equal(validateNetworkPlan(plan)?.with?.["field"], field, JSON.stringify(plan));
 });
 
-test("a fixed address nobody confirms goes back after a minute and a half; confirmed it stays", async (t) => {
+test("a new static IP address is rolled back after 90 seconds unless it is confirmed", async (t) => {
   const { directory, clock, open, link } = await setUpAppliance(t);
   const network = await open();
   const applied = await network.apply(fixed);
@@ -108,7 +108,7 @@ test("a fixed address nobody confirms goes back after a minute and a half; confi
   );
 });
 
-test("tried twice it goes back to what stood before the first; so does a box that was started anew meanwhile", async (t) => {
+test("unconfirmed network changes roll back to the original settings, even after two tries or a restart", async (t) => {
   const { open, link } = await setUpAppliance(t);
   const network = await open();
   await network.apply({ ...automatic, nameServers: ["192.0.2.53"] });
@@ -121,7 +121,7 @@ test("tried twice it goes back to what stood before the first; so does a box tha
   assert.equal(await link(), before);
 });
 
-test("a saved plan is read back after a restart, and other servers need no confirmation", async (t) => {
+test("network settings survive a restart, and changing only the servers needs no confirmation", async (t) => {
   const { open } = await setUpAppliance(t);
   const network = await open();
   assert.deepEqual(await network.plan(), automatic);
@@ -139,7 +139,7 @@ test("a saved plan is read back after a restart, and other servers need no confi
   }
 });
 
-test("an unconfirmed change to DHCP or to another VLAN goes back, also when it is applied twice", async (t) => {
+test("an unconfirmed change to DHCP or another VLAN is rolled back, even if applied twice", async (t) => {
   const { clock, open, link } = await setUpAppliance(t);
   const network = await open();
   for (const [from, to] of [
@@ -163,7 +163,7 @@ test("an unconfirmed change to DHCP or to another VLAN goes back, also when it i
   }
 });
 
-test("without the appliance's directory nothing is changed", async () => {
+test("network settings cannot be changed outside the appliance image", async () => {
   const network = await openNetwork({
     directory: undefined,
     clock: new ManualClock(),

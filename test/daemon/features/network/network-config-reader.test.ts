@@ -9,7 +9,7 @@ import {
   readNetworkFacts,
 } from "../../../../daemon/features/network/network-config-reader.ts";
 
-test("the gateway, of the route to everywhere", () => {
+test("the gateway is read from the default route", () => {
   const head = "Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT\n";
   assert.equal(
     parseDefaultGateway(
@@ -21,7 +21,7 @@ test("the gateway, of the route to everywhere", () => {
   assert.equal(parseDefaultGateway("eth0\t00000000\tzzzz"), undefined);
 });
 
-test("name servers and time servers, each once, of every service that may run", () => {
+test("DNS and NTP servers are collected without duplicates from every system service", () => {
   assert.deepEqual(
     parseNameServers(
       "# x\nnameserver 192.0.2.1\nsearch a\nnameserver 127.0.0.53\n nameserver 2001:db8::1\nnameserver 192.0.2.1\n",
@@ -38,7 +38,7 @@ test("name servers and time servers, each once, of every service that may run", 
   ]);
 });
 
-test("interfaces that lead out of the machine, with their addresses", () => {
+test("external network interfaces are listed with their addresses", () => {
   const one = (address: string, internal = false) => ({
     address,
     cidr: `${address}/24`,
@@ -53,7 +53,7 @@ test("interfaces that lead out of the machine, with their addresses", () => {
   ]);
 });
 
-test("this machine tells something", async () => {
+test("the network configuration of the test machine can be read", async () => {
   const facts = await readNetworkFacts();
   assert.notEqual(facts.name, "");
 });

@@ -7,7 +7,7 @@ import { dayMs } from "../../../../daemon/domain/time-units.ts";
 import { dateOf } from "../../../../daemon/runtime/clock.ts";
 import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
-test("anybody reads whom to tell: the manual's section, until the site names a contact", async () => {
+test("security.txt is public, and points to the manual until the site sets a contact", async () => {
   await using served = await startTestApi();
   const { config, clock } = served.box.deps;
   const url = served.api.addresses.http;
@@ -43,7 +43,7 @@ test("anybody reads whom to tell: the manual's section, until the site names a c
     assert.equal((await readFields(contact))["Contact"], contact);
 });
 
-test("a contact that is no URI of the RFC, or that would add a line, is refused", () => {
+test("a security.txt contact that is not a valid URI or contains a line break is refused", () => {
   for (const contact of [
     "the office",
     "http://school.example",

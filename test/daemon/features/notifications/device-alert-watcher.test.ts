@@ -66,7 +66,7 @@ function ledgerOf(fake: FakeBox): BooksFile {
   return books;
 }
 
-test("a jam leaves a row when it begins and one when it is over, however often the printer stops again within five minutes", async () => {
+test("repeated jams within five minutes are recorded as one alert, with one start and one end", async () => {
   const { fake, pass, stands } = boxWithPrinter();
   stands("idle");
   await pass(2 * minuteMs);
@@ -83,7 +83,7 @@ test("a jam leaves a row when it begins and one when it is over, however often t
   ]);
 });
 
-test("what a cut-off box saw begin and end is in the ledger when it is linked again, with its own times", async () => {
+test("alerts seen by an offline box reach the ledger with their original times on reconnection", async () => {
   const { fake, pass, stands } = boxWithPrinter();
   const { execute: propose } = fake.deps.accounting;
   fake.deps.accounting.execute = () =>
@@ -101,7 +101,7 @@ test("what a cut-off box saw begin and end is in the ledger when it is linked ag
   ]);
 });
 
-test("a printer that two boxes miss is offline once, until both have it again", () => {
+test("a printer unreachable from two boxes has one offline alert, until both reach it again", () => {
   const { fake, clock } = boxWithPrinter();
   const other = "box-2" as BoxId;
   const reportAlert = (by: BoxId, id: string, until?: number): void =>
@@ -123,7 +123,7 @@ test("a printer that two boxes miss is offline once, until both have it again", 
   assert.equal(rowsOf(fake).length, 2);
 });
 
-test("the report sums up a period's alerts by printer, and each number is that of the list behind it", async () => {
+test("the alert report's totals per printer match the underlying alert lists", async () => {
   const { fake, clock, pass, stands } = boxWithPrinter();
   fake.conditions.set("hall", {
     name: "hall",
@@ -182,7 +182,7 @@ test("the report sums up a period's alerts by printer, and each number is that o
   books.close();
 });
 
-test("what a box charged while the others did not hear it stands beside its hours offline", () => {
+test("the report shows what a box charged while offline beside its hours offline", () => {
   const { fake } = boxWithPrinter();
   const device = { kind: "box", name: "box-2" } as const;
   const alert = {
@@ -219,7 +219,7 @@ test("what a box charged while the others did not hear it stands beside its hour
   books.close();
 });
 
-test("a printer that is removed leaves no alert that goes on for ever", async () => {
+test("removing a printer ends its open alerts", async () => {
   const { fake, pass, stands } = boxWithPrinter();
   stands("unreachable");
   await pass(minuteMs);
@@ -230,7 +230,7 @@ test("a printer that is removed leaves no alert that goes on for ever", async ()
   ]);
 });
 
-test("a printer's history and its since-when come from the records, so a box that does not see it says the same", async () => {
+test("a printer's alert history is the same on a box that cannot reach the printer", async () => {
   const { fake, pass, stands } = boxWithPrinter();
   stands("stopped", "media-empty-error");
   await pass(3 * minuteMs);
@@ -258,7 +258,7 @@ test("a printer's history and its since-when come from the records, so a box tha
   assert.deepEqual((await readPrinterHistory(context, printer, 1)).alerts, [jam]);
 });
 
-test("a box goes on watching its printers after its first look at its own downtime has failed", async (t) => {
+test("a box keeps monitoring its printers even if checking its own downtime fails", async (t) => {
   const { clock, fake, stands } = boxWithPrinter();
   const data = await newDirectory();
   await writeFile(join(data, "alive"), String(start - hourMs));

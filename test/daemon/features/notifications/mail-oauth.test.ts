@@ -78,7 +78,7 @@ async function openCloudMail(t: TestContext, mechanisms: string) {
   return { clouds, ...host, countTokens, ...(await openMail(t, settings, tokens)) };
 }
 
-test("Microsoft: each missing step is named, one token serves both ways, and a revoked one is replaced", {
+test("Microsoft mail: missing setup steps are reported, and one renewable token sends and receives", {
   skip,
 }, async (t) => {
   const { clouds, config, tryBoth, findings, remedies, countTokens, relay } = await openCloudMail(
@@ -114,7 +114,7 @@ test("Microsoft: each missing step is named, one token serves both ways, and a r
   );
 });
 
-test("Google: mail waits while the delegation is missing, and leaves by itself once it is given", {
+test("Google mail is queued until domain-wide delegation is granted, and then sent", {
   skip,
 }, async (t) => {
   const made = await openCloudMail(t, "xoauth2 oauthbearer");
@@ -141,7 +141,7 @@ test("Google: mail waits while the delegation is missing, and leaves by itself o
   assert.deepEqual([await tryBoth(), findings()], [["works", "works"], []]);
 });
 
-test("servers that don't answer are advice at first, and urgent after five minutes", async (t) => {
+test("an unreachable mail server gives a notice, which turns urgent after five minutes", async (t) => {
   const port = await freePort();
   const reading = { server: "127.0.0.1", port, encryption: "none", address: printAddress } as const;
   const mailToPrint = { ...defaultConfig.mailToPrint, ...reading };
@@ -153,7 +153,7 @@ test("servers that don't answer are advice at first, and urgent after five minut
   assert.deepEqual(findings(), ["needs mail-stuck", "needs mailbox-unread"]);
 });
 
-test("a permanent code that is about the box's account loses no mail", async (t) => {
+test("a permanent SMTP error about the box's own account loses no mail", async (t) => {
   await using server = await startSmtpServer();
   const { mailer, findings } = await openMail(t, { mail: mailSettings(server.port) });
   const replies = {
@@ -177,7 +177,7 @@ test("a permanent code that is about the box's account loses no mail", async (t)
   assert.deepEqual(findings(), ["advice mail-waits"]);
 });
 
-test("the end of the secret is advice from 30 days before, and urgent from 7", async (t) => {
+test("the mail OAuth secret gives a notice 30 days before expiry, and an urgent one from 7 days", async (t) => {
   const { config, clock, findings } = await openMail(t, { mail: mailSettings(9, { signIn: "oauth" }) });
   const findingsFor = (days: number): string[] => {
     const secretEndsOn = new Date(clock.now() + days * 24 * 60 * minuteMs).toISOString().slice(0, 10);

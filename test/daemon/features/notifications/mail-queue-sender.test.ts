@@ -27,7 +27,7 @@ import { box } from "../../state/world.ts";
 const minuteMs = 60_000;
 const anomalies = ["technician", "office@school.example"];
 
-test("paper that runs out is one mail to each who is told, one when it is over, and none again within the hour", async () => {
+test("an out-of-paper alert is mailed once when it starts and ends, and not again within the hour", async () => {
   await using server = await startSmtpServer();
   const clock = new ManualClock(Date.UTC(2026, 10, 20, 10));
   const fake = fakeBox(clock);
@@ -94,7 +94,7 @@ test("paper that runs out is one mail to each who is told, one when it is over, 
   assert.equal(mailsTo("tech@school.example"), 3);
 });
 
-test("a person who chose mail for low credit gets one, in their language, with the way to add some", async () => {
+test("a user who opted in gets a low-credit mail in their language, saying how to top up", async () => {
   await using server = await startSmtpServer();
   const { deps, world, config } = fakeBox();
   Object.assign(deps.certificates, { publicName: "print.school.example" });

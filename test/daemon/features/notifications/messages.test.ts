@@ -12,7 +12,7 @@ const annOf = ({ box }: ServedBox): UserId =>
   (box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User).id;
 const stripIsolates = (text: string): string => text.replaceAll(/[\u2068\u2069]/g, "");
 
-test("printed, low on credit, forgotten, unreadable: each told once, in a sentence, and closed one by one", async () => {
+test("a user gets one dismissible message each for a print, low credit, and a forgotten or unreadable job", async () => {
   await using it = await startFurnishedApi();
   const events = { printed: "info", "credit-low": "confirm", expired: "info", refused: "info" } as const;
   it.box.world.must({ name: "set-notices", by, notices: { events, lowCredit: money(49_500) } });
@@ -65,7 +65,7 @@ test("printed, low on credit, forgotten, unreadable: each told once, in a senten
   assert.deepEqual(await messages(ann), []);
 });
 
-test("each event has the box's choice until I make mine, and has it again when I give mine up", async () => {
+test("notification preferences follow the site's default unless the user overrides them", async () => {
   await using it = await startFurnishedApi();
   it.box.world.must({
     name: "set-notices",

@@ -34,7 +34,7 @@ import { box } from "../../state/world.ts";
 
 const bytes = (text: string): Buffer => Buffer.from(text, "base64url");
 
-test("a message is encrypted as in the example of RFC 8291, to the byte", () => {
+test("Web Push encryption matches the example in RFC 8291 byte for byte", () => {
   const to = {
     endpoint: "https://push.example/",
     key: "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4",
@@ -50,7 +50,7 @@ test("a message is encrypted as in the example of RFC 8291, to the byte", () => 
   );
 });
 
-test("a box sends to the push services of browsers alone", () => {
+test("Web Push messages go only to known browser push services", () => {
   assert.ok(isPushService("https://fcm.googleapis.com/fcm/send/abc"));
   assert.ok(isPushService("https://jmt17.google.com/fcm/send/abc"));
   assert.ok(isPushService("https://updates.push.services.mozilla.com/wpush/v2/abc"));
@@ -152,7 +152,7 @@ async function printWithNotices(t: TestContext, notices: NoticeDefaults) {
   return { deps, received, messageIn };
 }
 
-test("low credit reaches the phone with the page where credit is added", async (t) => {
+test("a low-credit push notification links to the top-up page", async (t) => {
   const { received, messageIn } = await printWithNotices(t, {
     events: { "credit-low": "info" },
     lowCredit: money(49_500),
@@ -164,7 +164,7 @@ test("low credit reaches the phone with the page where credit is added", async (
   );
 });
 
-test("after a print the price reaches the person's phone, and a browser that is gone is forgotten", async (t) => {
+test("a print's price is pushed to the user's phone, and dead subscriptions are removed", async (t) => {
   const { deps, received, messageIn } = await printWithNotices(t, {
     events: { printed: "info" },
     lowCredit: money(0),

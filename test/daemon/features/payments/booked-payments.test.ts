@@ -106,7 +106,7 @@ async function openSite(t: TestContext, count = 1) {
   };
 }
 
-test("forgotten payments are found by either id, by person and by time, and listed page by page", async (t) => {
+test("payments kept only in the ledger can be found by id, person and time, with paging", async (t) => {
   const { records, forget, stored } = await openSite(t, 3);
   await forget();
   assert.equal(stored(), 0);
@@ -131,7 +131,7 @@ test("forgotten payments are found by either id, by person and by time, and list
   );
 });
 
-test("reversals of a forgotten payment book only the difference, up and down, at the VAT of its row", async (t) => {
+test("reversing a payment kept only in the ledger books just the difference, at the original VAT rate", async (t) => {
   const { accounting, books, forget, reverse, balance, stored } = await openSite(t);
   await accounting.execute({ name: "set-vat", by: operator, vat: { due: "payment", permille: 55 } });
   for (const [total, round, left] of [
@@ -167,7 +167,7 @@ test("the store keeps a payment for as long as the ledger lacks one of its rows"
   assert.equal(stored(), 1);
 });
 
-test("no report undoes a reversal by hand; an administrator can, by settling the finding", async (t) => {
+test("only an administrator, not a provider's report, can undo a manual payment reversal", async (t) => {
   const { accounting, forget, reverse, balance } = await openSite(t);
   await reverse(120_000, operator);
   await forget();
@@ -190,7 +190,7 @@ test("no report undoes a reversal by hand; an administrator can, by settling the
   assert.equal(balance(), 100_000);
 });
 
-test("a box whose copy lags cannot call a credited payment unknown, and no finding credits it again", async (t) => {
+test("a lagging box cannot report a credited payment as unknown or get it credited twice", async (t) => {
   const { accounting, forget, balance } = await openSite(t);
   const finding = { id: "digest.unverified", kind: "unverified", contract, payment: first } as const;
   const unknown = await accounting.execute({
@@ -213,7 +213,7 @@ test("a box whose copy lags cannot call a credited payment unknown, and no findi
   assert.equal(balance(), 120_000);
 });
 
-test("a reversal that arrives after a later notification was found right is refused", async (t) => {
+test("a stale payment reversal is refused once a later notification was confirmed", async (t) => {
   const { accounting, balance } = await openSite(t);
   const reversal = { name: "reverse-payment", by: byBox, payment: first, user: ann, reason: "bank" } as const;
   const disputed = { ...reversal, id: reversalCommandId(first, money(120_000), 0), total: money(120_000) };

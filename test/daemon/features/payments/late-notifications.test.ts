@@ -79,7 +79,7 @@ function eraseAmelie({ box: { world } }: Shop): void {
   world.apply(new Map([[keys.user(amelie), erased]]));
 }
 
-test("a dispute a year later is taken back once, given back when it is won, and old events change nothing", async (t) => {
+test("a chargeback a year later is debited once and restored if won, and old events change nothing", async (t) => {
   const shop = await openShop(t);
   const payment = await shop.pay(2_000);
   await shop.notify(payment);
@@ -105,7 +105,7 @@ test("a dispute a year later is taken back once, given back when it is won, and 
   assert.deepEqual([shop.balance(), shop.findings()], [0, []], "the same total again is another reversal");
 });
 
-test("a notification waits at a box whose old copy of the state shows its total as booked", async (t) => {
+test("a payment notification is kept when only a stale replica shows it as booked", async (t) => {
   const shop = await openShop(t);
   const { accounting } = shop.box.deps;
   const payment = await shop.pay(2_000);
@@ -142,7 +142,7 @@ test("a notification waits at a box whose old copy of the state shows its total 
   });
 });
 
-test("without any notification, a dispute on day 110 is found, also for a row without a reference and a box that was off", async (t) => {
+test("polling finds a chargeback on day 110 without any notification, even if the box was off", async (t) => {
   const shop = await openShop(t);
   const payment = await shop.pay(2_000);
   await shop.notify(payment);
@@ -162,7 +162,7 @@ test("without any notification, a dispute on day 110 is found, also for a row wi
   assert.equal(shop.stripe.requests.length, requests, "its next turn has not come");
 });
 
-test("an unknown payment is one finding; credited by an administrator, it is known and can be taken back", async (t) => {
+test("an unknown payment raises one warning, and an administrator can credit and later reverse it", async (t) => {
   const shop = await openShop(t);
   const payment = await shop.pay(2_000);
   shop.forget();
@@ -180,7 +180,7 @@ test("an unknown payment is one finding; credited by an administrator, it is kno
   assert.equal(shop.balance(), 0);
 });
 
-test("an erased payer's payment and reversal are findings, which stay settled when the events come again", async (t) => {
+test("an erased user's payment and reversal raise warnings that stay resolved if the events repeat", async (t) => {
   const shop = await openShop(t);
   const early = await shop.pay(1_000);
   await shop.notify(early);
@@ -200,7 +200,7 @@ test("an erased payer's payment and reversal are findings, which stay settled wh
   }
 });
 
-test("a refund whose provider is away is a finding until it answers, and stays one when the contract is removed", async (t) => {
+test("a refund raises a warning until its provider responds, even if the contract is removed", async (t) => {
   const shop = await openShop(t);
   const payment = await shop.pay(2_000);
   await shop.notify(payment);
@@ -225,7 +225,7 @@ test("a refund whose provider is away is a finding until it answers, and stays o
   assert.deepEqual([shop.findings().length, shop.balance()], [1, 150_000]);
 });
 
-test("an open payment whose provider fails for a month becomes a finding, which its credit ends", async (t) => {
+test("a payment that cannot be checked for a month raises a warning until it is credited", async (t) => {
   const shop = await openShop(t);
   const { order } = await shop.pay(2_000);
   shop.stripe.away = true;
@@ -289,7 +289,7 @@ function openObserver(shop: Shop, skewMs = 0): { readonly observer: OnlinePaymen
   };
 }
 
-test("an observer with a wrong clock keeps notifications sealed for weeks and over a restart; forged ones come to nothing", async (t) => {
+test("a non-voting box keeps payment notifications encrypted for weeks, and forged ones credit nothing", async (t) => {
   const shop = await openShop(t);
   const payment = await shop.pay(2_000);
   shop.forget();
@@ -315,7 +315,7 @@ test("an observer with a wrong clock keeps notifications sealed for weeks and ov
   );
 });
 
-test("when the secret changes while an observer is cut off, a known payment is asked for and the rest is a finding", async (t) => {
+test("if the provider's secret changes while a box is offline, its queued payments are polled or flagged", async (t) => {
   const shop = await openShop(t);
   const lost = await shop.pay(1_000);
   shop.forget();
@@ -333,7 +333,7 @@ test("when the secret changes while an observer is cut off, a known payment is a
   assert.deepEqual([shop.balance(), shop.findings()], [200_000, [["unverified", undefined, undefined]]]);
 });
 
-test("a full inbox acknowledges nothing, and unsigned notifications leave room for signed ones", async (t) => {
+test("a full payment inbox acknowledges nothing, and unsigned notifications cannot crowd out signed ones", async (t) => {
   const { box, folder } = await openShop(t);
   const inbox = new NotificationInbox(
     { ...box.deps, directory: join(folder, "small") },

@@ -22,7 +22,7 @@ import {
 
 const minuteMs = 60_000;
 
-test("a notification five times, two of them at once at two boxes, and one forged with 100.00: exactly 10.00", async (t) => {
+test("repeated, concurrent and forged notifications credit a payment exactly once", async (t) => {
   await using stripe = await startStripe();
   const it = await createStripeFixture(t, stripe);
   const page = await it.begin(1_000);
@@ -43,7 +43,7 @@ test("a notification five times, two of them at once at two boxes, and one forge
   assert.equal(it.box.world.rows.filter((row) => row.kind === "top-up").length, 1);
 });
 
-test("a signed notification with another amount gives nothing, and is listed; the end that comes before the payment changes nothing", async (t) => {
+test("a notification with the wrong amount credits nothing, and an early expiry event does no harm", async (t) => {
   await using stripe = await startStripe();
   const it = await createStripeFixture(t, stripe);
   await it.begin(1_000);
@@ -64,7 +64,7 @@ test("a signed notification with another amount gives nothing, and is listed; th
   assert.equal(it.balance(), 100_000, "the right amount counts, however late");
 });
 
-test("a payment is credited after an cutOff: its notification was written down and answered", async (t) => {
+test("a payment notified while the box was offline is credited after it reconnects", async (t) => {
   await using stripe = await startStripe();
   const it = await createStripeFixture(t, stripe);
   await it.begin(500);
@@ -79,7 +79,7 @@ test("a payment is credited after an cutOff: its notification was written down a
   assert.equal(it.box.failNext, undefined, "the first try failed");
 });
 
-test("a provider that says nothing is asked: every three seconds for who came back, and until the page has ended", async (t) => {
+test("without a notification the provider is polled, every three seconds once the payer has returned", async (t) => {
   await using stripe = await startStripe();
   const it = await createStripeFixture(t, stripe);
   await it.begin(1_000);
@@ -105,7 +105,7 @@ test("a provider that says nothing is asked: every three seconds for who came ba
   assert.equal(last?.state, "expired");
 });
 
-test("money that Stripe gives back later is taken from the credit", async (t) => {
+test("a later Stripe refund is deducted from the user's credit", async (t) => {
   await using stripe = await startStripe();
   const it = await createStripeFixture(t, stripe);
   await it.begin(1_000);
@@ -119,7 +119,7 @@ test("money that Stripe gives back later is taken from the credit", async (t) =>
   assert.equal(it.balance(), 60_000);
 });
 
-test("whoever presses twice gets the same page, and pays once; too small an amount is refused before the provider is asked", async (t) => {
+test("a double click opens one checkout, and too small an amount is refused without calling the provider", async (t) => {
   await using stripe = await startStripe();
   const it = await createStripeFixture(t, stripe);
   assert.equal(await it.begin(1_000), await it.begin(1_000));
@@ -139,7 +139,7 @@ test("whoever presses twice gets the same page, and pays once; too small an amou
   });
 });
 
-test("a provider's words about a wrong key do not repeat the key", async (t) => {
+test("a provider's error about a wrong API key is shown without the key", async (t) => {
   await using stripe = await startStripe();
   const wrong = "sk_live_wrong0key0that0nobody0may0read";
   stripe.alter = (answer) => ({ ...answer, body: answer.body.replace("sk_live_****read", wrong) });
@@ -155,7 +155,7 @@ test("a provider's words about a wrong key do not repeat the key", async (t) => 
   assert.ok(!JSON.stringify([outcome, it.boxes[0].failure(contract)]).includes(wrong));
 });
 
-test("PayZen: a link to pay, a signed notification, and the order itself when it is asked for", async (t) => {
+test("PayZen: a payment link is created, and confirmed by a signed notification or by polling", async (t) => {
   await using payzen = await startPayzen();
   const it = await createPaymentFixture(
     t,
@@ -187,7 +187,7 @@ test("PayZen: a link to pay, a signed notification, and the order itself when it
   assert.equal(it.balance(), 150_000, "without any notification");
 });
 
-test("PayZen: a notification in vads fields is only believed once asked for, and a debit canceled before its capture is taken back", async (t) => {
+test("PayZen: a legacy notification is verified by polling, and a debit canceled before capture is reversed", async (t) => {
   await using payzen = await startPayzen();
   const it = await createPaymentFixture(
     t,
@@ -232,7 +232,7 @@ test("Stripe: a dispute takes the credit, and gives it back when it is won", asy
   }
 });
 
-test("PayFiP: anybody may name a payment, and only the service says that it is paid; a test never pays", async (t) => {
+test("PayFiP: a payment is credited only when the service confirms it, and never in test mode", async (t) => {
   await using payfip = await startPayfip();
   const it = await createPaymentFixture(t, "payfip", {
     numcli: payfipClient,
@@ -259,7 +259,7 @@ test("PayFiP: anybody may name a payment, and only the service says that it is p
   assert.equal(it.balance(), 100_000);
 });
 
-test("a payment of somebody whose provider is away stays open, and is credited when it answers", async (t) => {
+test("a payment stays open while its provider is down, and is credited when it responds", async (t) => {
   await using payfip = await startPayfip();
   const it = await createPaymentFixture(t, "payfip", {
     numcli: payfipClient,

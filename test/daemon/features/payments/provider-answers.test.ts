@@ -137,7 +137,7 @@ test("Stripe: a refused card leaves the page open, and a debit is pending until 
   assert.deepEqual([...new Set(server.versions)], ["2026-12-16.endive"]);
 });
 
-test("Stripe: refunds count until they fail, and an old event gives the total of now", async () => {
+test("Stripe: failed refunds are not counted, and an old event yields the current total", async () => {
   await using server = await startStripe();
   const box = contractWith(stripe, server);
   const payment = Object.assign(await box.begin(), { end: "paid" });
@@ -158,7 +158,7 @@ test("Stripe: refunds count until they fail, and an old event gives the total of
   assert.deepEqual(await box.ask(payment), ["paid", 20, 12], "more refunds than a charge lists");
 });
 
-test("Stripe: an inquiry takes nothing, a dispute its amount until it is won, and never more than was paid", async () => {
+test("Stripe: an inquiry deducts nothing, and a dispute at most the amount paid until it is won", async () => {
   await using server = await startStripe();
   const box = contractWith(stripe, server);
   const payment = Object.assign(await box.begin(), { end: "paid" });
@@ -187,7 +187,7 @@ test("Stripe: an inquiry takes nothing, a dispute its amount until it is won, an
   );
 });
 
-test("each provider gets amounts in the unit of its own table, and they come back as they went", async () => {
+test("amounts round-trip through each payment provider's currency units", async () => {
   await using stripeServer = await startStripe();
   await using payzenServer = await startPayzen();
   const tables = [
@@ -227,7 +227,7 @@ test("each provider gets amounts in the unit of its own table, and they come bac
   assert.deepEqual([payfip.step("EUR", "live"), payfip.step("EUR", "activation")], [100, 10_000]);
 });
 
-test("PayZen: refused attempts, then a paid one; a debit; a link that ends or is forgotten", async () => {
+test("PayZen: the adapter handles retried cards, direct debits and expired payment links", async () => {
   await using server = await startPayzen();
   const box = contractWith(payzen, server);
   const payment = await box.begin();
@@ -259,7 +259,7 @@ test("PayZen: refused attempts, then a paid one; a debit; a link that ends or is
   assert.deepEqual(await box.ask(payment), ["open", 0, undefined], "a forgotten order takes nothing back");
 });
 
-test("PayZen: a refund's notification lists one refund and gives the sum of all; a debit that is lowered or canceled", async () => {
+test("PayZen: partial refunds are summed, and reduced or canceled debits are recognised", async () => {
   await using server = await startPayzen();
   const box = contractWith(payzen, server);
   const payment = Object.assign(await box.begin(), { end: "paid" });
@@ -281,7 +281,7 @@ test("PayZen: a refund's notification lists one refund and gives the sum of all;
   assert.deepEqual(await box.ask(payment), ["canceled", 0, 20]);
 });
 
-test("PayFiP: each result by card and by debit, P5 while the payer is there, P1 after the night", async () => {
+test("PayFiP: the adapter handles each card and debit result, and the error codes P5 and P1", async () => {
   await using server = await startPayfip();
   const box = contractWith(payfip, server);
   const payment = await box.begin({ purpose: `Crédit d'impression_№ ${"é".repeat(100)}` });
@@ -313,7 +313,7 @@ test("a mail address that a provider refuses does not keep its owner from paying
   );
 });
 
-test("a word or an amount that is not understood is named, and is never a state", async () => {
+test("an unknown status or amount from a payment provider is reported, never guessed", async () => {
   await using stripeServer = await startStripe();
   await using payzenServer = await startPayzen();
   await using payfipServer = await startPayfip();
@@ -373,7 +373,7 @@ test("a word or an amount that is not understood is named, and is never a state"
   assert.deepEqual(contractWith(stripe, stripeServer).hear(event), { unreadable: "amount -1" });
 });
 
-test("a provider's passing fault is no refusal, and another fault with a like code is no state", async () => {
+test("a payment provider's temporary error is not mistaken for a refusal or a payment status", async () => {
   await using payzenServer = await startPayzen();
   await using payfipServer = await startPayfip();
   for (const [provider, server, passing, lasting] of [
@@ -394,7 +394,7 @@ test("a provider's passing fault is no refusal, and another fault with a like co
   }
 });
 
-test("the trial at Stripe orders a page, reads it, ends it, and names the events that the endpoint lacks", async () => {
+test("the Stripe connection test creates and expires a checkout, and lists missing webhook events", async () => {
   await using server = await startStripe();
   const box = contractWith(stripe, server);
   const first = await box.trial();
@@ -417,7 +417,7 @@ test("the trial at Stripe orders a page, reads it, ends it, and names the events
   assert.match((await box.trial({})).names, / payment no-address /);
 });
 
-test("the trials at PayZen and PayFiP go as far as these allow, and fail where the keys work but no payment would", async () => {
+test("the PayZen and PayFiP connection tests fail if the keys work but payments would not", async () => {
   await using payzenServer = await startPayzen();
   await using payfipServer = await startPayfip();
   const bank = contractWith(payzen, payzenServer);

@@ -21,7 +21,7 @@ const report: PaymentReport = {
 const reportIn = (result: NotificationResult): PaymentReport | undefined =>
   typeof result === "object" && "report" in result ? result.report : undefined;
 
-test("Stripe: an event signed by its own library is believed for five minutes, and not with a changed letter", () => {
+test("Stripe: a signed event is accepted for five minutes, and rejected if altered", () => {
   // Generated with generateTestHeaderString of the npm package stripe 23.4.0.
   const signature = "t=1700000000,v1=4c04fbe9faccd64f4f2457b9955585f5378b76f560774565ab4b08b88d94a81e";
   const body = `{"id":"evt_1","object":"event","type":"checkout.session.completed","data":{"object":{"id":"cs_1","amount_total":1000,"client_reference_id":"${payment}","currency":"eur","livemode":true,"payment_status":"paid","status":"complete"}}}`;
@@ -67,7 +67,7 @@ test("PayZen: a notification is signed with the REST password, whatever key it n
   assert.equal(hear(answer, ""), "forged");
 });
 
-test("PayFiP: a notification only names a payment, in any spelling", () => {
+test("PayFiP: a notification yields only a payment id, however it is spelt", () => {
   const hear = (query: string, body = ""): NotificationResult =>
     payfip.parseNotification({ now: () => 0 }, {}, { query, body, signature: "" });
   const reference = "8c28ab3f-8f2a-4b3a-a6a1-000000000001";
@@ -76,7 +76,7 @@ test("PayFiP: a notification only names a payment, in any spelling", () => {
   assert.equal(hear("idop=%3Cscript%3E"), "nothing");
 });
 
-test("a report of another amount, currency, mode or payment is a doubt, and no credit", () => {
+test("a provider's report with the wrong amount, currency, mode or id is flagged and not credited", () => {
   const expected = { id: payment, amount: money(100_000), mode: "live" } as const;
   assert.deepEqual(judgePayment(expected, report, "EUR"), { state: "paid" });
   for (const [wrong, doubt] of [
@@ -88,7 +88,7 @@ test("a report of another amount, currency, mode or payment is a doubt, and no c
     assert.equal(judgePayment(expected, { ...report, ...wrong }, "EUR").doubt, doubt);
 });
 
-test("whatever is sent to a provider's address is refused or ignored, and nothing is thrown", () => {
+test("garbage sent to a payment callback is refused or ignored without throwing", () => {
   const texts = [
     "",
     "{",

@@ -16,7 +16,7 @@ import { requestApi, signInBrowser, startFurnishedApi, startTestApi } from "../.
 
 const cards = "/api/v1/payment-contracts/cards";
 
-test("a contract is set and tested, its secrets are never told, and people pay by it once it is open", async () => {
+test("a payment contract is set up, tested and opened to users without exposing its secrets", async () => {
   await using stripe = await startStripe();
   await using it = await startTestApi();
   const fields = { key: stripeKey, endpoint: stripeWebhookSecret, address: stripe.address };
@@ -92,7 +92,7 @@ test("a contract is set and tested, its secrets are never told, and people pay b
   assert.match(onCommandLine.stdout, /10[.,]00/);
 });
 
-test("people pay by the contract of their site, and where theirs has none by that for everybody", async () => {
+test("users pay through their site's payment contract, or through the default one", async () => {
   await using stripe = await startStripe();
   await using it = await startFurnishedApi();
   const body = {
@@ -125,7 +125,7 @@ test("people pay by the contract of their site, and where theirs has none by tha
   assert.equal(stripe.payments.length, 0, "another site's provider hears nothing");
 });
 
-test("a field that the provider would not know is named, and a browser's return only leads to the page", async () => {
+test("an invalid payment contract field is reported, and the return URL only redirects", async () => {
   await using it = await startTestApi();
   const wrong = await requestApi(it.socket, "PUT", cards, {
     body: { provider: "payfip", fields: { numcli: "12", mel: "regie@school.example" } },
@@ -147,7 +147,7 @@ test("a field that the provider would not know is named, and a browser's return 
   }
 });
 
-test("a trial is seen by administrators alone, and moves no money", async () => {
+test("a payment contract in test mode is visible only to administrators and moves no money", async () => {
   await using payfip = await startPayfip();
   await using it = await startTestApi();
   const fields = { numcli: payfipClient, saisie: "T", mel: "regie@school.example", address: payfip.address };
@@ -173,7 +173,7 @@ test("a trial is seen by administrators alone, and moves no money", async () => 
   assert.equal((await requestApi(head, "GET", "/api/v1/me")).json.balance, 0);
 });
 
-test("a person asks for some pages back, and a cashier decides; an ended print of somebody else is nobody's to ask for", async () => {
+test("a user can request a refund only for their own print, and a cashier decides", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const user = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" });
@@ -223,7 +223,7 @@ test("people who left are listed with their credit, and recorded as paid once", 
   assert.deepEqual((await requestApi(it.socket, "GET", "/api/v1/pay-outs")).json, { people: [], total: 0 });
 });
 
-test("credit is given to others where that is allowed", async () => {
+test("users can transfer credit to each other where that is enabled", async () => {
   await using it = await startFurnishedApi();
   const [ann] = [await signInBrowser(it, "ann"), await signInBrowser(it, "hugo")];
   const give = (key: string) =>
@@ -240,7 +240,7 @@ test("credit is given to others where that is allowed", async () => {
   assert.equal((await requestApi(it.socket, "GET", "/api/v1/users/hugo")).json.balance, 20_000);
 });
 
-test("an unknown payment stands among the findings until an administrator credits it, and is then known to every route", async () => {
+test("an unknown payment is flagged until an administrator credits it, and then behaves like any other", async () => {
   await using stripe = await startStripe();
   await using it = await startFurnishedApi();
   const fields = { key: stripeKey, endpoint: stripeWebhookSecret, address: stripe.address };

@@ -38,7 +38,7 @@ function compare(lines: readonly string[], credited: readonly ReturnType<typeof 
   };
 }
 
-test("a missing, a foreign, a doubled and another amount are differences; 500.00 is not 5.00", () => {
+test("statement reconciliation reports missing, unknown, duplicate and mismatched payments", () => {
   const lines = [
     "id;Converted Amount;Amount Refunded;Amount;Fee;Card CVC Status;Status;payment (metadata)",
     "ch_1;9.00;0.00;10.00;0.30;fail;Paid;#1",
@@ -66,7 +66,7 @@ test("a missing, a foreign, a doubled and another amount are differences; 500.00
   });
 });
 
-test("a row that is not understood is named, and never counts as correct", () => {
+test("an unreadable statement row is reported and never counted as matching", () => {
   const lines = [
     "Référence;Montant;Devise;Statut",
     "#1;cinq;EUR;Payé",
@@ -84,7 +84,7 @@ test("a row that is not understood is named, and never counts as correct", () =>
   assert.equal(differences.length, 5);
 });
 
-test("Lyra's report is in cents; money that went back there and not here is a difference", () => {
+test("Lyra statements are read in cents, and a refund missing from the ledger is reported", () => {
   const lines = [
     "TITRE;DEMO;260504_02:05:00;TABLE_V3",
     "ENTETE;ORDER_ID;AMOUNT;CURRENCY_CODE;OPERATION_TYPE;TRANSACTION_STATUS",
@@ -105,7 +105,7 @@ test("Lyra's report is in cents; money that went back there and not here is a di
   });
 });
 
-test("whole numbers are cents only where the payments prove it and no head says euros", () => {
+test("a statement's integers are read as cents only if the payments confirm it and no header says euros", () => {
   const credited = [paid(1, 10), paid(2, 5)];
   const read = (head: string, ...amounts: number[]) =>
     compare([`Ref;${head}`, ...amounts.map((amount, i) => `#${i + 1};${amount}`)], credited);
@@ -117,7 +117,7 @@ test("whole numbers are cents only where the payments prove it and no head says 
   assert.equal(read("Montant (€)", 1000, 500)?.differences.length, 2);
 });
 
-test("a file without amounts is no statement", () => {
+test("a provider statement without amounts is refused", () => {
   assert.equal(compare(["name;login", "Amélie;amelie"], []), undefined);
   assert.deepEqual(
     compare(["Montant total;10,00", "Référence;Montant;Résultat", "#1;10,00;A"], [])?.differences,

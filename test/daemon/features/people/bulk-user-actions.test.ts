@@ -11,7 +11,7 @@ const post = (it: ServedBox, body: unknown, key = "a-key-of-its-own") =>
 const idOf = async (it: ServedBox, login: string): Promise<UserId> =>
   (await requestApi(it.socket, "GET", `/api/v1/users/${login}`)).json.id;
 
-test("several people get credit once, however often it is sent; who cannot be found is named", async () => {
+test("a bulk top-up is idempotent and reports unknown users", async () => {
   await using it = await startFurnishedApi();
   await requestApi(it.socket, "POST", "/api/v1/users", { body: { login: "bob", name: "Bob" } });
   const ann = await idOf(it, "ann");
@@ -30,7 +30,7 @@ test("several people get credit once, however often it is sent; who cannot be fo
   );
 });
 
-test("several people are closed, limited, and change department; what one is refused keeps none of the others", async () => {
+test("in a bulk change of users, one user's failure does not block the others", async () => {
   await using it = await startFurnishedApi();
   await requestApi(it.socket, "POST", "/api/v1/users", { body: { login: "bob", limited: false } });
   const ann = await idOf(it, "ann");
@@ -50,7 +50,7 @@ test("several people are closed, limited, and change department; what one is ref
   assert.equal(late.json.failed.length, 1);
 });
 
-test("a change made on an older version is refused with 412 and a sentence", async () => {
+test("an edit based on a stale version is refused with 412 and a message", async () => {
   await using it = await startFurnishedApi();
   const before = (await requestApi(it.socket, "GET", "/api/v1/users/ann")).json;
   await requestApi(it.socket, "PATCH", "/api/v1/users/ann", {

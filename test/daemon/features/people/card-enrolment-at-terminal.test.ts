@@ -29,7 +29,7 @@ function setUp(outcome: object = { id: ann }) {
   return { clock, proposed, claims, binding };
 }
 
-test("who signs in right after an unknown card is asked about it, and a yes makes it theirs", async () => {
+test("a user who signs in right after tapping an unknown card is offered to register it", async () => {
   const { binding, proposed } = setUp();
   binding.seen(hall, "C0FFEE");
   binding.signedIn(hall, ann);
@@ -41,7 +41,7 @@ test("who signs in right after an unknown card is asked about it, and a yes make
   assert.deepEqual(binding.question(ann), []);
 });
 
-test("a card of another terminal, of a minute ago, or of whom somebody else followed, is offered to nobody", () => {
+test("an unknown card is not offered at another terminal, a minute later, or after another user", () => {
   const { binding, clock } = setUp();
   binding.seen(attic, "C0FFEE");
   binding.signedIn(hall, ann);
@@ -56,7 +56,7 @@ test("a card of another terminal, of a minute ago, or of whom somebody else foll
   assert.deepEqual(binding.question(bob), []);
 });
 
-test("a card that belongs to somebody by now is refused, and administrators are told for a week", async () => {
+test("enrolling a card that was taken meanwhile is refused, and administrators are notified for a week", async () => {
   const { binding, claims, clock } = setUp(refuse("card-taken"));
   binding.seen(hall, "C0FFEE");
   binding.signedIn(hall, ann);

@@ -16,7 +16,7 @@ function setUp() {
   return { clock, cards: new CardReading(clock) };
 }
 
-test("what is read where somebody waits is kept for them alone; the next card is not taken for it", () => {
+test("during card enrolment, only the first card read is kept, and only for the waiting user", () => {
   const { cards } = setUp();
   assert.equal(cards.seen(hall, "C0FFEE"), false, "nobody waits");
   assert.equal(cards.begin(ann, hall), true);
@@ -30,7 +30,7 @@ test("what is read where somebody waits is kept for them alone; the next card is
   assert.deepEqual([cards.of(ann), cards.seen(hall, "C0FFEE")], [undefined, false]);
 });
 
-test("who waits elsewhere waits here no longer; after a while nobody waits", () => {
+test("a pending card enrolment ends on timeout, or when the user starts one at another terminal", () => {
   const { clock, cards } = setUp();
   cards.begin(ann, hall);
   cards.begin(ann, door);

@@ -7,7 +7,7 @@ import { money } from "../../../../daemon/domain/money.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 
-test("somebody who was removed has a statement, their data and an erasure by their login, until another has it", async () => {
+test("a removed user's statement, export and erasure work by login until the login is reused", async () => {
   await using it = await startFurnishedApi();
   const { world, deps } = it.box;
   const by = { kind: "operator", name: "cli" } as const;

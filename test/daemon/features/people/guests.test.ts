@@ -9,7 +9,7 @@ import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
 const hour = 3_600_000;
 
-test("a guest signs in with the code on the slip until the end, then is closed with their money kept", async () => {
+test("a guest's code works until expiry, and the account is then closed with its balance kept", async () => {
   const clock = new ManualClock(Date.now());
   await using it = await startTestApi(undefined, fakeBox(clock));
   const endsAt = clock.now() + hour;
@@ -51,7 +51,7 @@ test("a guest signs in with the code on the slip until the end, then is closed w
   );
 });
 
-test("a lent card belongs to its holder until its end, and may then be given to somebody else", async () => {
+test("a loaned card works until it expires, and can then be given to somebody else", async () => {
   const clock = new ManualClock(Date.now());
   await using it = await startTestApi(undefined, fakeBox(clock));
   for (const login of ["ann", "bob"])

@@ -9,7 +9,7 @@ import { requestApi, type ServedBox, signInBrowser, startFurnishedApi } from "..
 const userOf = ({ box }: ServedBox, login: string): User =>
   box.deps.accounting.query({ name: "user-by-login", login }) as User;
 
-test("a code is drawn by the box, long enough, told once, and the one before ends", async () => {
+test("a generated user code is long enough, shown once, and replaces the previous one", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const first = (await requestApi(ann, "POST", "/api/v1/me/code", { body: {} })).json.code;
@@ -24,7 +24,7 @@ test("a code is drawn by the box, long enough, told once, and the one before end
   assert.equal((await requestApi(ann, "GET", "/api/v1/me")).json.code, true, "never the code itself");
 });
 
-test("an address to write to is set and taken away; what is none is told so", async () => {
+test("a user can set and remove their mail address, and an invalid one is refused", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const set = (email: string) => requestApi(ann, "PATCH", "/api/v1/me", { body: { email } });
@@ -35,7 +35,7 @@ test("an address to write to is set and taken away; what is none is told so", as
   assert.equal("email" in userOf(it, "ann"), false);
 });
 
-test("a PIN is digits, and only whether there is one is ever told", async () => {
+test("a PIN must be digits, and the API reveals only whether one is set", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   assert.equal(
@@ -45,7 +45,7 @@ test("a PIN is digits, and only whether there is one is ever told", async () => 
   assert.equal((await requestApi(ann, "PUT", "/api/v1/me/pin", { body: { pin: "4821" } })).json.pin, true);
 });
 
-test("a card is mine by its number, known by how it ends, and opens nothing once removed", async () => {
+test("a user adds a card by number, sees only its last digits, and can remove it", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const ben = await signInBrowser(it, "ben");
@@ -68,7 +68,7 @@ test("a card is mine by its number, known by how it ends, and opens nothing once
   assert.equal(it.box.deps.accounting.query({ name: "user-by-card", indexes: [card.id] }), undefined);
 });
 
-test("a card shown at the reader I asked for is mine once I say so", async () => {
+test("a user enrols a card by tapping it at the chosen reader and confirming", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const ben = await signInBrowser(it, "ben");
@@ -94,7 +94,7 @@ test("a card shown at the reader I asked for is mine once I say so", async () =>
   assert.equal((await requestApi(ben, "DELETE", "/api/v1/me/cards/reading")).status, 200);
 });
 
-test("an address for each device, shown once; its profile is for whoever has it; nobody else ends it, and ended it is nobody's", async () => {
+test("a device's personal print URL is shown once, and only its owner can revoke it", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const ben = await signInBrowser(it, "ben");

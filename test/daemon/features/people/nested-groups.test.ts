@@ -46,7 +46,7 @@ test("a department gets one group, which never takes over a group of the same na
   }
 });
 
-test("a preview says who leaves and joins what, and changes nothing", async () => {
+test("the preview of a bulk action shows who leaves and joins which group, and changes nothing", async () => {
   await using it = await startFurnishedApi();
   const users = await addClasses(it);
   const preview = async (what: object): Promise<string[][]> => {
@@ -73,7 +73,7 @@ test("a preview says who leaves and joins what, and changes nothing", async () =
   assert.equal((await get(it, "groups/Élèves")).members, 2);
 });
 
-test("a never reads false for a client that knows only booleans, and survives when the row is sent back", async () => {
+test("the right `never` appears as false to older API clients, and survives their updates", async () => {
   await using it = await startFurnishedApi();
   await addClasses(it);
   await call(it, "PUT", "rights/6A", { ticks: { "print-color": true } });

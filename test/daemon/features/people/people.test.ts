@@ -18,7 +18,7 @@ import {
 const userOf = ({ box }: ServedBox, login: string): UserId =>
   (box.deps.accounting.query({ name: "user-by-login", login }) as User).id;
 
-test("signing in sets a cookie no script reads, and answers what the page needs", async () => {
+test("signing in sets an HttpOnly cookie and returns what the page needs", async () => {
   await using it = await startFurnishedApi();
   await signInBrowser(it, "ann");
   const response = await requestApi({ url: it.api.addresses.http }, "POST", "/api/v1/session", {
@@ -46,7 +46,7 @@ test("signing in sets a cookie no script reads, and answers what the page needs"
   assert.equal(wrong.headers["set-cookie"], undefined);
 });
 
-test("whoever signs out is out, in this browser and in the one they name", async () => {
+test("a user can sign out of the current browser or of another of their own", async () => {
   await using it = await startFurnishedApi();
   const phone = await signInBrowser(it, "ann");
   const laptop = await signInBrowser(it, "ann");
@@ -60,7 +60,7 @@ test("whoever signs out is out, in this browser and in the one they name", async
   assert.equal((await requestApi(phone, "GET", "/api/v1/me")).status, 401);
 });
 
-test("a browser of somebody else is not mine to sign out", async () => {
+test("a user cannot end somebody else's session", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const ben = await signInBrowser(it, "ben");
@@ -69,7 +69,7 @@ test("a browser of somebody else is not mine to sign out", async () => {
   assert.equal((await requestApi(ben, "GET", "/api/v1/me")).status, 200);
 });
 
-test("a new password signs out every other browser, and the old one must be shown", async () => {
+test("changing a password requires the old one and signs out every other browser", async () => {
   await using it = await startFurnishedApi();
   const phone = await signInBrowser(it, "ann");
   const laptop = await signInBrowser(it, "ann");
@@ -87,7 +87,7 @@ test("a new password signs out every other browser, and the old one must be show
   );
 });
 
-test("a password set by the desk signs its owner out everywhere", async () => {
+test("a password reset by an operator signs the user out everywhere", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const body = { password: "given at the desk" };
@@ -95,7 +95,7 @@ test("a password set by the desk signs its owner out everywhere", async () => {
   assert.equal((await requestApi(ann, "GET", "/api/v1/me")).status, 401);
 });
 
-test("without the page's own word nothing is changed: another site has the cookie at most", async () => {
+test("a request with the session cookie but no CSRF token changes nothing", async () => {
   await using it = await startFurnishedApi();
   const door = (await signInBrowser(it, "ann")) as Exclude<Endpoint, { socketPath: string }>;
   const job = it.box.hold("Essay", userOf(it, "ann"));
@@ -116,7 +116,7 @@ test("without the page's own word nothing is changed: another site has the cooki
   assert.equal((await requestApi(door, "DELETE", `/api/v1/me/jobs/${job.id}`)).status, 200);
 });
 
-test("my jobs are mine alone: seen, changed, printed and deleted by nobody else", async () => {
+test("users cannot see, change, print or delete each other's jobs", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const ben = await signInBrowser(it, "ben");
@@ -157,7 +157,7 @@ test("my jobs are mine alone: seen, changed, printed and deleted by nobody else"
   assert.deepEqual([printed.status, printed.json.reserved], [200, 2000], printed.text);
 });
 
-test("an upload is the file itself, of any type the browser calls it; an empty one is told so", async () => {
+test("an upload is accepted with any content type, but refused if empty", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const send = (raw: string, type: string) =>
@@ -176,7 +176,7 @@ test("an upload is the file itself, of any type the browser calls it; an empty o
   );
 });
 
-test("an administrator may do for others what the token may, under their own name", async () => {
+test("a signed-in administrator has the admin token's powers, under their own name", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const bernard = await signInBrowser(it, "bernard", ["administrator"]);
@@ -192,7 +192,7 @@ test("an administrator may do for others what the token may, under their own nam
   );
 });
 
-test("the right to run the service is given and taken from outside, and holds at once", async () => {
+test("granting or revoking the administrator role takes effect immediately", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const given = await requestApi(it.web, "PATCH", "/api/v1/users/ann", {
@@ -216,7 +216,7 @@ test("the right to run the service is given and taken from outside, and holds at
   assert.equal((await requestApi(ann, "GET", "/api/v1/users")).status, 403);
 });
 
-test("somebody who left, or whose time is over, is signed out", async () => {
+test("a user whose account is closed or expired is signed out", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   it.box.world.must({
@@ -234,7 +234,7 @@ test("somebody who left, or whose time is over, is signed out", async () => {
   assert.equal((await requestApi(ben, "GET", "/api/v1/me")).status, 401);
 });
 
-test("a bound screen is its terminal: it shows it, presses its keys, and is nobody's once unbound", async () => {
+test("a paired screen shows and controls its terminal, and loses access when unpaired", async () => {
   await using it = await startFurnishedApi();
   const screen = await bindScreen(it, "hall");
   const view = (await requestApi(screen, "GET", "/api/v1/kiosk")).json;

@@ -13,7 +13,7 @@ const enableRegistration = (it: ServedBox, port: number, domains: string[] = [])
 const registration = { login: "Zoe", name: "Zoé <script>", email: "zoe@school.example" };
 const password = "a long enough secret";
 
-test("a code from the mail makes the account and signs in; the code is good for one account", async () => {
+test("a mailed registration code creates one account and signs the user in", async () => {
   await using server = await startSmtpServer();
   await using it = await startTestApi();
   assert.equal(
@@ -45,7 +45,7 @@ test("a code from the mail makes the account and signs in; the code is good for 
   );
 });
 
-test("fifty tries from one address are slowed, a login stays a login, and only the owner hears that an address is known", async () => {
+test("registration is rate-limited, validates logins and does not reveal known mail addresses", async () => {
   await using server = await startSmtpServer();
   await using it = await startTestApi();
   const door = enableRegistration(it, server.port, ["school.example"]);

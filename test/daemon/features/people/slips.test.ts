@@ -53,7 +53,7 @@ const refusalOf = (outcome: object): string | undefined => (isRefusal(outcome) ?
 const listReasons = ({ skipped }: { skipped: { login: string; why: string }[] }): string[] =>
   skipped.map(({ login, why }) => `${login} ${why}`);
 
-test("a first password opens nothing but the choice of a password, at any door", async () => {
+test("an initial password allows nothing except choosing a new password", async () => {
   await using site = await startSchool();
   const { password, link } = site.giveSlip();
   assert.ok(
@@ -85,7 +85,7 @@ test("a first password opens nothing but the choice of a password, at any door",
   assert.equal(refusalOf(await site.doors.byCode(code, "hall")), undefined);
 });
 
-test("a link signs in once, also when two browsers race, and that browser has an hour", async () => {
+test("a sign-in link works once, even if two browsers race, and its session lasts an hour", async () => {
   await using site = await startSchool();
   const { password, link } = site.giveSlip();
   for (const wrong of ["", "x.y", link.slice(0, -1)])
@@ -98,7 +98,7 @@ test("a link signs in once, also when two browsers race, and that browser has an
   assert.equal((await site.enter(password)).status, 200);
 });
 
-test("wrong first passwords and wrong links are counted", async () => {
+test("wrong initial passwords and wrong sign-in links count as failed attempts", async () => {
   await using site = await startSchool();
   const { password, link } = site.giveSlip();
   for (let n = 0; n < 5; n++) await Promise.all([site.enter("aaaa-bbbb-cccc"), site.follow(`${link}${n}`)]);
@@ -108,7 +108,7 @@ test("wrong first passwords and wrong links are counted", async () => {
   );
 });
 
-test("password, link and code end after 30 days, and the person can then get a new slip", async () => {
+test("a password slip's credentials expire after 30 days, and a new slip can then be issued", async () => {
   await using site = await startSchool();
   const { password, link } = site.giveSlip();
   const preview = (more = {}) => must(site.it.web, "POST /slips/preview", { logins: ["ann"], ...more });
@@ -130,7 +130,7 @@ for (const [event, request, body] of [
   ["a role", "PATCH /users/ann", { roles: ["cashier"] }],
   ["a password from an administrator", "PUT /users/ann/password", { password: chosen }],
 ] as const)
-  test(`${event} ends a slip, its code and its browser`, async () => {
+  test(`${event} invalidates a password slip, its code and its session`, async () => {
     await using site = await startSchool();
     const { password, link } = site.giveSlip();
     const browser = site.browserOf(await site.enter(password));
@@ -140,7 +140,7 @@ for (const [event, request, body] of [
     assert.deepEqual([(await site.enter(password)).status, (await site.follow(link)).status], [401, 401]);
   });
 
-test("a password chosen with a key's slip opens no later role", async () => {
+test("a password chosen through a slip issued by an API key does not unlock a role granted later", async () => {
   await using site = await startSchool();
   await site.makeKey(site.boss, "intranet", "people");
   const { link } = site.giveSlip("key:intranet");
@@ -149,7 +149,7 @@ test("a password chosen with a key's slip opens no later role", async () => {
   assert.deepEqual((await site.enter(chosen)).json.roles, []);
 });
 
-test("nobody with a role or a directory gets a slip, and a password goes only where it is named", async () => {
+test("operators and directory users get no password slip, and a password is replaced only on request", async () => {
   await using site = await startSchool();
   await using server = await startSmtpServer();
   const { world, config } = site.it.box;
@@ -184,7 +184,7 @@ test("nobody with a role or a directory gets a slip, and a password goes only wh
   assert.equal((await ask(site.boss, "POST /slips", order)).json.code, "proof-needed");
 });
 
-test("a mailed link has no more rights than whoever set the address, and ends with that address", async () => {
+test("a mailed sign-in link is limited to the rights of whoever set the address, and ends if it changes", async () => {
   await using site = await startSchool();
   await using server = await startSmtpServer();
   site.it.box.config.mail = mailSettings(server.port);
@@ -203,14 +203,14 @@ test("a mailed link has no more rights than whoever set the address, and ends wi
   assert.deepEqual((await site.enter(chosen)).json.roles, []);
 });
 
-test("an administrator of one site gives no slip at another", async () => {
+test("an administrator of one site cannot issue password slips for another", async () => {
   await using site = await startSchool();
   const north = await signInBrowser(site.it, "north", ["administrator"], { sites: ["north"] });
   assert.deepEqual(listReasons(await must(north, "POST /slips", { logins: ["ann"] })), ["ann unknown"]);
   assert.equal(site.findAnn().slip, undefined);
 });
 
-test("a cluster at level 2 gives no slip, and says why", async () => {
+test("a cluster at feature level 2 refuses password slips, and says why", async () => {
   await using site = await startSchool();
   const { world } = site.it.box;
   world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
@@ -219,7 +219,7 @@ test("a cluster at level 2 gives no slip, and says why", async () => {
   assert.equal(site.findAnn().slip, undefined);
 });
 
-test("namesakes of one class are numbered, with a fact that only one of them has", () => {
+test("password slips of same-named classmates are numbered and show a distinguishing detail", () => {
   const lea = { name: "Léa MARTIN", department: "6A", groups: ["pupils"] };
   const people = [
     { ...lea, login: "lea.martin2", name: "Martin Lea", groups: ["pupils", "latin"] },
@@ -232,7 +232,7 @@ test("namesakes of one class are numbered, with a fact that only one of them has
   });
 });
 
-test("slips are in the order of surnames, and their file is named after the class", async () => {
+test("password slips are sorted by surname, in a file named after the class", async () => {
   await using site = await startSchool();
   const names = { adam: "Adam ZOLA", zoe: "Zoé Abadie", jean: "Jean Marie MOREL" };
   for (const [login, name] of Object.entries(names))

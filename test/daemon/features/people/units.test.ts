@@ -12,7 +12,7 @@ const act = (it: ServedBox, users: string[], what: unknown, key: string) =>
     headers: { "idempotency-key": key },
   });
 
-test("words on people and in prices are units, and get a title, a manager and members", async () => {
+test("a group or department exists once a user or price names it, and can get a title and a manager", async () => {
   await using it = await startFurnishedApi();
   await requestApi(it.socket, "PATCH", "/api/v1/users/ann", {
     body: { department: "Physique / chimie", groups: ["staff"] },
@@ -51,7 +51,7 @@ test("words on people and in prices are units, and get a title, a manager and me
   assert.equal((await requestApi(it.socket, "GET", "/api/v1/users?department=a&group=b")).status, 400);
 });
 
-test("people join and leave a unit together, each once, and what is empty can be deleted", async () => {
+test("people join and leave a group in bulk, and an empty one can be deleted", async () => {
   await using it = await startFurnishedApi();
   await requestApi(it.socket, "POST", "/api/v1/users", { body: { login: "bob", groups: ["chess"] } });
   const ids = [(await get(it, "users/ann")).id, (await get(it, "users/bob")).id];
@@ -76,7 +76,7 @@ test("people join and leave a unit together, each once, and what is empty can be
   );
 });
 
-test("a unit that an administrator closes or renames is no more its directory's", async () => {
+test("a group or department that an administrator closes or renames is no longer managed by its directory", async () => {
   await using it = await startFurnishedApi();
   const unit = { kind: "activity", name: "P-2026", source: "lycee" as never } as const;
   it.box.world.must({ name: "set-unit", by: { kind: "box", name: "test" }, unit });
@@ -86,7 +86,7 @@ test("a unit that an administrator closes or renames is no more its directory's"
   assert.equal(await sourceAfter({ closed: true }), undefined);
 });
 
-test("the sixteen fields of a person are set and read, and further logins lead to them", async () => {
+test("all sixteen fields of a user can be set and read, and aliases resolve to the user", async () => {
   await using it = await startFurnishedApi();
   const body = {
     comment: "Asks for paper",

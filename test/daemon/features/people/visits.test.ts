@@ -33,7 +33,7 @@ const userOf = ({ box }: ServedBox, code: string) =>
   box.deps.accounting.query({ name: "user-by-code", indexes: [box.deps.secrets.codeIndex(code)] }) ??
   assert.fail("nobody has the code");
 
-test("a visit opens its own documents alone, for less than an hour; its money stays and is listed", async () => {
+test("an anonymous visitor sees only their own documents, for under an hour, and leftover credit is listed", async () => {
   const clock = new ManualClock(Date.now());
   await using it = await startTestApi(undefined, fakeBox(clock));
   const url = it.api.addresses.http;
@@ -69,7 +69,7 @@ test("a visit opens its own documents alone, for less than an hour; its money st
   assert.deepEqual(it.box.world.breaches(), []);
 });
 
-test("a code of six digits opens a visit at a terminal, however many people have an account", async () => {
+test("a six-digit code signs a visitor in at a terminal, however many accounts exist", async () => {
   const it = fakeBox();
   it.config.visits = { open: true, queue: "", group: "", offered: false };
   it.world.records.set("/q/count/user", { value: 20_000, revision: 1 });
@@ -82,7 +82,7 @@ test("a code of six digits opens a visit at a terminal, however many people have
   assert.equal(!isRefusal(found) && found.id, visit.id);
 });
 
-test("floods: one address begins forty in a quarter of an hour, all together have an end, and codes grow with their number", async () => {
+test("anonymous visits are rate-limited per address and in total, and codes lengthen as they multiply", async () => {
   const it = fakeBox();
   it.config.visits = { open: true, queue: "", group: "", offered: false };
   const begin = (address: string, n: number) =>
@@ -100,7 +100,7 @@ test("floods: one address begins forty in a quarter of an hour, all together hav
   assert.equal(isRefusal(full) && full.refused, "visits-full");
 });
 
-test("what is left becomes one voucher, whatever is repeated, and somebody else's credit does not", async () => {
+test("a visitor's own leftover credit becomes exactly one voucher, even if the request is repeated", async () => {
   await using it = await startTestApi();
   it.box.config.visits = { open: true, queue: "", group: "", offered: false };
   const door = await visitAt(it);
@@ -150,7 +150,7 @@ test("what is left becomes one voucher, whatever is repeated, and somebody else'
   assert.equal(isRefusal(refused) && refused.refused, "account-authorization-failed");
 });
 
-test("at the desk six digits are enough to pay for a visit, and tell nothing of people with an account", async () => {
+test("a cashier can take a visitor's payment by six-digit code, which reveals no account holder", async () => {
   await using it = await startFurnishedApi();
   it.box.config.visits = { open: true, queue: "", group: "", offered: false };
   const { code } = (await requestApi(await visitAt(it), "GET", "/api/v1/me/visit")).json;
@@ -177,7 +177,7 @@ test("at the desk six digits are enough to pay for a visit, and tell nothing of 
   assert.equal((await paying("payments", { login: visit.login, amount: 4_000 })).json.balance, 4_000);
 });
 
-test("a visit gets its group's offered pages and payer only while the setting says so", async () => {
+test("a visitor gets their group's free pages and payer only if the setting allows it", async () => {
   await using it = await startFurnishedApi();
   const tryPrinting = async (offered: boolean): Promise<string> => {
     it.box.config.visits = { open: true, queue: "", group: "visitor", offered };

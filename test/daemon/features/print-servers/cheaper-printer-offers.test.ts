@@ -33,7 +33,7 @@ const offerOf = (key: ServedBox["web"], options = "") =>
     },
   );
 
-test("an offered document keeps its copies and sides", async () => {
+test("a job moved to a cheaper printer keeps its copies and duplex options", async () => {
   const { it, key } = await setUpOffice();
   await using _it = it;
   const { job } = (await offerOf(key)).json;
@@ -43,7 +43,7 @@ test("an offered document keeps its copies and sides", async () => {
   assert.equal((await requestApi(key, "DELETE", `/api/v1/print-offers/${job}`)).json.state, "declined");
 });
 
-test("the key of a computer deletes no job that somebody sent", async () => {
+test("a workstation's API key cannot delete a user's job", async () => {
   const { it, key } = await setUpOffice();
   await using _it = it;
   const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" })?.id as UserId;
@@ -52,7 +52,7 @@ test("the key of a computer deletes no job that somebody sent", async () => {
   assert.ok(it.box.deps.accounting.query({ name: "job", id: id as JobId }));
 });
 
-test("a job whose options cannot be passed on is offered nowhere", async () => {
+test("no cheaper printer is offered for a job whose options cannot be carried over", async () => {
   const { it, key } = await setUpOffice();
   await using _it = it;
   for (const options of ["page-set=odd", "number-up=3"])
@@ -60,7 +60,7 @@ test("a job whose options cannot be passed on is offered nowhere", async () => {
   assert.deepEqual(it.box.deps.accounting.query({ name: "jobs", held: true }), []);
 });
 
-test("the key of a computer sees no printers, queues or people, and removes nothing", async () => {
+test("a workstation's API key cannot list printers, queues or people, or delete anything", async () => {
   const { it, key } = await setUpOffice();
   await using _it = it;
   for (const path of ["printers", "queues", "users", "jobs", "status"])

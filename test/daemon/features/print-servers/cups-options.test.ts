@@ -8,7 +8,7 @@ const usual =
   "finishings=3 number-up=1 job-uuid=urn:uuid:1 job-originating-host-name=localhost date-time-at-creation= nomirror";
 const ticketOf = (options: string) => withCupsOptions(plainTicket, `${usual} ${options}`);
 
-test("pages, grey, sides and paper are read by the names of IPP and of drivers", () => {
+test("CUPS options for pages, colour, duplex and paper are parsed by IPP and driver names", () => {
   for (const [options, change] of [
     [String.raw`document-name-supplied=my\ page-set=odd\ color=gray.pdf ColorModel=RGB Duplex=None`, {}],
     ["page-ranges=1-25", { pageRanges: [[1, 25]] }],
@@ -40,7 +40,7 @@ test("pages, grey, sides and paper are read by the names of IPP and of drivers",
     assert.deepEqual(ticketOf(options), { ...plainTicket, ...change }, options);
 });
 
-test("options that another printer cannot be told make no ticket", () => {
+test("CUPS options that cannot be passed to another printer yield no job ticket", () => {
   for (const options of [
     "page-set=odd",
     "page-ranges=9-2",

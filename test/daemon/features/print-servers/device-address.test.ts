@@ -7,7 +7,7 @@ import {
   withoutPassword,
 } from "../../../../daemon/features/print-servers/device-address.ts";
 
-test("devices on the network keep their printer, without the options of CUPS", () => {
+test("a CUPS network device URI becomes a printer address without its CUPS options", () => {
   const addresses = [
     ["ipp://10.0.0.5/ipp/print?version=1.1", "ipp://10.0.0.5/ipp/print"],
     ["ipps://hall.lycee.fr:443/ipp", "ipps://hall.lycee.fr:443/ipp"],
@@ -23,7 +23,7 @@ test("devices on the network keep their printer, without the options of CUPS", (
   for (const [device, uri] of addresses) assert.deepEqual(addressOfDevice(device), { uri }, device);
 });
 
-test("what a driver writes stands in the address of a printer that may not report it", () => {
+test("the driver's page language is added to the address of a printer that may not report it", () => {
   assert.deepEqual(addressOfDevice("socket://10.0.0.5/", "application/vnd.hp-PCL"), {
     uri: "socket://10.0.0.5?takes=PCL",
   });
@@ -33,7 +33,7 @@ test("what a driver writes stands in the address of a printer that may not repor
   });
 });
 
-test("other devices are left alone, each with its reason", () => {
+test("unsupported CUPS devices are skipped, each with a reason", () => {
   const reasons = [
     ["usb://HP/LaserJet?serial=1", "cable"],
     ["parallel:/dev/lp0", "cable"],

@@ -15,7 +15,7 @@ async function send({ socket }: ServedBox, lines: readonly string[]) {
   return (await requestApi(socket, "POST", "/api/v1/print-logs", { raw: lines.join("\n"), headers })).json;
 }
 
-test("lines that are not counted are named with their reason; a clock that is a little ahead loses nothing", async () => {
+test("the print log import explains each skipped line and tolerates a slightly fast clock", async () => {
   await using it = await startTestApi();
   const now = it.box.deps.clock.now();
   const old = lineOf(1, now - 401 * dayMs, "total 1");
@@ -54,7 +54,7 @@ test("a job that went on after its log was sent counts only its new pages", asyn
   assert.deepEqual(counted, [3, 3, 0, 3, 0]);
 });
 
-test("a printer that is known only from a log is not reported as silent", async () => {
+test("a printer known only from a print log is not reported as unreachable", async () => {
   await using it = await startTestApi();
   await send(it, [lineOf(1, it.box.deps.clock.now(), "total 3")]);
   const printers = it.box.deps.accounting.query({ name: "printers" });

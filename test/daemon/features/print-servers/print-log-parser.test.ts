@@ -17,7 +17,7 @@ const event = (id: number, ...fields: readonly string[]): string =>
   `<UserData><DocumentPrinted xmlns='http://manifests.microsoft.com/win/2005/08/windows/printing/spooler/core/events'>` +
   `${fields.map((text, i) => `<Param${i + 1}>${text}</Param${i + 1}>`).join("")}</DocumentPrinted></UserData></Event>`;
 
-test("event 307 names the document, its sender and its pages", async () => {
+test("Windows print event 307 yields the document, sender and page count", async () => {
   const log = [
     event(
       307,
@@ -56,7 +56,7 @@ test("event 307 names the document, its sender and its pages", async () => {
   assert.equal((await read(Buffer.from(`\ufeff${log}`, "utf16le"))).prints[0]?.title, "Cours & exercices");
 });
 
-test("page_log: the last total of a job holds, whatever its tries; pages are added where it has none", async () => {
+test("page_log: a job's last total is used, and without one its pages are summed", async () => {
   const log = [
     "salle amelie 1 [21/Dec/2026:02:19:14 +0000] total 0 P-2026 localhost Cours n° 1 - two-sided-long-edge",
     "salle amelie 1 [21/Dec/2026:02:19:15 +0000] total 4 P-2026 localhost Cours n° 1 - two-sided-long-edge",
@@ -126,7 +126,7 @@ test("page_log: a job number that comes again is another job, and a title in Lat
   );
 });
 
-test("page_log: another order of fields, an impossible date or count, and a job without pages are named", async () => {
+test("page_log: reordered fields, impossible values and jobs without pages are reported", async () => {
   const lines = [
     `salle 7 hugo ${time} total 2`,
     "salle hugo 7 [21/Dez/2026:02:19:14 +0000] total 2 - - - - -",
@@ -142,7 +142,7 @@ test("page_log: another order of fields, an impossible date or count, and a job 
   ]);
 });
 
-test("events that never end are named one by one; a log with too many lines or events is refused", async () => {
+test("unterminated log events are reported individually, and an oversized log is refused", async () => {
   assert.equal((await read("<Event>".repeat(10_000))).skipped.length, 10_000);
   for (const entry of ["<Event>", "x\n"])
     assert.equal(await readPrintLog(Buffer.from(entry.repeat(200_001))), "too-large");

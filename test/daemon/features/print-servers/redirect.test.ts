@@ -54,7 +54,7 @@ function boxFor(requests: number, queues: readonly string[] = []): BoxQueues {
   };
 }
 
-test("a box that stops half-way: the others stay as they are, the next run goes on, and all are given back", async (t) => {
+test("an interrupted redirection of CUPS queues can be resumed and fully undone", async (t) => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-redirect-"));
   t.after(() => rm(directory, { recursive: true }));
   const { call, devices } = printServer();
@@ -98,7 +98,7 @@ test("a box that stops half-way: the others stay as they are, the next run goes 
   assert.deepEqual([cleaned.length, (await deps()).record.queues.size], [3, 0]);
 });
 
-test("stopped while a driver is replaced, the queue keeps its jobs back until it has its printer and its driver again", async (t) => {
+test("a CUPS queue interrupted during a driver change holds its jobs until it is restored", async (t) => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-redirect-"));
   t.after(() => rm(directory, { recursive: true }));
   const { call, devices } = printServer();

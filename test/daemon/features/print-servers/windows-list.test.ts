@@ -34,7 +34,7 @@ const summarize = ({
   readonly why?: string;
 }) => `${name}: ${uri ?? why}`;
 
-test("two exports after each other, with semicolons and #TYPE, in UTF-16", async () => {
+test("two concatenated PowerShell CSV exports in UTF-16 are parsed as a queue list", async () => {
   const list = [
     "#TYPE Microsoft.Management.Infrastructure.CimInstance#root/standardcimv2/MSFT_Printer",
     '"Name";"ComputerName";"Type";"DriverName";"PortName";"Shared";"Location"',
@@ -60,7 +60,7 @@ test("two exports after each other, with semicolons and #TYPE, in UTF-16", async
   assert.deepEqual([queues[0]?.location, queues[0]?.port], ["Bât. A", "IP_10.0.0.5"]);
 });
 
-test("one table with the addresses, and JSON with both lists", async () => {
+test("a Windows queue list is read from a single table or from JSON", async () => {
   const csv =
     '"Name","DriverName","PortName","Location","PrinterHostAddress"\n"Hall","Kyocera","Port 1","","10.0.0.7"\n';
   assert.deepEqual((await queuesIn(Buffer.from(csv))).map(summarize), ["Hall: socket://10.0.0.7"]);
@@ -84,12 +84,12 @@ test("an LPR port keeps its queue and its driver's language, and never becomes a
   assert.deepEqual(queues.map(summarize), ["Hall: lpd://10.0.0.7/lp?takes=PCLXL", "Odd: server"]);
 });
 
-test("a list of something else has no queues", async () => {
+test("an unrelated file yields no Windows queues", async () => {
   assert.deepEqual(await queuesIn(Buffer.from("Nom;Classe\nAmélie;2 A\n")), []);
   assert.equal(rowsOfJson("{"), undefined);
 });
 
-test("names of printers stay text in PowerShell", () => {
+test("printer names are escaped in generated PowerShell scripts", () => {
   const printers = [{ name: "L'atelier ’; Remove-Item C:\\", port: "IP_10.0.0.5", queue: "atelier" }];
   const script = buildRedirectScript(printers, { host: "10.0.0.2", port: 515 });
   assert.match(script, /^\ufeff# Quoin/);

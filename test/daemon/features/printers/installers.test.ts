@@ -82,7 +82,7 @@ test("managed devices get the printer with the box's certificate, in each system
   assert.doesNotMatch(start, /RunAs/, "nobody is there to say yes");
 });
 
-test("where others vouch for the box its certificate is left out; unknown queues, files and tokens have no page", async () => {
+test("installers omit an externally issued certificate, and unknown queues or tokens get no installer", async () => {
   await using it = await startFurnishedApi();
   await ownAuthority(it);
   const state = { ...it.box.deps.certificates.state(), source: "given" as const };
@@ -94,7 +94,7 @@ test("where others vouch for the box its certificate is left out; unknown queues
     assert.equal((await requestApi(door, "GET", path)).status, 404, path);
 });
 
-test("a person's own files lead to their own address, until they remove it", async () => {
+test("a user's installers contain their personal print URL until they revoke it", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const { json: made } = await requestApi(ann, "POST", "/api/v1/me/addresses", {
@@ -108,7 +108,7 @@ test("a person's own files lead to their own address, until they remove it", asy
   assert.equal((await requestApi(door, "GET", made.scripts.shell)).status, 404);
 });
 
-test("names cannot end a script's quotes, nor be more than CUPS takes", () => {
+test("queue names in installer scripts are escaped and kept within CUPS's limits", () => {
   const name = `it's "new" $(exit 3) ’; exit`;
   const sentences = { added: name, missing: name };
   const script = buildShellScript({ name, uri: "ipp://box/ipp/print/a", sentences });

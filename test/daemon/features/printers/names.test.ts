@@ -13,7 +13,7 @@ async function trySignIn(it: ServedBox, login: string): Promise<string | undefin
   return response.json.login;
 }
 
-test("a person signs in by their login with a domain, and by the address that an administrator entered and nobody else has", async () => {
+test("a user can sign in with login and domain, or with a unique address set by an administrator", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   for (const login of ["Ann", "SCHOOL\\ann", "ann@school.example"])
@@ -42,7 +42,7 @@ test("a person signs in by their login with a domain, and by the address that an
   );
 });
 
-test("an operator finds people by those names; the login of somebody who left leads to nobody else", async () => {
+test("an operator finds a user by any form of their login, and a former login matches nobody else", async () => {
   await using it = await startFurnishedApi();
   const topUp = (login: string, key: string) =>
     requestApi(it.web, "POST", `/api/v1/users/${encodeURIComponent(login)}/top-ups`, {
@@ -65,7 +65,7 @@ test("an operator finds people by those names; the login of somebody who left le
   assert.equal((await requestApi(it.web, "GET", "/api/v1/users/ann")).json.balance, 60_000);
 });
 
-test("logins hold apostrophes and accents, and who left as rené is not rene", async () => {
+test("logins may contain apostrophes and accents, and a former rené is distinct from rene", async () => {
   await using it = await startFurnishedApi();
   for (const login of ["o'hare", "RENÉ"])
     assert.equal((await requestApi(it.web, "POST", "/api/v1/users", { body: { login } })).status, 200);

@@ -10,7 +10,7 @@ const read = async (text: string) => {
   return parsePriceList(rows, "EUR");
 };
 
-test("a row of prices is one profile, with the factor of A3 from its price", async () => {
+test("each row of a price list becomes a price profile, with the A3 factor derived from its price", async () => {
   const { prices, refused } = await read(
     [
       "Tarifs 2026",
@@ -34,7 +34,7 @@ test("a row of prices is one profile, with the factor of A3 from its price", asy
   );
 });
 
-test("a printer list of PaperCut has one cost for a page", async () => {
+test("PaperCut's printer list is imported with a single page price", async () => {
   const { prices } = await read("Printer Name\tCost per page\nlibrary\t0.08");
   assert.deepEqual(prices, [{ row: 2, name: "library", mono: 800, color: 800 }]);
 });

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { runQuoinInProcess } from "../../cli/quoin.ts";
 import { startFurnishedApi, startTestApi } from "../../http/api-fixture.ts";
 
-test("a price for later is told with its day, and called off with one word", async () => {
+test("a scheduled price is shown with its start date and can be canceled", async () => {
   await using it = await startTestApi();
   const set = async (...options: readonly string[]) => {
     const { code, stdout, json } = await runQuoinInProcess([
@@ -45,7 +45,7 @@ test("a price for later is told with its day, and called off with one word", asy
   assert.equal((await set("--from", "never", "--json")).next, undefined);
 });
 
-test("a group pays its share, whose people are told by command as well", async () => {
+test("commands set a group's percentage of the price and the group's members", async () => {
   await using it = await startTestApi();
   const quoin = async (...command: readonly string[]) => {
     const { code, stdout, json } = await runQuoinInProcess([...command, "--data", it.data]);
@@ -75,7 +75,7 @@ test("a group pays its share, whose people are told by command as well", async (
   assert.deepEqual((await quoin("user", "change", "ann", "--groups", ",", "--json")).json.groups, []);
 });
 
-test("the VAT in a price is told in per cent", async () => {
+test("the VAT included in a price is shown as a percentage", async () => {
   await using it = await startTestApi();
   const set = (vat: string) =>
     runQuoinInProcess([
@@ -96,7 +96,7 @@ test("the VAT in a price is told in per cent", async () => {
   for (const wrong of ["101", "5.55", "-1", "much"]) assert.equal((await set(wrong)).code, 2, wrong);
 });
 
-test("what a print cost is given back, a part or all of it, once", async () => {
+test("a print can be refunded in part or in full, but only once", async () => {
   await using it = await startFurnishedApi();
   const quoin = (...command: readonly string[]) => runQuoinInProcess([...command, "--data", it.data]);
   const job = it.box.hold("Stained", (await quoin("user", "show", "ann", "--json")).json.id);

@@ -8,7 +8,7 @@ import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 const password = "correct horse";
 const encryption = "battery staple";
 
-test("a user is given by command with its passwords on standard input, shown without them, and taken away again", async () => {
+test("a printer's SNMPv3 user is set with passwords from stdin, shown without them, and removed", async () => {
   await using it = await startFurnishedApi();
   const add = (user: string, input = "") =>
     runQuoinInProcess(
@@ -46,7 +46,7 @@ test("a user is given by command with its passwords on standard input, shown wit
     );
 });
 
-test("no command to the store holds a password; a refusal is told with what can be done", async () => {
+test("SNMP passwords never reach the store in clear, and a rejected login is reported with advice", async () => {
   await using it = await startFurnishedApi();
   const body = {
     uri: "folder:/srv/hall",
@@ -66,7 +66,7 @@ test("no command to the store holds a password; a refusal is told with what can 
   assert.match(finding.remedy, /SNMP settings/);
 });
 
-test("a printer that was removed by mistake comes back with its user and its calibration, at its own address alone", async () => {
+test("restoring a removed printer at the same address brings back its SNMP user and calibration", async () => {
   await using it = await startFurnishedApi();
   const annex = "/api/v1/printers/annex";
   const uri = "folder:/srv/annex";

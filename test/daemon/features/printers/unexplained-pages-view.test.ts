@@ -8,7 +8,7 @@ import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 const by = { kind: "operator", name: "cli" } as const;
 const dayMs = 24 * 60 * 60_000;
 
-test("twenty pages past the box are told as twenty, four of them in colour, beside the job that is explained", async () => {
+test("twenty pages that bypassed the box are reported, separately from a known job", async () => {
   await using it = await startTestApi((box) => {
     const { world, deps } = box;
     const profile = { name: "default" as never, mono: money(500), color: money(2_000), sizes: {} };
@@ -48,7 +48,7 @@ test("twenty pages past the box are told as twenty, four of them in colour, besi
   });
 });
 
-test("consoles that ask again and again have the books read once", async () => {
+test("repeated requests for unexplained pages read the ledger only once", async () => {
   let read = 0;
   await using it = await startTestApi(({ world, deps, counted }) => {
     world.must({ name: "set-printer", by, printer: "hall" as never, uri: "ipp://hall.example/ipp/print" });
@@ -72,7 +72,7 @@ test("consoles that ask again and again have the books read once", async () => {
   assert.equal(read, 1);
 });
 
-test("copies of a copier at the printer's address explain its pages, although it is tied to no printer", async () => {
+test("copies on a copier at a printer's address are not reported as that printer's unexplained pages", async () => {
   await using it = await startTestApi(({ world, deps, counted }) => {
     world.must({ name: "set-printer", by, printer: "hall" as never, uri: "ipp://hall.example/ipp/print" });
     world.must({

@@ -133,7 +133,7 @@ async function withZoe(name: string): Promise<
   };
 }
 
-test("an erased person's names leave the state, the ledger and the log; sums and chain stay, and the login is free", async () => {
+test("erasure removes a person's names from state, ledger and log, but keeps totals and the hash chain", async () => {
   const place = await withZoe("erased");
   const { accounting, books, data } = place;
   await place.keep();
@@ -179,7 +179,7 @@ test("an erased person's names leave the state, the ledger and the log; sums and
   await place.close();
 });
 
-test("a box whose copy of the state lags behind the closing erases nobody: it may not know of an open payment", async () => {
+test("a box with a stale replica erases nobody, since it could miss an open payment", async () => {
   const place = await withZoe("lagging");
   const { accounting } = place;
   const user = accounting.query({ name: "user", id: zoe });
@@ -236,7 +236,7 @@ test("after a restore, whoever was erased since the backup is erased again, with
   await place.close();
 });
 
-test("names go by their age: of acts after a year, of money after ten, and a shorter time counts at once", async () => {
+test("names are deleted from audit rows after a year and from money rows after ten, or sooner if set", async () => {
   const place = await withZoe("old");
   const { accounting, books } = place;
   await place.keep();
@@ -258,7 +258,7 @@ test("names go by their age: of acts after a year, of money after ten, and a sho
   await place.close();
 });
 
-test("former data of a restore, and imported lists, are deleted with their time; the box's own data is not", async () => {
+test("pre-restore data and imported lists are deleted when they expire, but live data is not", async () => {
   const place = await withZoe("leftovers");
   for (const name of ["replaced-1", "quarantine-2", "imports"]) mkdirSync(join(place.data, name));
   writeFileSync(join(place.data, "imports/1.json"), "{}");
@@ -275,7 +275,7 @@ test("former data of a restore, and imported lists, are deleted with their time;
   await place.close();
 });
 
-test("marks say nothing of a name without it", () => {
+test("erasure markers do not reveal the erased name", () => {
   const { hashes } = hashUserIdentifiers("salt", {
     user: zoe,
     logins: [],
@@ -285,7 +285,7 @@ test("marks say nothing of a name without it", () => {
   assert.ok(!hashes.some((each) => /zo/i.test(each) && each.length < 10));
 });
 
-test("an erasure takes no words from others who have, or had, the same name", () => {
+test("erasing a person does not affect others with the same name", () => {
   const [first, second] = [
     "0197a000-0000-7000-8000-000000000001",
     "0197b000-0000-7000-8000-000000000002",
@@ -339,7 +339,7 @@ test("while the clock is wrong nothing is deleted by its age, but an erasure is 
   await place.close();
 });
 
-test("an erased person leaves the records of imports at once, and their marks stay until every box has deleted its words", async () => {
+test("erasure cleans import records at once, and its markers stay until every box has applied it", async () => {
   const place = await withZoe("confirmed");
   const { accounting, data } = place;
   const imports = join(data, "imports");

@@ -128,7 +128,7 @@ async function openSchool(name: string) {
   };
 }
 
-test("who left without money is removed with all that is theirs after a year, and returns as another person with another account", async () => {
+test("a former user with no balance is removed after a year, and gets a new account on return", async () => {
   const here = await openSchool("returns");
   await here.pay(zoe, "one", 500);
   await here.pay(zoe, "two", -500);
@@ -167,7 +167,7 @@ test("who left without money is removed with all that is theirs after a year, an
   await here.close();
 });
 
-test("people with money, with a late movement, or whom their directory still has, stay", async () => {
+test("former users are kept if they have a balance, recent activity or a directory entry", async () => {
   const here = await openSchool("stay");
   await here.pay(zoe, "one", 500);
   await here.leave(zoe);
@@ -198,7 +198,7 @@ test("people with money, with a late movement, or whom their directory still has
   await here.close();
 });
 
-test("nobody goes who was closed since a box was heard last: it may still tell of their prints", async () => {
+test("a closed account is kept while an offline box may still report its prints", async () => {
   const here = await openSchool("away");
   await here.must({ name: "add-join-token", by, hash: "h" });
   const facts = {

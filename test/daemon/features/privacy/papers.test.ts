@@ -21,7 +21,7 @@ function changeConfig({ box }: ServedBox, change: (config: Config) => object): v
   });
 }
 
-test("the register says how long this box keeps what, who gets data, and what its settings leave open", async () => {
+test("the data processing register lists retention periods, recipients and open points from the settings", async () => {
   await using it = await startFurnishedApi();
   await requestApi(it.socket, "PATCH", "/api/v1/privacy", { body: { titles: 7 } });
   const before = await fetchPaper(it, "privacy-register");
@@ -63,7 +63,7 @@ test("the register says how long this box keeps what, who gets data, and what it
   assert.doesNotMatch(after, /ne sont pas chiffrées|un seul mot de passe/);
 });
 
-test("the register downloads as a PDF in French, with this box's own times", {
+test("the data processing register downloads as a French PDF with the configured retention periods", {
   skip: needs("pdftoppm"),
 }, async () => {
   await using it = await startFurnishedApi();

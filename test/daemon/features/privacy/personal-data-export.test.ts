@@ -42,7 +42,7 @@ const paying: PersonData["paying"] = {
   approvals: [{ at, state: "declined", role: "approver", impressions: 2, price: money(4_000) }],
 };
 
-test("copies, scans, budgets and approvals stand in the tables and in the data for programs, without a secret", () => {
+test("a personal data export includes copies, scans, budgets and approvals, but no secret", () => {
   const none = {
     cards: [],
     devices: [],

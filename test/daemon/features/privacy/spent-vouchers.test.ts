@@ -21,7 +21,7 @@ const batches: Readonly<Record<string, readonly [Partial<VoucherBatch>, ...Parti
   "from another program": [{ imported: true }, { usedAt: longAgo }],
 };
 
-test("a batch goes a year after its last card was of use, unless its list could be imported again", async () => {
+test("a voucher batch is deleted a year after its last voucher was usable, unless it could be reimported", async () => {
   const all = Object.entries(batches);
   const records: Record<string, { id?: string; batch?: string }[]> = {
     "/q/voucher-batch/": all.map(([id, [batch]]) => ({ id, madeAt: 0, ...batch })),

@@ -59,7 +59,7 @@ const tableWith = (some: readonly ReportLine[]) =>
     }),
   );
 
-test("thousands of departments with odd names are text in every file and in the mail, and add up", async () => {
+test("reports escape the odd names of thousands of departments in every format, with correct totals", async () => {
   const table = tableWith(lines);
   assert.equal(table.total.values[2], sum);
   const csv = Buffer.from(
@@ -84,14 +84,14 @@ test("thousands of departments with odd names are text in every file and in the 
   assert.match(subject, /Volume par département/);
 });
 
-test("an empty month is a table with a total of nothing, in each format", async () => {
+test("the report for an empty month shows a zero total in each format", async () => {
   const table = tableWith([]);
   assert.deepEqual([table.rows, table.total.values[2]], [[], 0]);
   for (const as of ["csv", "xlsx", "pdf"] as const)
     assert.ok((await generateReportFile({ table, as, language: "en", site: "" })).length > 100, as);
 });
 
-test("a PDF that nobody could read is refused with what to take instead, and a long file is made while its reader goes on", async () => {
+test("an overlong PDF report is refused with an alternative, and long exports do not block other work", async () => {
   await using it = await startTestApi();
   const sorted = lines.toReversed();
   const report = async ({ most = count, skip = 0 }: SumsQuery): Promise<ReportResult> => {

@@ -8,7 +8,7 @@ import { runQuoinInProcess } from "../../cli/quoin.ts";
 import { signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 import { ask, must } from "../../http/safeguards-fixture.ts";
 
-test("a head reads the statements of their budget and no other, with a role or without", async () => {
+test("a budget's manager can read only that budget's statements, with or without a role", async () => {
   await using it = await startFurnishedApi();
   const head = await signInBrowser(it, "head", ["department-head"]);
   const ann = await signInBrowser(it, "ann");
@@ -53,7 +53,7 @@ test("a head reads the statements of their budget and no other, with a role or w
   }
 });
 
-test("a moved charge is moved once however often it is asked, shows on its job, and is in the audit", async () => {
+test("moving a charge to another payer is idempotent, shown on the job and audited", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   await must(it.socket, "PATCH /users/ann", { department: "Lettres" });

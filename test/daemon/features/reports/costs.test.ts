@@ -39,11 +39,11 @@ function computeTrend(firstJobAt: number) {
   return computeCostTrend(core, { from: "2026-09-01", to: "2027-03-18" }, {});
 }
 
-test("cost is what was charged plus what was offered", () => {
+test("reported cost is the charges plus the value of free pages", () => {
   assert.equal(costOf({ charged: 700, establishment: 50 }), 750);
 });
 
-test("the year is compared at the same date, and the unfinished month is a forecast", async () => {
+test("costs are compared with last year up to the same date, and the current month is forecast", async () => {
   const { period, year, months } = await computeTrend(Date.UTC(2025, 8, 1));
   assert.deepEqual([period.now.cost, period.before?.cost], [199 * 90 * euro, 199 * 100 * euro]);
   assert.equal(year.forecast?.cost, 365 * 90 * euro);
@@ -55,7 +55,7 @@ test("the year is compared at the same date, and the unfinished month is a forec
   );
 });
 
-test("days before the first job are unknown, and nothing is compared with them", async () => {
+test("the cost report makes no comparison with days before the first job", async () => {
   const { period, year, months } = await computeTrend(Date.UTC(2026, 10, 2));
   assert.deepEqual([period.before, year.forecast], [undefined, undefined]);
   assert.ok(months.every(({ before, forecast }) => !before && !forecast));
@@ -73,7 +73,7 @@ test("a budget is announced as running out only if that happens before the summe
   assert.equal(forecastRunningOut(standing(300 * euro), 100 * euro, year), undefined);
 });
 
-test("the volume by department keeps its eleven columns, and the savings their nine", async () => {
+test("the department volume report keeps its eleven columns, and the savings report its nine", async () => {
   await using it = await startFurnishedApi();
   const readHeads = async (report: string): Promise<string[]> =>
     (await runQuoinInProcess(["report", report, "--as", "csv", "--data", it.data])).stdout
@@ -106,7 +106,7 @@ test("the volume by department keeps its eleven columns, and the savings their n
   ]);
 });
 
-test("a head sees the costs of their department without a scope, and of no other", async () => {
+test("a department head sees only their own department's costs, even without an explicit scope", async () => {
   await using it = await startFurnishedApi();
   const asked: Pick<SumsQuery, "users" | "departments">[] = [];
   const { report, periodSums } = it.box.deps.books;
@@ -142,7 +142,7 @@ test("a head sees the costs of their department without a scope, and of no other
   await assertSees(["Sciences"]);
 });
 
-test("the head's PDF is one page for sixty departments, by command and by mail", {
+test("the cost summary PDF fits sixty departments on one page, by command and by mail", {
   skip: needs("pdftoppm"),
 }, async () => {
   await using server = await startSmtpServer();

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { movements } from "../../../../daemon/domain/movement.ts";
 import { transactionsTable } from "../../../../daemon/features/reports/money-tables.ts";
 
-test("each way of credit has a name of its own in both languages", () => {
+test("each source of credit has its own label in reports, in both languages", () => {
   const ways = Object.values(movements).map(
     ({ kind, account }) => `${kind} ${account === "till" ? "till.hall" : account}`,
   );

@@ -24,7 +24,7 @@ function boxWithPrints(times: readonly string[]) {
   return { core: { ...deps, books: { ...deps.books, report } }, queries };
 }
 
-test("the month adds up local days, with offered pages, beside the same month of last year", async () => {
+test("the home page's monthly cost uses local days, includes free pages and compares with last year", async () => {
   const { core, queries } = boxWithPrints([
     "2027-02-28T23:30Z",
     "2027-03-03T09:00Z",
@@ -40,7 +40,7 @@ test("the month adds up local days, with offered pages, beside the same month of
   assert.equal(queries.length, 1, "past days are not read again");
 });
 
-test("a site without a last year gets no comparison", async () => {
+test("a site with no data for last year gets no comparison", async () => {
   assert.equal(
     (await new Overview().readMonth(boxWithPrints(["2027-03-01T09:00Z"]).core)).costsBefore,
     undefined,

@@ -70,7 +70,7 @@ async function fileOf(table: ReportTable, as: "xlsx" | "pdf"): Promise<Uint8Arra
 
 const isAdded = (kind: string): boolean => kind === "count" || kind === "money" || kind === "decimal";
 
-test("LibreOffice adds up each column of each report to its last line", {
+test("in LibreOffice, each report column sums to its total row", {
   skip: needs("soffice", "localc"),
 }, async (t) => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-xlsx-"));

@@ -21,7 +21,7 @@ const monthly = {
   to: ["head@school.example"],
 } as const;
 
-test("the report of a month goes out once when it is over, and a department's head gets theirs", async () => {
+test("the monthly report is mailed once after the month ends, and department heads get their own", async () => {
   await using server = await startSmtpServer();
   const clock = new ManualClock(Date.UTC(2026, 10, 20, 12));
   const { deps, world, config } = fakeBox(clock);
@@ -50,7 +50,7 @@ test("the report of a month goes out once when it is over, and a department's he
   for (const { text } of [first, second]) assert.match(text, /departments-2026-11-01-2026-11-30\.csv/);
 });
 
-test("the costs are mailed only once every box can write that report", () => {
+test("the cost report can be mailed only once every box in the cluster supports it", () => {
   const { world } = fakeBox(new ManualClock(Date.UTC(2026, 10, 20, 12)));
   const meta = world.get(keys.meta) as object;
   const save = (report: ReportMail["report"], level: number) => {
@@ -63,7 +63,7 @@ test("the costs are mailed only once every box can write that report", () => {
   assert.equal(save("costs", 3), "costs");
 });
 
-test("a head's address from somebody with fewer rights gets no report until it is saved again", async () => {
+test("no report goes to a head's address set by a less privileged operator until it is saved again", async () => {
   await using server = await startSmtpServer();
   const { deps, world, config } = fakeBox(new ManualClock(Date.UTC(2026, 10, 20, 12)));
   config.mail = mailSettings(server.port);
@@ -100,7 +100,7 @@ test("a head's address from somebody with fewer rights gets no report until it i
   await server.mail(({ to }) => to.includes(change.email));
 });
 
-test("a report is sent at once by a button, and an address that is none is refused", async () => {
+test("a report can be mailed on demand, and an invalid address is refused", async () => {
   await using server = await startSmtpServer();
   await using it = await startTestApi();
   const post = (path: string, body: object = {}) =>
@@ -136,7 +136,7 @@ async function monthlyMail(settings: Partial<ReportMail> = {}) {
   return { server, pass, ...box };
 }
 
-test("people with a role get the report in their language, and those whose role is for one department get that one", async () => {
+test("operators get mailed reports in their language, limited to their role's department", async () => {
   const { server, pass, deps, world } = await monthlyMail({ to: [], roles: ["auditor"] });
   await using _ = server;
   for (const [login, language, scope] of [
@@ -175,7 +175,7 @@ test("people with a role get the report in their language, and those whose role 
   assert.deepEqual([narrowed, server.mails.length], [[undefined, "Physique"], 2]);
 });
 
-test("a report whose box was lost before its mails were safe is sent by another one, after a while and once", async () => {
+test("if a box fails before queuing a report's mails, another box sends them once", async () => {
   const { server, pass, deps, world } = await monthlyMail();
   await using _ = server;
   pass(12 * dayMs);
@@ -196,7 +196,7 @@ test("a report whose box was lost before its mails were safe is sent by another 
   assert.equal(server.mails.length, 1);
 });
 
-test("what a box told late about a month that was mailed stands in the next mail, as a line of its own", async () => {
+test("charges reported late for an already mailed month get their own line in the next report", async () => {
   const { server, pass, deps } = await monthlyMail();
   await using _ = server;
   let upTo = 9;
@@ -222,7 +222,7 @@ test("what a box told late about a month that was mailed stands in the next mail
   assert.match(text.replaceAll("=\n", ""), /re=C3=A7u en retard/);
 });
 
-test("a report says which box was not heard since, and not where it is of the rows up to one", async () => {
+test("a report warns of boxes that have not synced, unless it is pinned to a ledger row", async () => {
   await using it = await startTestApi();
   const view = it.box.deps.cluster.view;
   Object.assign(it.box.deps.cluster, {

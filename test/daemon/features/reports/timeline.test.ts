@@ -9,7 +9,7 @@ import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 
-test("a document that was never fetched is told as expired, with the pages that it saved", async () => {
+test("the timeline shows an uncollected job as expired, with the pages saved", async () => {
   await using it = await startFurnishedApi();
   const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" })?.id as UserId;
   const { id: job } = it.box.hold("letter", ann);
@@ -25,7 +25,7 @@ test("a document that was never fetched is told as expired, with the pages that 
   assert.match(entry?.sentence ?? "", /\d+ pages? saved$/);
 });
 
-test("each refusal leads to what mends it, as long as the document waits", async () => {
+test("the timeline suggests a remedy for each refusal while the job is still held", async () => {
   await using it = await startFurnishedApi();
   const { world } = it.box;
   const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" })?.id as UserId;

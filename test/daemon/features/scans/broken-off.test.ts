@@ -23,7 +23,7 @@ import { startEsclScanner } from "../../../fakes/escl-scanner.ts";
 const log = createLog({ level: "error", sink: { write: () => undefined } });
 const scanner = "copier" as ScannerName;
 
-test("a scan is stopped between two pages, too", async () => {
+test("a scan can be canceled between two pages", async () => {
   await using device = await startEsclScanner(() => Buffer.from("page"));
   device.sheets = 5;
   const client = new EsclScanner(device.address, {
@@ -44,7 +44,7 @@ test("a scan is stopped between two pages, too", async () => {
   assert.deepEqual([came, device.canceled], [1, 1]);
 });
 
-test("a document that the disk refuses at its end gives its room back", async () => {
+test("a scan whose final disk write fails frees its reserved space", async () => {
   let dropped = 0;
   const arriving = {
     write: async () => undefined,
@@ -73,7 +73,7 @@ test("a document that the disk refuses at its end gives its room back", async ()
   await scans.close();
 });
 
-test("a scan that the state cannot book now is booked later, also when its owner has deleted it meanwhile", async () => {
+test("a scan that cannot be charged now is charged later, even if its owner deletes it", async () => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-scans-"));
   const limits = { documentBytes: 1e6, totalBytes: 2e6, keepFreeBytes: 0 };
   const opened = () =>

@@ -23,7 +23,7 @@ import { startWebdavServer } from "../../../fakes/webdav-server.ts";
 import { needs } from "../../../setup/tools.ts";
 import { amelie, createScanFixture, pdf, scanner, until } from "./scan-fixture.ts";
 
-test("a WebDAV folder gets whole files under free names, and each failure is named", {
+test("scans reach a WebDAV folder complete and under unused names, and failures are reported", {
   skip: needs("rclone"),
 }, async () => {
   await using server = await startWebdavServer();
@@ -57,7 +57,7 @@ test("a WebDAV folder gets whole files under free names, and each failure is nam
   assert.equal(await deliver(), "cloud-server");
 });
 
-test("a folder is allowed only with the scheme, host and port of a listed server", () => {
+test("a scan folder is allowed only if its scheme, host and port match a listed server", () => {
   const cloudServers = parseCloudServers(["DAV.example"]);
   assert.ok(!isRefusal(cloudServers));
   const isAllowed = (typed: string): boolean => {
@@ -79,7 +79,7 @@ test("a folder is allowed only with the scheme, host and port of a listed server
   for (const typed of ["../hugo", "/", "a\nb"]) assert.ok(isRefusal(parseNextcloudFolder(typed)), typed);
 });
 
-test("a recipient is allowed only by its whole domain or its whole address", () => {
+test("a scan recipient must match an allowed domain or address exactly", () => {
   const site = { recipients: ["school.example", "desk@town.example"] };
   for (const address of ["Hugo@School.example", "desk@town.example"])
     assert.ok(isRecipientAllowed(site, address));
@@ -92,7 +92,7 @@ test("a recipient is allowed only by its whole domain or its whole address", () 
     assert.ok(!isRecipientAllowed(site, address), address);
 });
 
-test("a scan for somebody else names its sender, stays with her, and is sent a limited number of times", async (t) => {
+test("a scan mailed to somebody else names its sender, stays in their list, and has a send limit", async (t) => {
   const site = await createScanFixture(t);
   const scan = await site.scans.take({ scanner, owner: amelie, document: Readable.from([pdf]) });
   assert.ok(!isRefusal(scan));

@@ -74,7 +74,7 @@ async function runScan(
   return { ...outcome, pdf: Buffer.concat(pieces) };
 }
 
-test("the feeder's sheets become one PDF, a page as large as its paper", async () => {
+test("sheets from the scanner's feeder become one PDF, each page at its paper size", async () => {
   await using device = await startEsclScanner((number) => scannedPage(number));
   device.sheets = 5;
   const scanner = new EsclScanner(device.address, parts);
@@ -89,7 +89,7 @@ test("the feeder's sheets become one PDF, a page as large as its paper", async (
   assert.match(device.orders[1] ?? "", /InputSource>Platen</);
 });
 
-test("a scanner that breaks off leaves the pages that came as a whole PDF", async () => {
+test("an interrupted scan yields a valid PDF of the pages received", async () => {
   await using device = await startEsclScanner((number) => scannedPage(number));
   Object.assign(device, { sheets: 5, breaksAfter: 2 });
   const { pages, pdf, broken } = await runScan(new EsclScanner(device.address, parts));
@@ -98,7 +98,7 @@ test("a scanner that breaks off leaves the pages that came as a whole PDF", asyn
   assert.equal((await PDFDocument.load(pdf)).getPageCount(), 2);
 });
 
-test("why no scan begins is told apart: busy, stuck paper, no answer", async () => {
+test("a scan that cannot start reports whether the scanner is busy, jammed or unreachable", async () => {
   const device = await startEsclScanner((number) => scannedPage(number));
   const scanner = new EsclScanner(device.address, parts);
   device.trouble = "busy";
@@ -134,7 +134,7 @@ async function scanFive(
 
 const times = (count: number, status: number): number[] => Array<number>(count).fill(status);
 
-test("a feeder's late pages are waited for, whatever it answers meanwhile", async () => {
+test("the eSCL client waits for a slow feeder's pages, whatever it responds meanwhile", async () => {
   const whole = [5, undefined];
   assert.deepEqual(await scanFive({}, { latePages: { 1: [404], 3: [404, 410, 503, 404] } }), whole);
   assert.deepEqual(
@@ -159,7 +159,7 @@ test("a feeder's late pages are waited for, whatever it answers meanwhile", asyn
   );
 });
 
-test("scanners with habits of their own scan whole, one job after another", async () => {
+test("scanners with protocol quirks complete several scans in a row", async () => {
   for (const model of [
     { staysProcessing: true },
     { name: "HP LaserJet MFP M630", needsLocalhost: true },
@@ -193,7 +193,7 @@ test("half a page is left out with a warning, and the scanner's job is canceled"
   assert.deepEqual([pages, broken instanceof Error, device.canceled], [1, true, 1]);
 });
 
-test("a page whose length is given at its end has that length", async () => {
+test("a scanned page that declares its height only at the end gets the right height", async () => {
   const frame = page.indexOf(Buffer.from([0xff, 0xc0]));
   const lines = Buffer.concat([Buffer.from([0xff, 0xdc, 0, 4]), page.subarray(frame + 5, frame + 7)]);
   const late = Buffer.concat([page.subarray(0, -2), lines, page.subarray(-2)]).fill(0, frame + 5, frame + 7);

@@ -100,7 +100,7 @@ async function curl(
   return code;
 }
 
-test("curl sends by EPSV, PASV, EPRT and PORT, into folders of its own wish, and reads no scan back", {
+test("curl can upload scans in every FTP mode and to any folder, but cannot download them", {
   skip,
 }, async (t) => {
   const { url, mailedAfter } = await startSite(t);
@@ -112,7 +112,9 @@ test("curl sends by EPSV, PASV, EPRT and PORT, into folders of its own wish, and
   assert.deepEqual(await mailedAfter(3_000, 4), ["eprt.pdf", "epsv.pdf", "pasv.pdf", "port.pdf"]);
 });
 
-test("active mode goes to the client's own address only, and to no system port", { skip }, async (t) => {
+test("active FTP connects only to the client's own address, and never to a privileged port", {
+  skip,
+}, async (t) => {
   let connections = 0;
   const other = createServer((socket) => socket.destroy()).listen(0, "127.0.0.2");
   other.on("connection", () => connections++);
@@ -135,7 +137,7 @@ test("active mode goes to the client's own address only, and to no system port",
   assert.equal(allows(parseExtendedPort("|1|192.0.2.9|25|"), "192.0.2.9"), false);
 });
 
-test("a copier checks its file by SIZE, MDTM, NLST and LIST, also in its next connection and in Latin-1", {
+test("a copier can verify its FTP upload with SIZE, MDTM, NLST and LIST, even after reconnecting", {
   skip,
 }, async (t) => {
   const { python, mailedAfter, clock } = await startSite(t);
@@ -160,7 +162,7 @@ answer(*seen)`);
   assert.deepEqual(await python(`answer(ftp.nlst("scans"))`), [[]]);
 });
 
-test("test files, locks and job logs are neither delivered nor booked; the scan between them is", {
+test("a copier's test, lock and log files are ignored, while its scan is delivered and charged", {
   skip,
 }, async (t) => {
   const { python, mailedAfter, made } = await startSite(t);
@@ -191,7 +193,7 @@ answer(sizes, unlocked, lock, refusal(lambda: ftp.cwd("DOC.LCK")), refusal(lambd
   assert.deepEqual([made.scans.all().length, made.store.unbooked().length], [2, 2]);
 });
 
-test("a scan under a temporary name waits for its last name; two scans of one name are both kept", {
+test("a scan under a temporary name waits to be renamed, and two scans with one name are both kept", {
   skip,
 }, async (t) => {
   const { python, mailedAfter } = await startSite(t);
@@ -204,7 +206,7 @@ test("a scan under a temporary name waits for its last name; two scans of one na
   assert.deepEqual(await mailedAfter(30_000, 4), ["Left.pdf", "Report.pdf", "Same.pdf", "Same.pdf"]);
 });
 
-test("a scan in pieces, by APPE or REST, is one scan of the person at whose visit it began", {
+test("a scan uploaded in pieces is one scan, owned by whoever was signed in when it began", {
   skip,
 }, async (t) => {
   const { python, mailedAfter, made, clock, leave } = await startSite(t);
@@ -227,7 +229,7 @@ answer(wrong, ftp.size("a.pdf"))`);
   assert.deepEqual(await python(`answer(refusal(lambda: put("a.pdf", b"more", "APPE")))`), ["550"]);
 });
 
-test("a transfer that breaks is kept with a warning, free, until the copier sends it again", {
+test("a broken FTP upload is kept uncharged with a warning until the copier resends it", {
   skip,
 }, async (t) => {
   const { python, mailedAfter, made } = await startSite(t);
@@ -264,7 +266,9 @@ test("a scan that was provisional when the box stopped is booked and delivered a
   assert.deepEqual([made.mails.length, made.store.unbooked().length], [1, 1]);
 });
 
-test("another password, an unknown address and a file that is too large are refused", { skip }, async (t) => {
+test("the FTP server refuses a wrong password, an unknown address and an oversized file", {
+  skip,
+}, async (t) => {
   const { url, made } = await startSite(t);
   assert.equal(await curl(["-T", "-", `${url}/a.pdf`], pdf, "copier:wrong"), 67); // CURLE_LOGIN_DENIED
   assert.notEqual(await curl(["-T", "-", `${url}/a.pdf`], Buffer.concat([pdf, Buffer.alloc(1e6)])), 0);
@@ -273,7 +277,7 @@ test("another password, an unknown address and a file that is too large are refu
   assert.deepEqual([made.scans.all(), shut.made.scans.all()], [[], []]);
 });
 
-test("a data connection for which no document comes ends with its session", { skip }, async (t) => {
+test("an unused FTP data connection is closed with its session", { skip }, async (t) => {
   const { python } = await startSite(t);
   assert.deepEqual(
     await python(
@@ -283,7 +287,7 @@ test("a data connection for which no document comes ends with its session", { sk
   );
 });
 
-test("a line without end closes the connection", async (t) => {
+test("an endless FTP command line closes the connection", async (t) => {
   const socket = connect((await startSite(t)).port, "127.0.0.1");
   socket.on("error", () => undefined).resume();
   await once(socket, "connect");

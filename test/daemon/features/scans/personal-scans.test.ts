@@ -77,7 +77,7 @@ function setUpBoxes(session: object) {
   return there;
 }
 
-test("an observer has a person's scans from other boxes with their browser alone", async () => {
+test("a non-voting box can fetch a user's scans from other boxes only with that user's session", async () => {
   const there = setUpBoxes({});
   assert.equal((await there.list(ann, "token")).scans.length, 1);
   const read = await there.read(ann, letter.id, "token");

@@ -54,7 +54,7 @@ const failures: readonly (readonly [string, string, Recognizer | undefined])[] =
   ["the PDF outgrows the mail", "too-large", async () => ({ facts, scannedPages: 1, bytes: 1_001 })],
 ];
 for (const [cause, reason, recognizer] of failures)
-  test(`if ${cause}, the scan is mailed as it came, with the reason`, async (t) => {
+  test(`if ${cause}, the scan is mailed without OCR, with the reason`, async (t) => {
     const { site, take, mailed } = await openSite(t, { recognizer });
     const id = await take();
     assert.deepEqual(await mailed(), pdf);
@@ -62,7 +62,7 @@ for (const [cause, reason, recognizer] of failures)
     assert.match(site.mails[0]?.text ?? "", /Not searchable|recognition failed/);
   });
 
-test("a process that hangs is given up", async (t) => {
+test("a hanging OCR process is abandoned", async (t) => {
   const clock: Clock = {
     ...systemClock,
     after: (ms, call) => systemClock.after(ms > 600_000 ? 1 : ms, call),
@@ -92,7 +92,7 @@ for (const [stops, expected] of [
     assert.deepEqual(await mailed(), expected);
   });
 
-test("recognition waits for printing while the original can be read; then one encrypted document is left", async (t) => {
+test("OCR yields to printing while the scan stays readable, and leaves one encrypted file", async (t) => {
   const printing = Promise.withResolvers<void>();
   const printingIdle = t.mock.fn(() => printing.promise);
   const { site, take } = await openSite(t, { recognizer: succeed, printingIdle });
@@ -108,7 +108,7 @@ test("recognition waits for printing while the original can be read; then one en
   assert.deepEqual(await buffer((await site.again()).read(id)), searchable);
 });
 
-test("a scan that is erased during its recognition leaves no file", async (t) => {
+test("a scan that is erased during OCR leaves no file", async (t) => {
   const printing = Promise.withResolvers<void>();
   const printingIdle = t.mock.fn(() => printing.promise);
   const { site, take } = await openSite(t, { recognizer: succeed, printingIdle });
@@ -120,7 +120,7 @@ test("a scan that is erased during its recognition leaves no file", async (t) =>
   assert.deepEqual([await readdir(site.directory), site.mails], [[], []]);
 });
 
-test("an Internet fax leaves as it came", async (t) => {
+test("an Internet fax is delivered without OCR", async (t) => {
   const { take, mailed } = await openSite(t, { recognizer: succeed });
   await take({ owner: amelie, faxTo: "fax@town.example" });
   assert.deepEqual(await mailed(), pdf);

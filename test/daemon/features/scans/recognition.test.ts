@@ -89,7 +89,7 @@ async function buildCopierPdf(): Promise<PDFDocument> {
   return document;
 }
 
-test("a copier's PDF looks as before, and its words lie on their picture", { skip }, async () => {
+test("OCR keeps a scanned PDF's appearance and aligns the text with the image", { skip }, async () => {
   const scan = await (await buildCopierPdf()).save();
   const { pdf, pdfA } = await makeSearchable(scan);
   assert.ok(pdfA);
@@ -113,7 +113,7 @@ test("a page with dust is blank; one with a page number, a pencil stroke or dark
   assert.ok(!isBlank([], { before: ".2 setgray clippath fill" }));
 });
 
-test("a page in a colour as light as its paper is not dropped", { skip }, async () => {
+test("a page with very light colour is not dropped as blank", { skip }, async () => {
   const paper = ".95 setgray clippath fill";
   const yellow = scanSheet(letterLines, { before: `${paper} 1 1 .2 setrgbcolor` });
   const scan = await joinSheets([scanSheet(letterLines), yellow, scanSheet([], { before: paper })]);
@@ -130,7 +130,9 @@ test("a picture that cannot be read is not taken for a blank page", { skip }, as
 });
 
 if (isSweep) {
-  test("pages that lie any way are read, and are turned or dropped only on request", { skip }, async () => {
+  test("OCR reads pages in any orientation, and rotates or drops pages only on request", {
+    skip,
+  }, async () => {
     const sheets = [0, 90, 180, 270].map((turn) => scanSheet(letterLines, { turn }));
     const scan = await joinSheets([scanSheet([]), ...sheets]);
     const tidied = await makeSearchable(scan, { turnsPages: true, dropsBlankPages: true });
@@ -164,7 +166,7 @@ if (isSweep) {
       assert.ok(pdf.includes(strip.subarray(0, firstTagValue(page, tiffTags.stripBytes, 0))));
     });
 
-  test("a compact PDF of 10 MB, with its letters as a mask over a picture with a profile, is PDF/A", {
+  test("a 10 MB compact scan with a text mask and a colour profile becomes PDF/A", {
     skip,
   }, async () => {
     const document = await PDFDocument.create();
@@ -199,12 +201,12 @@ if (isSweep) {
     assert.ok(pdf.includes(Buffer.from(letters.contents)) && pdf.length > paper.contents.length);
   });
 
-  test("a scan of blank pages keeps them", { skip }, async () => {
+  test("a scan that has only blank pages keeps them", { skip }, async () => {
     const { words, droppedPages } = await makeSearchable(scanSheet([]), { dropsBlankPages: true });
     assert.deepEqual([words, droppedPages], [0, 0]);
   });
 
-  test("CMYK, a stamp in a font or an attachment is kept and searchable, without a claim of PDF/A", {
+  test("a scan with CMYK, a text stamp or an attachment becomes searchable without claiming PDF/A", {
     skip,
   }, async () => {
     const stamped = await buildCopierPdf();
@@ -236,7 +238,7 @@ if (isSweep) {
     assert.equal(await findFailure(Buffer.from(shortened, "latin1")), "failed");
   });
 
-  test("the process ends when the box gives up between two pages", { skip }, async () => {
+  test("the OCR process exits when the box cancels between two pages", { skip }, async () => {
     await assert.rejects(
       recognize(scanSheet([]), {}, () => Promise.reject(new Error("deleted"))),
       /deleted/,

@@ -47,7 +47,7 @@ test("a scan that the copier's counters or codes count is not booked a second ti
   assert.deepEqual(await commandsForScan({ interface: "codes", profile: "ricoh" }), []);
 });
 
-test("a scan that a terminal started at a copier with codes is booked: the copier knows no code for it", async () => {
+test("a scan started at a terminal is charged on arrival, since the copier's user codes miss it", async () => {
   assert.equal(
     (await commandsForScan({ interface: "codes", profile: "ricoh" }, { isFromTerminal: true })).length,
     1,
@@ -58,7 +58,7 @@ test("a scan that a terminal started at a copier with codes is booked: the copie
   );
 });
 
-test("where the copier counts no scans, their pages are booked when they are taken in", async () => {
+test("scans are charged on arrival if the copier does not count them", async () => {
   for (const copier of [
     { interface: "counters", profile: "standard" },
     { interface: "coin-box" },
@@ -70,7 +70,7 @@ test("where the copier counts no scans, their pages are booked when they are tak
     );
 });
 
-test("a scan that may go nowhere is booked and listed", async () => {
+test("a scan with no permitted destination is still charged and listed", async () => {
   const [booked] = await commandsForScan({ interface: "none" }, { problem: "right-missing" });
   assert.equal(booked?.review, "copied-without-right");
 });

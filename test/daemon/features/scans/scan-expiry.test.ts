@@ -7,7 +7,7 @@ import { type Clock, systemClock } from "../../../../daemon/runtime/clock.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { amelie, createScanFixture, pdf, scanner, until } from "./scan-fixture.ts";
 
-test("a scan outlasts a step of the clock, and goes after fourteen days of which the box was off for most", async (t) => {
+test("a scan survives a clock jump, and expires after fourteen days even if the box was mostly off", async (t) => {
   const steady = new ManualClock();
   let aheadMs = 0;
   const clock: Clock = {
@@ -34,7 +34,7 @@ test("a scan outlasts a step of the clock, and goes after fourteen days of which
   assert.equal(await countAfterStart(), 0);
 });
 
-test("a scan that its cloud did not take is kept for ninety days, also without further tries", async (t) => {
+test("a scan that could not be delivered to the cloud is kept for ninety days", async (t) => {
   let days = 0;
   const fixture = await createScanFixture(t, { ...systemClock, now: () => systemClock.now() + days * dayMs });
   fixture.time.state = "network";

@@ -8,7 +8,7 @@ import { takeMailedScans } from "../../../../daemon/features/scans/mail-scans.ts
 import type { BoxParts } from "../../../fakes/api-parts.ts";
 import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 
-test("a kept password goes to no other file server", async () => {
+test("a stored password is never sent to a different file server", async () => {
   await using it = await startFurnishedApi();
   const put = (folder: object) => requestApi(it.web, "PUT", "/api/v1/scanning", { body: { folder } });
   assert.equal((await put({ path: "//files/scans/{login}", user: "scan", password: "secret" })).status, 200);
@@ -18,7 +18,7 @@ test("a kept password goes to no other file server", async () => {
   assert.equal((await put({ path: "//elsewhere/scans", password: "another" })).status, 200);
 });
 
-test("a mail of which one scan does not fit leaves none: it comes once more", async () => {
+test("if one scan in a mail does not fit, none is kept, so that the mail can be retried", async () => {
   const there = new Set<string>();
   let isFull = true;
   const scans = {

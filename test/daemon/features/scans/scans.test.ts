@@ -50,7 +50,7 @@ async function assertEncryptedOnDisk(directory: string): Promise<void> {
 
 const documentOf = async (scans: Scans, { id }: Scan): Promise<string> => readBodyText(scans.read(id));
 
-test("a scan belongs to the person who is signed in beside its scanner, also after a restart, and lies sealed", async (t) => {
+test("a scan belongs to the user signed in at the scanner, and is stored encrypted across restarts", async (t) => {
   const { scans, visits, directory, again } = await createScanFixture(t);
   visits.begin(hall, amelie);
   const scan = await take(scans);
@@ -64,7 +64,7 @@ test("a scan belongs to the person who is signed in beside its scanner, also aft
   assert.deepEqual(await readdir(directory), [`${scan.id}.about`]);
 });
 
-test("a scan whose pages were being counted when the box stopped is counted, sent and up for booking after the start", async (t) => {
+test("a scan interrupted by a shutdown during page counting is processed after the restart", async (t) => {
   const made = await createScanFixture(t);
   made.scanning = { ...made.scanning, to: "mail" };
   made.visits.begin(hall, amelie);
@@ -78,7 +78,7 @@ test("a scan whose pages were being counted when the box stopped is counted, sen
   assert.deepEqual([made.mails.length, made.store.unbooked().map(({ pages }) => pages)], [1, [1]]);
 });
 
-test("a scan at the terminal is held until its owner sends or discards it; leaving, the next scan and a restart send it", async (t) => {
+test("a terminal scan awaits its owner's decision, and is sent on sign-out, the next scan or a restart", async (t) => {
   await using device = await startEsclScanner((number) => scannedPage(number));
   const made = await createScanFixture(t);
   const { scans, visits, mails } = made;
@@ -178,7 +178,7 @@ test("a scan that two people could have made is nobody's, until one of them clai
   assert(isRefusal(await scans.assign(scan.id, amelie)));
 });
 
-test("where nobody was signed in, the next person there may claim it", async (t) => {
+test("a scan made with nobody signed in can be claimed by the next user at that scanner", async (t) => {
   const { scans, visits } = await createScanFixture(t);
   const scan = await take(scans);
   assert.deepEqual(scans.claimable(amelie), []);
@@ -186,7 +186,7 @@ test("where nobody was signed in, the next person there may claim it", async (t)
   await until(() => scans.claimable(amelie)[0]?.id === scan.id);
 });
 
-test("a scan is mailed; one that is too large stays on its owner's page, and says so", async (t) => {
+test("a scan is mailed, or kept in the portal with an explanation if it is too large", async (t) => {
   const made = await createScanFixture(t);
   made.visits.begin(hall, amelie);
   made.scanning = { ...made.scanning, to: "mail", mailBytes: 100 };
@@ -202,7 +202,7 @@ test("a scan is mailed; one that is too large stays on its owner's page, and say
   assert.equal((await documentOf(made.scans, large)).length, large.bytes);
 });
 
-test("rights decide where a scan goes; without any, its owner reads why", async (t) => {
+test("a user's rights decide a scan's destination, and a user with none is told why", async (t) => {
   const made = await createScanFixture(t);
   made.rights = { guests: { all: { "scan-mail": false, "scan-efile": false, "scan-file": false } } };
   made.visits.begin(hall, hugo);
@@ -211,7 +211,7 @@ test("rights decide where a scan goes; without any, its owner reads why", async 
   assert.deepEqual([made.scans.targets(hugo), made.scans.targets(amelie)], [[], ["portal", "mail"]]);
 });
 
-test("a scan that was cut off is kept with a warning, and goes nowhere by itself", async (t) => {
+test("a truncated scan is kept with a warning and not delivered automatically", async (t) => {
   const made = await createScanFixture(t);
   made.visits.begin(hall, amelie);
   made.scanning = { ...made.scanning, to: "mail" };
@@ -261,14 +261,14 @@ test("a scan at the terminal that outgrows the limit keeps the pages that fit, a
   assert.deepEqual([scans.all()[0]?.isCut, scans.all()[0]?.pages], [true, 3]);
 });
 
-test("more than there is room for is refused, and leaves nothing", async (t) => {
+test("a scan that exceeds the available space is refused and leaves no file", async (t) => {
   const { scans, directory } = await createScanFixture(t);
   const refused = await scans.take({ scanner, document: pieces(Buffer.alloc(2e6)) });
   assert(isRefusal(refused) && refused.refused === "document-too-large");
   assert.deepEqual(await readdir(directory), []);
 });
 
-test("while the file server is away scans wait sealed; each arrives once when it is back", {
+test("scans wait encrypted while the file server is down, and are then delivered once", {
   skip: needs("smbd", "smbclient", "root"),
 }, async (t) => {
   await using server: FileServer = await startFileServer({ password: "secret" });
@@ -293,7 +293,7 @@ test("while the file server is away scans wait sealed; each arrives once when it
   await until(() => !readdirSync(made.directory).some((name) => name.endsWith(".scan")));
 });
 
-test("scans go to each person's home folder, and a file server that is away holds up only its own people", {
+test("scans go to each user's home folder, and a file server outage delays only its own users", {
   skip: needs("smbd", "smbclient", "root"),
 }, async (t) => {
   await using server: FileServer = await startFileServer({ password: "secret" });
@@ -322,7 +322,7 @@ test("scans go to each person's home folder, and a file server that is away hold
   assert.equal(made.scans.of(hugo)[0]?.problem, "folder-away");
 });
 
-test("a scan that is deleted before its booking keeps what decides the charge and the review", async (t) => {
+test("a scan deleted before it is charged keeps the data needed for charging and review", async (t) => {
   const { scans, visits, store } = await createScanFixture(t);
   visits.begin(hall, amelie);
   const { id } = await take(scans);

@@ -85,7 +85,7 @@ const describeOutcome = (outcome: User | Refusal): string =>
   isRefusal(outcome) ? outcome.refused : `signed in as ${outcome.login}`;
 const failed: Refusal = { refused: "sign-in-failed" };
 
-test("each proof opens for its person, and says nothing about what was wrong", async () => {
+test("each credential signs in its owner, and a failure does not reveal what was wrong", async () => {
   const { state, signIn, ann } = setUp({ slow: true });
   assert.equal(await signIn.byPassword(" Ann ", "right horse", from("10.0.0.1")), ann);
   assert.equal(await signIn.byCard("04:a1:b2:c3", "hall"), ann);
@@ -103,7 +103,7 @@ test("each proof opens for its person, and says nothing about what was wrong", a
   assert.deepEqual(await signIn.checkPin(bare, "", "hall"), failed);
 });
 
-test("who has a password of this box signs in, though a directory has somebody of the same login", async () => {
+test("a local password works even if a directory has a user with the same login", async () => {
   const { state, signIn, ann } = setUp();
   state.namesakes.add("ann");
   assert.equal(await signIn.byPassword("ann", "right horse", from("10.0.0.1")), ann);
@@ -187,14 +187,14 @@ test("a stranger cannot lock a user out of a known browser, which has five tries
   assert.equal(await tryAs("right horse", knownTo(ann)), "locked");
 });
 
-test("a print client's right password gives a guesser no new tries", async () => {
+test("a print client's successful sign-in does not reset the count of failed attempts", async () => {
   const { state, signIn, ann } = setUp();
   await signIn.byPassword("ann", "guess", from("10.0.0.1"));
   assert.equal(await signIn.byPassword("ann", "right horse", { at: "ipp", address: "10.0.0.2" }), ann);
   assert.equal(state.tries(`user.${ann.id}`), 1);
 });
 
-test("after 2,000 unknown logins the next one still has five tries, and the state 256 records", async () => {
+test("2,000 unknown logins use only 256 lockout records, and the next login still gets five tries", async () => {
   const { state, signIn, ann, restarted } = setUp();
   for (let n = 0; n < 2_000; n++) await signIn.byPassword(`made-up-${n}`, "x", from(`10.1.${n % 250}.1`));
   assert.ok(state.locks.size <= 256);
@@ -206,7 +206,7 @@ test("after 2,000 unknown logins the next one still has five tries, and the stat
   assert.equal(await signIn.byCard("04A1B2C3", "hall"), ann);
 });
 
-test("wrong tries, locks and sign-ins are logged, and nothing that was typed", async () => {
+test("failed attempts, lockouts and sign-ins are logged without the typed input", async () => {
   const { signIn, events } = setUp();
   await signIn.byPassword("misplaced secret", "guess", from("10.0.0.1"));
   for (let tried = 0; tried < 6; tried++) await signIn.byPassword("ann", "guess", from("10.0.0.1"));
@@ -226,7 +226,7 @@ test("wrong tries, locks and sign-ins are logged, and nothing that was typed", a
   assert.doesNotMatch(JSON.stringify(events.map(({ user: _, ...event }) => event)), /misplaced|guess|04A1/);
 });
 
-test("the card of a person with a PIN forgives nothing: it is half a proof", async () => {
+test("tapping a card without its PIN does not reset the count of failed attempts", async () => {
   const { state, signIn, ann } = setUp();
   for (let tried = 0; tried < 4; tried++) {
     assert.equal(await signIn.byCard("04A1B2C3", "hall"), ann);
@@ -268,7 +268,7 @@ test("20 wrong cards or codes lock the reader, 100 the box", async () => {
   );
 });
 
-test("the same unknown card counts once, also after a restart", async () => {
+test("the same unknown card counts as one failed attempt, even after a restart", async () => {
   const { state, restarted } = setUp();
   for (let tried = 0; tried < 30; tried++)
     assert.deepEqual(await restarted().byCard(tried % 2 ? "DEADBEEF" : "de:ad:be:ef", "hall"), failed);
@@ -296,7 +296,7 @@ test("a card works with its PIN or password, and an unknown card fails and locks
   assert.deepEqual([await guess("04A1B2C3"), await guess("DEADBEEF")], [expected, expected]);
 });
 
-test("a hundred guesses at once are no more than five", async () => {
+test("only five of a hundred concurrent password guesses are checked", async () => {
   const { state, signIn, ann } = setUp();
   const pins = Array.from({ length: 100 }, (_, n) => String(n).padStart(4, "0"));
   const answers = await Promise.all(
@@ -307,7 +307,7 @@ test("a hundred guesses at once are no more than five", async () => {
   assert.equal(state.tries(`pin.${ann.id}`), 5);
 });
 
-test("thirty right passwords at once are all right: waiting is not locking", async () => {
+test("thirty concurrent correct passwords all succeed without a lockout", async () => {
   const { state, signIn } = setUp();
   const answers = await Promise.all(
     Array.from({ length: 30 }, () =>
@@ -318,7 +318,7 @@ test("thirty right passwords at once are all right: waiting is not locking", asy
   assert.equal(state.locks.size, 0);
 });
 
-test("while the store is away a wrong try is not told, and guessing is no freer", async () => {
+test("a store outage neither reveals wrong guesses nor allows more of them", async () => {
   const { state, signIn, ann } = setUp();
   state.away = true;
   for (let tried = 0; tried < 5; tried++)
@@ -330,7 +330,7 @@ test("while the store is away a wrong try is not told, and guessing is no freer"
   assert.equal(describeOutcome(await signIn.checkPin(ann, "2580", "hall")), "locked");
 });
 
-test("a right password is enough even when forgiving cannot be written", async () => {
+test("a correct password signs in even if the failure count cannot be reset", async () => {
   const { state, signIn } = setUp();
   await signIn.byPassword("ann", "wrong", from("10.0.0.1"));
   state.away = true;
@@ -340,7 +340,7 @@ test("a right password is enough even when forgiving cannot be written", async (
   );
 });
 
-test("at a screen a login goes with the password or the PIN, and five wrong ones of either lock it", async () => {
+test("a terminal accepts a login with password or PIN, and five wrong ones of either lock it", async () => {
   const { signIn } = setUp();
   for (const secret of ["right horse", "2580"])
     assert.equal(describeOutcome(await signIn.byPasswordOrPin("Ann", secret, "hall")), "signed in as ann");
@@ -351,7 +351,7 @@ test("at a screen a login goes with the password or the PIN, and five wrong ones
   assert.equal(describeOutcome(await signIn.byPassword("ann", "right horse", from("10.0.0.2"))), "locked");
 });
 
-test("a code alone needs as many digits as there are people to hit", async () => {
+test("the required length of a sign-in code grows with the number of users", async () => {
   const { state, signIn } = setUp();
   state.userCount = 10;
   assert.equal(describeOutcome(await signIn.byCode("25469", "hall")), "signed in as ann");
@@ -360,7 +360,7 @@ test("a code alone needs as many digits as there are people to hit", async () =>
   assert.equal(state.tries("place.hall"), 1);
 });
 
-test("who left is nobody, by password, card and code", async () => {
+test("a former user cannot sign in by password, card or code", async () => {
   const { state, signIn, ann } = setUp();
   state.close(ann);
   assert.deepEqual(await signIn.byPassword("ann", "right horse", from("10.0.0.1")), failed);
@@ -368,7 +368,7 @@ test("who left is nobody, by password, card and code", async () => {
   assert.deepEqual(await signIn.byCode("25469", "hall"), failed);
 });
 
-test("a person closed between their card and their PIN is told so, once the PIN proved who they are", async () => {
+test("a user whose account is closed between card and PIN learns so only after a correct PIN", async () => {
   const { state, signIn, ann } = setUp();
   const shown = (await signIn.byCard("04A1B2C3", "hall")) as User;
   state.close(ann);
@@ -376,7 +376,7 @@ test("a person closed between their card and their PIN is told so, once the PIN 
   assert.deepEqual(await signIn.checkPin(shown, "2580", "hall"), { refused: "account-closed" });
 });
 
-test("a clock set back a day locks nobody for a day, a quarter of an hour counts as before", () => {
+test("setting the clock back a day does not extend a 15-minute lockout", () => {
   const limit = { most: 5, withinMs: 15 * minute };
   const now = Date.UTC(2026, 10, 22);
   let lock = { tries: [] as readonly number[] };

@@ -82,7 +82,7 @@ async function setUp(t: TestContext): Promise<Fixture> {
 
 const describeOutcome = (found: User | Refusal): string => (isRefusal(found) ? found.refused : found.login);
 
-test("a password of the directory signs in, at pages and at printers; the box's own comes first", async (t) => {
+test("a directory password works in the portal and for printing, but a local password takes precedence", async (t) => {
   const { state, directory, start } = await setUp(t);
   state.add({ login: "amelie", pin: hashOf("2580") });
   state.add({ login: "guest", password: hashOf("own password") });
@@ -104,7 +104,7 @@ test("a password of the directory signs in, at pages and at printers; the box's 
   assert.deepEqual(directory.asked, [], "a PIN is not shown to a directory, nor a mistyped one");
 });
 
-test("while the directory is away the last right password counts for a week, also after a restart, and a wrong one is not a wrong try", async (t) => {
+test("during a directory outage the cached password works for a week, and wrong ones cause no lockout", async (t) => {
   const { clock, state, directory, start, data } = await setUp(t);
   state.add({ login: "amelie" });
   state.add({ login: "bruno" });
@@ -128,7 +128,7 @@ test("while the directory is away the last right password counts for a week, als
   );
 });
 
-test("the single file of an earlier release is taken over, and no number of others ends a remembered password", async (t) => {
+test("an earlier release's password cache is migrated, and other users never evict an entry", async (t) => {
   const { clock, state, directory, start, data } = await setUp(t);
   for (const login of ["amelie", "bruno"]) state.add({ login });
   const first = await start();
@@ -149,7 +149,7 @@ test("the single file of an earlier release is taken over, and no number of othe
     assert.equal(describeOutcome(await signIn.byPassword(login, "right horse", from("10.0.0.2"))), login);
 });
 
-test("a locked account and a password that must change are told, and end the cached password", async (t) => {
+test("a locked directory account or forced password change is reported and clears the cached password", async (t) => {
   const { state, directory, start } = await setUp(t);
   state.add({ login: "amelie" });
   const { signIn } = await start();
@@ -167,7 +167,7 @@ test("a locked account and a password that must change are told, and end the cac
   assert.equal(await enter(), "directory-away");
 });
 
-test("a password that the directory has refused since is forgotten, and none of somebody with a role is kept", async (t) => {
+test("a cached password is dropped once the directory rejects it, and operators' are never cached", async (t) => {
   const { state, directory, start } = await setUp(t);
   state.add({ login: "amelie" });
   state.add({ login: "ann", roles: ["administrator"] });

@@ -31,7 +31,7 @@ async function signIn(
   return outcome === "done" ? (await enter(visitor)).json : { code: outcome };
 }
 
-test("a provider with encryption and signed requests signs people in and out, and its keys change by themselves", async (t) => {
+test("SAML sign-in and sign-out work with encryption, signed requests and automatic key rollover", async (t) => {
   await using here = await setUp();
   const crowded = Object.fromEntries(Array.from({ length: 1_600 }, (_, i) => [`a${i}`, ""]));
   const saml = await startSamlProvider({ amelie: {}, bruno: crowded });
@@ -83,7 +83,7 @@ test("a provider with encryption and signed requests signs people in and out, an
   assert.equal(await follow(), "/#sign-in=provider-refused", "it does not go round for ever");
 });
 
-test("only the chosen provider of a federation's list is believed, and only while the list is valid", async (t) => {
+test("only the chosen provider in SAML federation metadata is trusted, and only while that is valid", async (t) => {
   await using here = await setUp();
   const { socket, box } = here.it;
   const [school, other, federation, list] = await Promise.all([
@@ -138,7 +138,7 @@ test("only the chosen provider of a federation's list is believed, and only whil
   assert.deepEqual(await findings(), ["service-metadata-expired"]);
 });
 
-test("only administrators set up a provider; that waits for approval, and its later keys do not", async (t) => {
+test("adding a SAML provider needs an administrator and approval, but its key rollovers do not", async (t) => {
   await using site = await startWithTwoAdministrators();
   const saml = await startSamlProvider({});
   t.after(() => saml.close());

@@ -44,7 +44,7 @@ for (const [power, change] of [
   ["a role", { roles: ["operator"] }],
   ['the right "Admin"', { groups: ["keyholders"] }],
 ] as const)
-  test(`a key's card goes on printing, and opens ${power} once an administrator confirms it`, async () => {
+  test(`a card added by an API key still prints, but unlocks ${power} only after confirmation`, async () => {
     await using site = await startSchool();
     assert.equal(
       (await must(site.key, "POST /users/ann/cards", { number: "04A1B2C3" })).untrusted,
@@ -63,7 +63,7 @@ for (const [power, change] of [
     assert.equal(await site.releaseOthers(), undefined);
   });
 
-test("a card from an operator, who releases everything anyway, needs no confirmation", async () => {
+test("a card added by an operator who can release any job needs no confirmation", async () => {
   await using site = await startSchool();
   const secretary = await signInBrowser(site.it, "secretary", ["operator"]);
   await must(secretary, "POST /users/ann/cards", { number: "04A1B2C3" });
@@ -71,7 +71,7 @@ test("a card from an operator, who releases everything anyway, needs no confirma
   assert.deepEqual([promoted.untrusted, site.listOthers()], [undefined, ["Salaries"]]);
 });
 
-test("removing the key's card lifts the hold, and a key's confirmation beforehand does not", async () => {
+test("removing a card added by an API key lifts the user's restriction, but the key cannot confirm it", async () => {
   await using site = await startSchool();
   await must(site.boss, "POST /users/ann/cards", { number: "04FFFFFF" });
   await must(site.key, "POST /users/ann/cards", { number: "04A1B2C3" });
@@ -82,7 +82,7 @@ test("removing the key's card lifts the hold, and a key's confirmation beforehan
   assert.deepEqual(site.listOthers(), ["Salaries"]);
 });
 
-test("what is added with a key's password outlasts it, until the person confirms with a trusted one", async () => {
+test("credentials added under a password set by an API key stay untrusted until the user confirms them", async () => {
   await using site = await startSchool();
   const intruder = await site.become(site.key, "ann");
   await must(intruder, "POST /me/cards", { number: "04A1B2C3" });
@@ -99,7 +99,7 @@ test("what is added with a key's password outlasts it, until the person confirms
   assert.deepEqual([isOnHold(), site.listOthers()], [false, ["Salaries"]]);
 });
 
-test("a key's password does not open the budget that its owner heads later", async () => {
+test("a password set by an API key gives no access to a budget that the user manages later", async () => {
   await using site = await startSchool();
   const intruder = await site.become(site.key, "ann");
   await must(site.boss, "PUT /departments/letters", { manager: "ann" });
@@ -111,7 +111,7 @@ test("a key's password does not open the budget that its owner heads later", asy
   await must(await site.renew("ann"), join);
 });
 
-test("a password from a site's administrator opens no department that a head is given later", async () => {
+test("a password set by a site administrator gives no access to a department assigned later", async () => {
   await using site = await startSchool();
   const scope = { sites: ["north"] };
   const paul = await signInBrowser(site.it, "paul", ["administrator"], scope);

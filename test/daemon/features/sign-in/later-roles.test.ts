@@ -16,7 +16,7 @@ const listFindings = async (caller: Caller): Promise<string[]> =>
     .map(({ code }: { code: string }) => code)
     .filter((code: string) => code.endsWith("-untrusted"));
 
-test("a password from a key opens no later role, even if changed, until an administrator sets it", async () => {
+test("a password set by an API key unlocks no role granted later, until an administrator resets it", async () => {
   await using site = await startWithTwoAdministrators();
   const earlier = await site.become(await site.makeKey(site.boss, "intranet", "people"), "ann");
   await must(earlier, "PUT /me/password", { before: chosenPassword, password: `${chosenPassword}!` });
@@ -37,7 +37,7 @@ test("a password from a key opens no later role, even if changed, until an admin
   assert.deepEqual(await listFindings(site.boss), []);
 });
 
-test("a password opens the roles that its setter could give, and no wider ones", async () => {
+test("a password unlocks only the roles that whoever set it could grant", async () => {
   await using site = await startWithTwoAdministrators();
   const scope = { sites: ["north"] };
   const paul = await signInBrowser(site.it, "paul", ["administrator"], scope);
@@ -57,7 +57,7 @@ test("a password opens the roles that its setter could give, and no wider ones",
   );
 });
 
-test("a key does not become an administrator's delegate, whichever comes first", async () => {
+test("an API key cannot gain a delegation from an administrator, in any order of steps", async () => {
   await using site = await startWithTwoAdministrators();
   const key = await site.makeKey(site.boss, "intranet", "people");
   const until = { until: new Date(site.it.box.world.now + 2 * 86_400_000).toISOString().slice(0, 10) };

@@ -56,7 +56,7 @@ test("a locked administrator signs in with their usual browser, also after chang
   assert.equal((await signIn(it, "boss", body.password, knownCookieOf(changed))).status, 200);
 });
 
-test("an administrator sees and lifts locks, within their sites and never of somebody who has more", async () => {
+test("an administrator can lift lockouts only in their sites, and not for more privileged users", async () => {
   await using it = await startWithLimits();
   for (const login of ["ann", "bob"]) await signInBrowser(it, login);
   const boss = await signInBrowser(it, "boss", ["administrator"]);
@@ -88,7 +88,7 @@ test("an administrator sees and lifts locks, within their sites and never of som
   assert.equal(it.box.securityEvents.filter(({ kind }) => kind === "lock-lifted").length, 2);
 });
 
-test("a user's page allows five unknown vouchers and five card numbers, and the readers are not counted", async () => {
+test("the portal allows five wrong voucher codes and five card numbers, without locking card readers", async () => {
   await using it = await startWithLimits();
   const ann = await signInBrowser(it, "ann");
   const answers: string[] = [];
@@ -118,7 +118,7 @@ test("a common password is refused from its owner and from an administrator, and
   assert.equal((await signIn(it, "ann", password)).status, 200);
 });
 
-test("a cluster at feature level 2 still locks, and stores nothing that its older boxes do not know", async () => {
+test("lockouts work at feature level 2 without storing anything unknown to older boxes", async () => {
   await using it = await startWithLimits();
   const { world } = it.box;
   await signInBrowser(it, "ann");

@@ -20,14 +20,14 @@ async function read(text: string, choice: object = {}, pieceLength = text.length
   return found.described.certificate === federation.certificate.trim() ? "its own key" : "another key";
 }
 
-test("the chosen provider is read however the list is cut into pieces or written", async () => {
+test("the chosen SAML provider is read from federation metadata however it is chunked or formatted", async () => {
   for (const length of [1, 7, 1_000]) assert.equal(await read(signed, {}, length), "its own key");
   const rewritten = signed.replaceAll("\n", "\r\n").replaceAll(' use="signing"', " use = 'sign&#105;ng' ");
   const commented = rewritten.replace("</md:IDPSSODescriptor>", `<!-- ${impostor} -->$&`);
   assert.equal(await read(`<?xml version="1.0"?>\n${commented}\n`, {}, 5), "its own key");
 });
 
-test("a list that is not as the federation signed it is refused", async () => {
+test("federation metadata that does not match its signature is refused", async () => {
   const cases = {
     signature: [signed.replace(issuer, `${issuer}x`), signList(listOf([impostor]), stranger.key)],
     unsigned: [listOf([school]), listOf([impostor, signed]), listOf([])],
@@ -38,7 +38,7 @@ test("a list that is not as the federation signed it is refused", async () => {
     for (const [i, text] of texts.entries()) assert.equal(await read(text), problem, `${problem} ${i}`);
 });
 
-test("a provider that is described inside the signature, or inside another member, does not count", async () => {
+test("a SAML provider hidden inside the signature or inside another entity is ignored", async () => {
   assert.equal(await read(signed.replace("</Signature>", `<Object>${impostor}</Object>$&`)), "its own key");
   const hiding = other.replace(
     "<md:IDPSSODescriptor",
@@ -49,7 +49,7 @@ test("a provider that is described inside the signature, or inside another membe
   assert.equal(await read(signList(listOf([impostor, school]), federation.key)), "unreadable");
 });
 
-test("without an exact choice the similar providers are named", async () => {
+test("without an exact match, similar SAML providers are suggested", async () => {
   assert.equal(await read(signed, { issuer: undefined }), "needs-choice");
   assert.deepEqual(await readSamlMetadata([signed], { issuer: "School" }), {
     problem: "not-listed",

@@ -66,7 +66,7 @@ async function startWithPasskey(t: TestContext) {
   };
 }
 
-test("a passkey's signature signs in once, in the browser that asked, for five minutes", async (t) => {
+test("a passkey challenge works once, for five minutes, in the browser that requested it", async (t) => {
   const { it, key, origin, begin, signIn, passTime } = await startWithPasskey(t);
   assert.equal((await signIn({ password: "wrong" })).json.with?.passkey, undefined);
   const { options, browser } = await begin();
@@ -83,7 +83,7 @@ test("a passkey's signature signs in once, in the browser that asked, for five m
   );
 });
 
-test("another origin, another host and another user's passkey are wrong tries, and five lock", async (t) => {
+test("a passkey for another origin, host or user is a failed attempt, and five cause a lockout", async (t) => {
   const { it, key, add, signInWith, signIn, recovery } = await startWithPasskey(t);
   const bob = await add(await signInBrowser(it, "bob", []));
   const forged = Object.assign(new FakeAuthenticator(), { id: key.id });
@@ -104,7 +104,7 @@ test("another origin, another host and another user's passkey are wrong tries, a
   );
 });
 
-test("a counter has to rise", async (t) => {
+test("a passkey's signature counter must increase", async (t) => {
   const { key, signInWith } = await startWithPasskey(t);
   assert.equal(await signInWith(key, { counter: 5 }), "signed in");
   assert.equal(await signInWith(key, { counter: 5 }), "passkey-refused");
@@ -112,7 +112,7 @@ test("a counter has to rise", async (t) => {
   assert.equal(await signInWith(key, { counter: 6 }), "signed in");
 });
 
-test("another box accepts a challenge unless it was answered anywhere; an observer remembers its own", async (t) => {
+test("a passkey challenge works on any box of the cluster, but only once", async (t) => {
   const { it, key, origin } = await startWithPasskey(t);
   const { deps } = it.box;
   const user = deps.accounting.query({ name: "user", id: ann })!;
@@ -135,7 +135,7 @@ test("another box accepts a challenge unless it was answered anywhere; an observ
   assert.equal((await observer.check(user, second, from))?.refused, "passkey-refused");
 });
 
-test("a fresh proof needs a verified user and a challenge of its own; adding and removing need a proof", async (t) => {
+test("re-authentication by passkey needs user verification, and is required to add or remove passkeys", async (t) => {
   const { key, origin, endpoint, post, begin, body, passTime } = await startWithPasskey(t);
   passTime(reauthenticationValidMs);
   const prove = async (how: Partial<Circumstances>, options?: { challenge: string }) => {
@@ -154,7 +154,7 @@ test("a fresh proof needs a verified user and a challenge of its own; adding and
   assert.equal((await prove({}, { challenge: "none" })).code, "passkey-unknown", "without a second factor");
 });
 
-test("at an IP address or another name, only a recovery code replaces the passkey", async (t) => {
+test("on an IP address or another host name, a passkey user needs a recovery code", async (t) => {
   const { it, url, endpoint, post, signIn, recovery } = await startWithPasskey(t);
   it.box.deps.certificates.isOwnName = () => true;
   for (const host of [new URL(url).host, "print.example"]) {
@@ -182,7 +182,7 @@ test("passkeys work over HTTPS under each domain name of the box", () => {
   assert.deepEqual(named(), []);
 });
 
-test("several passkeys and an app live together, and an administrator's reset removes them all", async (t) => {
+test("several passkeys and an authenticator app coexist, and an administrator's reset removes all", async (t) => {
   const { it, key, endpoint, post, add, body, recovery, signIn, signInWith } = await startWithPasskey(t);
   assert.equal(recovery.length, 8);
   const second = await add(endpoint);

@@ -24,7 +24,7 @@ function setUp() {
   return { clock, checked, tryFrom };
 }
 
-test("after twenty wrong tries an address has one a second, and a class behind it still signs in", async () => {
+test("twenty failed sign-ins throttle an IP address to one a second, yet a class behind it gets in", async () => {
   const { clock, checked, tryFrom } = setUp();
   for (let n = 0; n < 20; n++) await tryFrom("school", false);
   const guesses = [tryFrom("school", false), tryFrom("school", false)];
@@ -39,7 +39,7 @@ test("after twenty wrong tries an address has one a second, and a class behind i
   assert.deepEqual(await Promise.all(pupils), Array(30).fill(true), "a right password causes no pause");
 });
 
-test("a newcomer goes before the strangers who wait, and only their own lines overflow", async () => {
+test("a new client's password check goes ahead of queued guessers, and only their queues overflow", async () => {
   const { checked, tryFrom } = setUp();
   const guesses = ["a", "b", "c", "d", "e"].flatMap((name) =>
     Array.from({ length: 15 }, () => tryFrom(name, false)),

@@ -12,7 +12,7 @@ const people = {
 };
 
 for (const algorithm of ["ES256", "HS512"])
-  test(`people sign in and out both ways, with tokens signed by ${algorithm}`, async (t) => {
+  test(`OpenID Connect sign-in and sign-out from either side work with ${algorithm} tokens`, async (t) => {
     await using here = await setUp();
     const { origin } = here.visitor();
     const settings = await startRealOidcProvider(t, `${origin}/sign-in/sso`, people, algorithm);

@@ -68,7 +68,7 @@ async function trySignIn(voters: Voters, proof: SignInProof): Promise<string> {
   return isRefusal(answer) ? answer.refused : session.hash;
 }
 
-test("a password and the code after it are checked by the voter, and the code counts once", async () => {
+test("a voter checks the password and one-time code for a non-voting box, and the code works once", async () => {
   const box = await createVoter();
   const voters = connectToVoter(box);
   assert.equal(await trySignIn(voters, { password: "wrong" }), "sign-in-failed");
@@ -86,7 +86,7 @@ test("a password and the code after it are checked by the voter, and the code co
   assert.equal(await trySignIn(voters, { password, code: next }), "code-wrong");
 });
 
-test("an observer that is cut off waits for no voter", async () => {
+test("sign-in at a disconnected non-voting box does not wait for a voter", async () => {
   let isCutOff = true;
   const service = signInAtVoters(connectToVoter(await createVoter()), () => isCutOff);
   const request = {
@@ -99,7 +99,7 @@ test("an observer that is cut off waits for no voter", async () => {
   assert.deepEqual(await service.signIn(request), { done: true });
 });
 
-test("a service's answer that an observer received is checked and spent by the voter", async (t) => {
+test("a single sign-on response received by a non-voting box is verified and used up by a voter", async (t) => {
   const box = await createVoter();
   const voters = connectToVoter(box);
   const cas = await startCasServer({ amelie: {} });
@@ -140,7 +140,7 @@ test("a service's answer that an observer received is checked and spent by the v
   assert.equal(await trySignIn(voters, { token, proof }), "sign-in-over", "used once");
 });
 
-test("a voter checks a passkey for an observer that has another name, once and only for a sign-in", async () => {
+test("a voter verifies a passkey for a non-voting box with another host name, once and only for sign-in", async () => {
   const box = await createVoter();
   const voters = connectToVoter(box);
   const { webAuthn } = new SecondFactors(box.deps);

@@ -18,7 +18,7 @@ const redirect = (xml: string) => ({
   query: `${new URLSearchParams({ SAMLRequest: deflateRawSync(xml).toString("base64"), Signature: "a" })}`,
 });
 
-test("a message with too many nodes is refused before its signature is looked for, however it comes", async () => {
+test("a SAML message with too many XML nodes is refused before its signature is checked", async () => {
   const xml = `<LogoutRequest>${"<a/>".repeat(4_000)}</LogoutRequest>`;
   for (const message of [{ form: { SAMLRequest: btoa(xml) } }, { document: xml }, redirect(xml)])
     await assert.rejects(signOut(message), /more than 200 nodes/);
@@ -26,13 +26,13 @@ test("a message with too many nodes is refused before its signature is looked fo
   await assert.rejects(saml.check(request, { query: "", form: { SAMLResponse: btoa(xml) } }), /3000 nodes/);
 });
 
-test("an encrypted answer cannot bring a query of its own in place of its key's id", async () => {
+test("an encrypted SAML response cannot inject a query through its key id", async () => {
   const xml = `<Response><EncryptedAssertion><EncryptedData><KeyInfo><RetrievalMethod URI="#' or //*[//*] or '"/></KeyInfo></EncryptedData></EncryptedAssertion></Response>`;
   const answer = { query: "", form: { SAMLResponse: btoa(xml) } };
   await assert.rejects(saml.check({ ...request, key: "unused" }, answer), /no plain id/);
 });
 
-test("an answer with 400 attributes signs its person in, unless it was changed", async (t) => {
+test("a SAML response with 400 attributes signs the user in, unless it was altered", async (t) => {
   await using here = await setUp();
   const groups = Object.fromEntries(Array.from({ length: 400 }, (_, i) => [`group${i}`, "member"]));
   const provider = await startSamlProvider({ amelie: groups });

@@ -44,7 +44,7 @@ async function enableSecondFactor(
   return { secret, recovery: on.json.recovery };
 }
 
-test("codes are those of RFC 6238, and a secret survives its spelling for people", () => {
+test("one-time codes follow RFC 6238, and a secret round-trips through its readable form", () => {
   const secret = Buffer.from("12345678901234567890");
   const at = (seconds: number): string => totpCodeAt(secret, totpPeriodAt(seconds * 1000));
   assert.deepEqual([at(59), at(1111111109), at(2000000000)], ["287082", "081804", "279037"]);
@@ -52,7 +52,7 @@ test("codes are those of RFC 6238, and a secret survives its spelling for people
   assert.deepEqual(Buffer.from(fromBase32(toBase32(secret)) ?? []), secret);
 });
 
-test("the password alone no longer signs in; a code does, once; a recovery code, too", async () => {
+test("with two-factor sign-in a password alone fails, and each code or recovery code works once", async () => {
   await using it = await startTestApi();
   const endpoint = await signInBrowser(it, "ann", ["administrator"]);
   const { secret, recovery } = await enableSecondFactor(endpoint);
@@ -67,14 +67,14 @@ test("the password alone no longer signs in; a code does, once; a recovery code,
   assert.equal((await requestApi(endpoint, "GET", "/api/v1/me/second-factor")).json.recovery, 7);
 });
 
-test("codes cannot be guessed: five wrong ones lock, also with the right password between them", async () => {
+test("five wrong one-time codes cause a lockout, even with correct passwords in between", async () => {
   await using it = await startTestApi();
   await enableSecondFactor(await signInBrowser(it, "ann", ["administrator"]));
   for (let wrong = 0; wrong < 5; wrong++) assert.equal((await signIn(it, "abcdef")).json.code, "code-wrong");
   assert.equal((await signIn(it, "abcdef")).json.code, "locked");
 });
 
-test("another app needs a code of the present one; an administrator takes a lost one away", async () => {
+test("replacing an authenticator app needs a current code, and an administrator can remove a lost one", async () => {
   await using it = await startTestApi();
   const endpoint = await signInBrowser(it, "ann", ["administrator"]);
   const { recovery } = await enableSecondFactor(endpoint);
@@ -102,7 +102,7 @@ test("another app needs a code of the present one; an administrator takes a lost
   assert.equal((await signIn(it)).status, 200);
 });
 
-test("where the settings ask for it, a role is worth nothing before the second factor is set", async () => {
+test("if two-factor sign-in is required, a role grants nothing until it is set up", async () => {
   await using it = await startTestApi((box) => Object.assign(box.deps, { asksSecondFactor: true }));
   const endpoint = await signInBrowser(it, "ann", ["administrator"]);
   assert.equal((await requestApi(endpoint, "GET", "/api/v1/users")).status, 403);
@@ -112,7 +112,7 @@ test("where the settings ask for it, a role is worth nothing before the second f
   assert.equal((await requestApi(endpoint, "GET", "/api/v1/users")).status, 200);
 });
 
-test("a large amount at a page left open asks again who is there; a program is not asked", async () => {
+test("a large amount needs re-authentication in an old browser session, but not from an API client", async () => {
   const clock = new ManualClock();
   await using it = await startTestApi(undefined, fakeBox(clock));
   const endpoint = await signInBrowser(it, "ann", ["administrator"]);
@@ -138,7 +138,7 @@ test("a large amount at a page left open asks again who is there; a program is n
   assert.equal((await pay(500_100)).status, 200);
 });
 
-test("the first factor, and taking one away from somebody else, ask again who is there; nobody takes away their own without a code", async () => {
+test("adding or resetting a second factor needs re-authentication, and removing one's own needs a code", async () => {
   const clock = new ManualClock(Date.now());
   await using it = await startTestApi(undefined, fakeBox(clock));
   const endpoint = await signInBrowser(it, "ben", ["administrator"]);

@@ -25,7 +25,7 @@ async function startWithService(t: TestContext, settings: object = {}) {
   return { it: here.it, socket: here.it.socket, signIn };
 }
 
-test("a second account with the same name is refused until an administrator unlinks the person", async (t) => {
+test("a second single sign-on account with the same name is refused until the user is unlinked", async (t) => {
   const { socket, signIn } = await startWithService(t);
   const first = await signIn("1");
   assert.equal(await first.status("/me"), 200);
@@ -38,7 +38,7 @@ test("a second account with the same name is refused until an administrator unli
   assert.equal((await signIn("1")).outcome, "provider-other-account");
 });
 
-test("erasure removes a person's bindings", async (t) => {
+test("erasure removes a person's links to single sign-on accounts", async (t) => {
   const { it, socket, signIn } = await startWithService(t);
   await signIn("1");
   const { id } = await must(socket, "DELETE /users/amelie");
@@ -56,7 +56,7 @@ test("erasure removes a person's bindings", async (t) => {
   assert.equal(it.box.deps.accounting.query({ name: "user", id })?.subjects, undefined);
 });
 
-test("a service that is not trusted for operators signs in nobody with a role", async (t) => {
+test("a sign-in service not trusted for operators cannot sign in anybody with a role", async (t) => {
   const { socket, signIn } = await startWithService(t, { forOperators: false });
   const earlier = await signIn("1");
   await must(socket, "PATCH /users/amelie", { roles: ["administrator"] });
@@ -66,7 +66,7 @@ test("a service that is not trusted for operators signs in nobody with a role", 
   assert.equal(await (await signIn("1")).status("/users"), 200);
 });
 
-test("a service of which nobody has said either signs in operators, with a finding", async (t) => {
+test("a sign-in service with no trust setting still signs in operators, with a warning", async (t) => {
   const { socket, signIn } = await startWithService(t);
   await must(socket, "PUT /sign-in-services/sso", { title: "School" });
   await must(socket, "PATCH /users/amelie", { roles: ["administrator"] });
@@ -78,7 +78,7 @@ test("a service of which nobody has said either signs in operators, with a findi
   assert.equal(await hasFinding(), false);
 });
 
-test("a mail address from a key opens no later role until an administrator saves it again", async (t) => {
+test("a mail address set by an API key unlocks no later role until an administrator saves it again", async (t) => {
   const { it, socket, signIn } = await startWithService(t, {
     finds: "email",
     attribute: "email",
@@ -94,7 +94,7 @@ test("a mail address from a key opens no later role until an administrator saves
   assert.equal(await (await signIn("2")).status("/users"), 200);
 });
 
-test("a mail address from a key does not open a delegation that its owner gets later", async (t) => {
+test("a mail address set by an API key does not unlock a delegation received later", async (t) => {
   const { it, socket, signIn } = await startWithService(t, { finds: "email", attribute: "email" });
   const { token } = await must(socket, "POST /api-keys", { name: "intranet", scopes: ["people"] });
   const { id: user } = await must({ url: it.api.addresses.http, token }, "PATCH /users/amelie", { email });

@@ -36,7 +36,7 @@ test("CAS: a ticket signs its person in, once; the server's log-out ends the ses
   assert.equal((await visitor.ask("GET", "/api/v1/me")).status, 401);
 });
 
-test("whoever sends the service's page to somebody else gets no session of theirs", async (t) => {
+test("a single sign-on link forwarded to another person gives the sender no session", async (t) => {
   await using here = await setUp();
   const cas = await startCasServer({ amelie: {} });
   t.after(() => cas.close());
@@ -61,7 +61,7 @@ test("CAS: signing out of the box leads to the server's own log-out", async (t) 
   assert.equal(out.json.next, `${cas.address}/logout?service=${encodeURIComponent(`${visitor.origin}/`)}`);
 });
 
-test("CAS: a made-up ticket, a late answer, another's state and a service that is off are refused", async (t) => {
+test("CAS: a forged ticket, a late response, a foreign state and a disabled service are refused", async (t) => {
   await using here = await setUp();
   const cas = await startCasServer({ amelie: {} });
   t.after(() => cas.close());
@@ -101,7 +101,7 @@ test("CAS: a made-up ticket, a late answer, another's state and a service that i
   assert.equal((await visitor.leave("cas")).hash, "#sign-in=provider-off");
 });
 
-test("somebody whom the service knows and the box does not is told so, or gets an account where the service may add people", async (t) => {
+test("an unknown single sign-on user is refused, or gets an account if the service may create users", async (t) => {
   await using here = await setUp();
   const cas = await startCasServer({ chloe: { displayName: "Chloé Petit", mail: "chloe@school.example" } });
   t.after(() => cas.close());
@@ -116,7 +116,7 @@ test("somebody whom the service knows and the box does not is told so, or gets a
   assert.equal((await enter(visitor)).json.name, "Chloé Petit");
 });
 
-test("a login that several people have, a former one and that of a closed person sign nobody in", async (t) => {
+test("single sign-on refuses ambiguous logins, former logins and closed accounts", async (t) => {
   await using here = await setUp();
   const cas = await startCasServer({ amelie: {}, bruno: {}, chloe: {} });
   t.after(() => cas.close());
@@ -152,7 +152,7 @@ test("a login that several people have, a former one and that of a closed person
     assert.equal(await outcome(login), "provider-unknown-person", login);
 });
 
-test("a service that is removed ends its sessions, and its answers open none", async (t) => {
+test("removing a sign-in service ends its sessions and rejects its responses", async (t) => {
   await using here = await setUp();
   const cas = await startCasServer({ amelie: {}, bruno: {} });
   t.after(() => cas.close());
@@ -167,7 +167,7 @@ test("a service that is removed ends its sessions, and its answers open none", a
   assert.equal((await enter(bruno)).json.code, "provider-off");
 });
 
-test("OpenID Connect: a mail address counts only where the provider says that it is proven", async (t) => {
+test("OpenID Connect: a mail address is used only if the provider marks it as verified", async (t) => {
   await using here = await setUp();
   const email = "amelie@school.example";
   const oidc = await startOidcProvider({ "1": { email }, "2": { email, email_verified: "true" } });
@@ -223,7 +223,7 @@ test("OpenID Connect: a code signs its person in; forged, foreign and replayed t
   assert.equal(await visitor.back(new URL(`${answer}`)), "sign-in-over");
 });
 
-test("SAML: a signed answer signs its person in; unsigned, changed, late and foreign ones do not", async (t) => {
+test("SAML: a signed response signs the user in, but unsigned, altered, late and foreign ones do not", async (t) => {
   await using here = await setUp();
   const saml = await startSamlProvider({ amelie: { mail: "amelie@school.example" } });
   t.after(() => saml.close());
@@ -277,7 +277,7 @@ test("SAML: a signed answer signs its person in; unsigned, changed, late and for
   assert.match(described.text, /AssertionConsumerService/);
 });
 
-test("a trial shows an administrator what came back, and signs nobody in", async (t) => {
+test("testing a sign-in service shows its response to the administrator and signs nobody in", async (t) => {
   await using here = await setUp();
   const cas = await startCasServer({ bruno: { employeeType: "staff" } });
   t.after(() => cas.close());
@@ -313,7 +313,7 @@ test("a trial shows an administrator what came back, and signs nobody in", async
   assert.equal(entry.json.code, "sign-in-over");
 });
 
-test("settings with which nobody could sign in are refused; without a public name no service is offered", async () => {
+test("unusable single sign-on settings are refused, and no service is offered without a public host name", async () => {
   await using it = await startTestApi();
   const put = (body: object): Promise<ApiAnswer> =>
     requestApi(it.socket, "PUT", "/api/v1/sign-in-services/x", { body });
@@ -334,7 +334,7 @@ test("settings with which nobody could sign in are refused; without a public nam
   assert.deepEqual((await requestApi(it.socket, "GET", "/api/v1/sign-in-services")).json.services, []);
 });
 
-test("people are found by the mail address that a directory gives, and never by one that somebody chose for themselves", async (t) => {
+test("single sign-on matches users by their directory mail address, never by a self-chosen one", async (t) => {
   await using here = await setUp();
   const cas = await startCasServer({
     zoe: { mail: "zoe@school.example" },

@@ -11,7 +11,7 @@ const [ann, ben] = ["ann", "ben"] as UserId[] as [UserId, UserId];
 
 const sessionOf = (user: UserId) => ({ user, id: `session of ${user}` });
 
-test("a sign-in ends the binding of whoever used the address before, and an unknown address binds nobody", () => {
+test("a sign-in unlinks the previous user from an IP address, and an unknown address links nobody", () => {
   const signedInPeople = new SignedInPeople(new ManualClock());
   signedInPeople.seen("10.0.0.1", sessionOf(ann));
   signedInPeople.arrived("10.0.0.1", sessionOf(ann));
@@ -23,7 +23,7 @@ test("a sign-in ends the binding of whoever used the address before, and an unkn
   assert.equal(signedInPeople.at(unknownAddress), undefined);
 });
 
-test("an address is a person's while their page is open there, alone, and for five minutes after", () => {
+test("an IP address identifies its only portal user until five minutes after they close the page", () => {
   const clock = new ManualClock();
   const signedInPeople = new SignedInPeople(clock);
   assert.equal(signedInPeople.at("10.0.0.1")?.user, undefined);
@@ -44,7 +44,7 @@ test("an address is a person's while their page is open there, alone, and for fi
   assert.equal(signedInPeople.at("10.0.0.1")?.user, undefined);
 });
 
-test("ten thousand addresses are remembered, and the longest quiet one is forgotten first", () => {
+test("ten thousand signed-in IP addresses are remembered, and the least recently used goes first", () => {
   const signedInPeople = new SignedInPeople(new ManualClock());
   signedInPeople.seen("first", sessionOf(ann));
   signedInPeople.seen("second", sessionOf(ann));

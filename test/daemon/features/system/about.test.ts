@@ -6,7 +6,7 @@ import { listInstalledPackages } from "../../../../daemon/features/system/packag
 import own from "../../../../package.json" with { type: "json" };
 import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
-test("it says which Quoin runs, on what, and where its data lies", async () => {
+test("the about route returns the version, the platform and the data directory", async () => {
   await using it = await startTestApi();
   const { json } = await requestApi(it.web, "GET", "/api/v1/about");
   assert.deepEqual(
@@ -18,7 +18,7 @@ test("it says which Quoin runs, on what, and where its data lies", async () => {
   assert.equal("memoryBytes" in json, false);
 });
 
-test("a backup comes as its file, under a passphrase that is not guessed in a day", async () => {
+test("a backup downloads as a file and requires a strong passphrase", async () => {
   await using it = await startTestApi();
   const { text, headers } = await requestApi(it.web, "POST", "/api/v1/backup", {
     body: { passphrase: "correct horse" },
@@ -31,7 +31,7 @@ test("a backup comes as its file, under a passphrase that is not guessed in a da
   );
 });
 
-test("packages are what npm installed for the box and its pages, each once with its licence, and no tool", async () => {
+test("the package list shows each runtime npm package once with its licence, and no development tool", async () => {
   await using it = await startTestApi();
   const { json } = await requestApi(it.web, "GET", "/api/v1/about/packages");
   const packages: { name: string; version: string; license: string }[] = json.packages;

@@ -32,9 +32,9 @@ async function fetchFindings(
   return damage.map(({ sentence, remedy }) => `${sentence} ${remedy}`);
 }
 
-test("a whole box has none of them", async () => assert.deepEqual(await fetchFindings({}), []));
+test("a healthy box reports no damage", async () => assert.deepEqual(await fetchFindings({}), []));
 
-test("a damaged key is named, with the way to get it back", async () => {
+test("a damaged encryption key is reported with recovery instructions", async () => {
   const status = { damagedKeys: ["secrets/pepper.key"] };
   assert.match(
     (await fetchFindings({ status })).join(),
@@ -53,7 +53,7 @@ test("documents that cannot be decrypted are counted", async () => {
   );
 });
 
-test("a box with an older copy is found there and at the others", async () => {
+test("a box with an outdated replica is reported both locally and on the other boxes", async () => {
   assert.match(
     (await fetchFindings({ own: "copy" })).join(),
     /has stopped printing: its data is an old copy\. .* resume printing in the console of /,

@@ -19,7 +19,7 @@ const faultyConditions: readonly (readonly [string, Omit<DeviceCondition, "name"
   ...paymentFaultCodes.map((fault) => [`device-${fault}`, { state: "failed", fault, problem: "3" }] as const),
 ];
 
-test("each fault of a device has its sentence and its remedy, every hole filled", async () => {
+test("each device fault has a message and a remedy with no unfilled placeholder", async () => {
   await using it = await startTestApi((box) => {
     box.status = {
       devices: [

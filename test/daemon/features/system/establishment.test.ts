@@ -17,7 +17,7 @@ const path = "/api/v1/establishment";
 const drawPlain = (width: number, height: number, shade = 80): Buffer =>
   Buffer.from(encodePng(new Uint8Array(width * height * 4).fill(shade), width, height));
 
-test("anybody reads the name and the logo; a change keeps, replaces or removes the logo", async () => {
+test("the establishment's name and logo are public, and the logo can be kept, replaced or removed", async () => {
   await using it = await startTestApi();
   const anybody = { url: it.api.addresses.http };
   const put = async (body: object) => (await requestApi(it.web, "PUT", path, { body })).json;
@@ -42,7 +42,7 @@ test("anybody reads the name and the logo; a change keeps, replaces or removes t
   assert.equal(accounting.query({ name: "issuer", box, at: 0 }), "Lycée Curie");
 });
 
-test("a cluster in which an older box runs keeps working without a name", async () => {
+test("a cluster with an older box keeps working without an establishment name", async () => {
   await using it = await startTestApi();
   Object.assign(it.box.world.records.get(keys.meta)?.value ?? assert.fail(), { level: 2 });
   const { json } = await requestApi(it.web, "PUT", path, { body: { name: "Lycée Ampère" } });
@@ -50,7 +50,7 @@ test("a cluster in which an older box runs keeps working without a name", async 
   assert.deepEqual((await requestApi(it.web, "GET", path)).json, { version: 0 });
 });
 
-test("a logo is shrunk until it fits, and what is no usable PNG is refused", () => {
+test("a logo is scaled down to fit, and an invalid PNG is refused", () => {
   const photo = buildLogo(Buffer.from(encodePng(randomBytes(640 * 480 * 4), 640, 480)));
   assert.ok(!isRefusal(photo));
   const png = Buffer.from(photo.png, "base64");

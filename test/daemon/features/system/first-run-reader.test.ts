@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 
-test("a reader that a driver knows gets a terminal beside the first printer; something that only seems to be one does not", async () => {
+test("during first run, only a recognised card reader gets a terminal at the first printer", async () => {
   await using it = await startFurnishedApi();
   const { deps } = it.box;
   const plugged: Awaited<ReturnType<typeof deps.terminals.unused>>[number][] = [

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { openFirstRun } from "../../../../daemon/features/system/first-run.ts";
 
-test("it begins with the claim, goes on where it was after a restart, and ends for good", async (t) => {
+test("the setup assistant starts with the first administrator, resumes after a restart and ends for good", async (t) => {
   const data = await mkdtemp(join(tmpdir(), "quoin-first-run-"));
   t.after(() => rm(data, { recursive: true, force: true }));
   const open = () => openFirstRun(data);
@@ -27,7 +27,7 @@ test("it begins with the claim, goes on where it was after a restart, and ends f
   assert.equal((await open()).state(), undefined, "a damaged note asks for no first run");
 });
 
-test("it forgets the person whom it created once they are erased", async (t) => {
+test("the setup assistant forgets the user that it created once they are erased", async (t) => {
   const data = await mkdtemp(join(tmpdir(), "quoin-first-run-"));
   t.after(() => rm(data, { recursive: true, force: true }));
   const run = await openFirstRun(data);

@@ -64,7 +64,7 @@ async function countShort(it: ServedBox): Promise<Endpoint> {
   return cashier;
 }
 
-test("each role gets the tasks that it may act on, the worst first", async () => {
+test("each role sees the home page tasks that it may act on, most severe first", async () => {
   await using it = await startFurnishedApi();
   askForRefund(it, addPerson(it, "lea", "maths"));
   const cashier = await countShort(it);
@@ -86,7 +86,7 @@ test("each role gets the tasks that it may act on, the worst first", async () =>
   assert.ok(!codes.includes("printer-stopped"), "the jam has one line only");
 });
 
-test("a site's administrator gets nothing of another site", async () => {
+test("a site's administrator sees no tasks of another site", async () => {
   await using it = await startFurnishedApi();
   askForRefund(it, addPerson(it, "lea", "maths"));
   askForRefund(it, addPerson(it, "tom", "letters", "paris"));
@@ -101,7 +101,7 @@ test("a site's administrator gets nothing of another site", async () => {
   );
 });
 
-test("a jam counts the documents that wait for that printer, and leaves when it is cleared", async () => {
+test("a jam's home page task counts the waiting jobs, and disappears when the jam is cleared", async () => {
   await using it = await startFurnishedApi();
   const technician = await signInBrowser(it, "nina", ["technician"]);
   const user = addPerson(it, "lea", "maths");
@@ -115,7 +115,7 @@ test("a jam counts the documents that wait for that printer, and leaves when it 
   assert.deepEqual(await listTasks(technician, "printer"), []);
 });
 
-test("a shortage leaves once an administrator explains it, which the cashier may not", async () => {
+test("a till shortage stays a task until an administrator, not the cashier, explains it", async () => {
   await using it = await startFurnishedApi();
   const cashier = await countShort(it);
   const administrator = await signInBrowser(it, "odile", ["administrator"]);
@@ -134,7 +134,7 @@ test("a shortage leaves once an administrator explains it, which the cashier may
   assert.deepEqual(reasons, ["Wrong change"]);
 });
 
-test("a department without any means to pay is a task, but one empty account in it is not", async () => {
+test("the home page flags a department with no way to pay, but not a single empty account", async () => {
   await using it = await startFurnishedApi();
   for (const login of ["lea", "tom"]) addPerson(it, login, "Vie scolaire");
   const administrator = await signInBrowser(it, "odile", ["administrator"]);
@@ -146,7 +146,7 @@ test("a department without any means to pay is a task, but one empty account in 
   assert.deepEqual(await listTasks(administrator, "blocked"), []);
 });
 
-test("with 500 printers down, the lists stay short and the page is told not to follow every change", async () => {
+test("with 500 printers down, the home page's lists stay short and its live updates are reduced", async () => {
   await using it = await startFurnishedApi();
   for (let n = 0; n < 500; n++) {
     const name = `p${n}`;

@@ -25,7 +25,7 @@ const nearbyPrinters = [
   { name: "socket://192.0.2.10:9100", uri: "socket://192.0.2.10:9100", model: "" },
 ];
 
-test("a found printer has a free name fit for addresses, or the name it has; this box's own queues are none", async () => {
+test("printer discovery suggests unused URL-safe names, and omits the box's own queues", async () => {
   await using it = await startTestApi();
   Object.assign(it.box.deps, {
     discovery: {
@@ -73,7 +73,7 @@ test("a found printer has a free name fit for addresses, or the name it has; thi
   assert.match(wrong.json.detail, /neither a machine's name nor its address/);
 });
 
-test("what was heard at an address instead of a printer is told in words", async () => {
+test("probing an address that is not a printer describes what answered", async () => {
   await using it = await startTestApi();
   const hears = (troubles: readonly string[]) =>
     Object.assign(it.box.deps, {
@@ -98,14 +98,14 @@ test("what was heard at an address instead of a printer is told in words", async
   assert.match(refused.json.detail, /it needs its maker's driver\. Add it to CUPS/);
 });
 
-test("names out of what people write", () => {
+test("free text is turned into a valid printer name", () => {
   assert.equal(suggestUnusedName("Salle des Profs, 1er étage", new Set()), "salle-des-profs-1er-etage");
   assert.equal(suggestUnusedName("Hall", new Set(["hall", "hall-2"])), "hall-3");
   assert.equal(suggestUnusedName("打印机", new Set()), "printer");
   assert.match(suggestUnusedName(`a${"-".repeat(80)}b`, new Set()), /^a-b$/);
 });
 
-test("the network is shown and tried; a time server's distance is told with the side it is on", async () => {
+test("the network routes show and test the settings, and say if the clock is ahead or behind", async () => {
   await using it = await startTestApi();
   const network = (await requestApi(it.web, "GET", "/api/v1/network")).json;
   assert.deepEqual(
@@ -123,7 +123,7 @@ test("the network is shown and tried; a time server's distance is told with the 
   assert.match(change.json.detail, /in this machine's own system/);
 });
 
-test("a clock nobody vouched for is found, and every answer names the zone of the place", async () => {
+test("an unverified clock raises a warning, and every response gives the site's time zone", async () => {
   await using it = await startTestApi();
   it.box.status = { clock: { trusted: false, why: "stepped", byMs: 86_400_000 } };
   const findings = await requestApi(it.web, "GET", "/api/v1/findings");

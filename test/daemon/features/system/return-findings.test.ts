@@ -5,7 +5,7 @@ import { type ShutOutReason, shutOutReasons } from "../../../../daemon/domain/of
 import type { FindingView } from "../../../../daemon/features/system/routes/status.ts";
 import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
-test("each reason for which a box is shut out is a finding with a remedy, and is in the status and the banner", async () => {
+test("each reason why a box cannot rejoin appears with a remedy in warnings, status and banner", async () => {
   let why: ShutOutReason = "expired";
   await using it = await startTestApi((box) => {
     Object.assign(box.deps, {

@@ -40,7 +40,7 @@ async function setUp(t: TestContext) {
   return { file: join(data, "secrets/setup-code"), open, claim, world };
 }
 
-test("a new box has a code, the same after a restart, in a file of the owner's", async (t) => {
+test("a new box keeps its setup code in an owner-only file across restarts", async (t) => {
   const { file, open } = await setUp(t);
   const first = (await open()).code();
   assert.match(first ?? "", /^[A-Z0-9]{5}-[A-Z0-9]{5}$/);
@@ -51,7 +51,7 @@ test("a new box has a code, the same after a restart, in a file of the owner's",
   assert.notEqual((await open()).code(), first, "a damaged file is made anew");
 });
 
-test("the code is taken as people type it; a wrong one is told, and the twenty-first must wait", async (t) => {
+test("the setup code is accepted as people type it, and throttled after twenty wrong tries", async (t) => {
   const { open } = await setUp(t);
   const setup = await open();
   const code = setup.code() ?? "";
@@ -68,7 +68,7 @@ test("the code is taken as people type it; a wrong one is told, and the twenty-f
   assert.equal((await (await open()).check(code, "192.0.2.10"))?.refused, "locked", "a hundred in all");
 });
 
-test("an administrator made by command is one, too: the code opens the box to nobody else", async (t) => {
+test("creating an administrator by command disables the setup code", async (t) => {
   const { open, claim, world } = await setUp(t);
   const setup = await open();
   const code = setup.code() ?? "";
@@ -87,7 +87,7 @@ test("an administrator made by command is one, too: the code opens the box to no
   assert.deepEqual(claim("mallory"), { refused: "already-claimed" });
 });
 
-test("claimed once: the second is refused, the code is gone, and stays gone", async (t) => {
+test("the setup code works once and is then deleted for good", async (t) => {
   const { file, open, claim, world } = await setUp(t);
   const setup = await open();
   const code = setup.code() ?? "";
@@ -113,7 +113,7 @@ test("claimed once: the second is refused, the code is gone, and stays gone", as
   );
 });
 
-test("whoever claims a new box is its administrator when they sign in with that password", async (t) => {
+test("whoever enters the setup code becomes administrator with the password that they chose", async (t) => {
   const { claim, world } = await setUp(t);
   claim("ann");
   const ann = world.get("/q/user/u-ann") as User;

@@ -9,7 +9,7 @@ import { box } from "../../state/world.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 
-test("notifications are shown as they are in force, and a box that does not vote refuses to change them", async () => {
+test("a non-voting box shows the cluster's notification settings but refuses to change them", async () => {
   const { deps, world } = fakeBox();
   const shown = async () => {
     const { settings } = (await settingsHandlers["GET /api/v1/settings"](deps, {

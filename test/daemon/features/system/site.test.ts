@@ -15,7 +15,7 @@ import {
 const data = mkdtempSync(join(tmpdir(), "quoin-site-"));
 after(() => rmSync(data, { recursive: true }));
 
-test("a box that only its own machine reaches never searches the network; one open door is enough to", async () => {
+test("a box searches the network for printers only if it listens on more than loopback", async () => {
   const { config } = await readSettings({ data, flags: {}, judge: () => [] });
   const own = { host: "127.0.0.1", port: 0 };
   const open = { host: "0.0.0.0", port: 0 };

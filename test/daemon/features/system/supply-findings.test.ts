@@ -28,7 +28,7 @@ async function fetchFindings(condition: FakeCondition, language = "en") {
   return { found, stopped, supplies: view.json.supplies };
 }
 
-test("low toner is advice, none is a need, and both name what to buy", async () => {
+test("low toner gives a notice and empty toner an urgent warning, both naming the cartridge", async () => {
   const supplies = [
     { name: "Black", level: 64, colors: ["#000000"] },
     { name: "Yellow", level: 7, low: true, colors: ["#ffff00"] },
@@ -46,7 +46,7 @@ test("low toner is advice, none is a need, and both name what to buy", async () 
   assert.match(empty.found.sentence, /à remplacer bientôt, Noir \(reste 0\s%\)\.$/);
 });
 
-test("a printer that tells no level is believed when it says that its toner is low; one that tells nothing is left alone", async () => {
+test("a printer's low-toner flag raises a warning even if it reports no level", async () => {
   const low = await fetchFindings({ ...idle, reasons: ["toner-low-report"] });
   assert.match(low.found.sentence, /replace soon, the toner is low\.$/);
   assert.equal(
@@ -60,7 +60,7 @@ test("a printer that tells no level is believed when it says that its toner is l
   );
 });
 
-test("why it stopped is told in words, without the keywords a printer adds for programs", async () => {
+test("a printer's stop reason is shown in plain words, without protocol keywords", async () => {
   const jam = await fetchFindings(
     { ...idle, state: "stopped", reasons: ["media-jam-error", "printer-stopped", "resources-are-not-ready"] },
     "fr",
@@ -70,7 +70,7 @@ test("why it stopped is told in words, without the keywords a printer adds for p
   assert.match(odd.stopped.sentence, /fuser-over-temp/, "better than nothing");
 });
 
-test("a name out of a printer is words, whatever it looks like", async () => {
+test("a name reported by a printer is shown as plain text, whatever it contains", async () => {
   const name = "<img src=x onerror=alert(1)> {name}";
   const { found, supplies } = await fetchFindings({
     ...idle,

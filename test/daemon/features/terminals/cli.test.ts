@@ -47,7 +47,7 @@ function onTerminal(command: string): {
   };
 }
 
-test("keys go to the pad, c types a card, changes from elsewhere appear by themselves, q leaves the terminal as it was", async () => {
+test("`quoin terminal` forwards keys and cards, shows live changes and restores the tty on exit", async () => {
   await using it = await startTestApi();
   await requestApi(it.socket, "PUT", "/api/v1/printers/hall", { body: { uri: "folder:/srv/hall" } });
   await requestApi(it.socket, "PUT", "/api/v1/terminals/door", { body: { printers: ["hall"] } });
@@ -71,7 +71,7 @@ test("keys go to the pad, c types a card, changes from elsewhere appear by thems
   assert.equal(await screen.end, 0);
 });
 
-test("a box that goes away ends the terminal with a sentence and 3", async () => {
+test("`quoin terminal` prints a message and exits with 3 when the box stops", async () => {
   await using it = await startTestApi();
   await requestApi(it.socket, "PUT", "/api/v1/printers/hall", { body: { uri: "folder:/srv/hall" } });
   await requestApi(it.socket, "PUT", "/api/v1/terminals/door", { body: { printers: ["hall"] } });

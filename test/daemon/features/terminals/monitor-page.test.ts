@@ -11,7 +11,7 @@ const fingerprint = `Your browser will show a warning. The box's fingerprint: ${
 const page = { lines: ["Quoin", "", sentence, "", fingerprint], link };
 const rowsOf = (text: string): readonly string[] => text.replaceAll(/\u001b\[\d*[A-Za-z]/g, "").split("\r\n");
 
-test("a new box's page fits every monitor, with its code in one piece, and with a QR code where there is room", () => {
+test("a new box's setup screen fits every monitor, with an unbroken code and a QR code if there is room", () => {
   for (const [columns, rows, hasRoom] of [
     [120, 33, true],
     [80, 25, true],
@@ -28,7 +28,7 @@ test("a new box's page fits every monitor, with its code in one piece, and with 
   }
 });
 
-test("the addresses are in the last row", () => {
+test("the box's monitor shows its addresses in the last row", () => {
   const shown = rowsOf(
     renderMonitorPage(
       { lines: ["Show your card", "or type a code"], foot: "https://10.1.2.3" },
@@ -38,7 +38,7 @@ test("the addresses are in the last row", () => {
   assert.deepEqual([shown.length, shown.at(-1)?.trim()], [25, "https://10.1.2.3"]);
 });
 
-test("a terminal's lines of 80 letters keep their rows on a narrower monitor, in letters that its font has", () => {
+test("80-column terminal lines keep their rows on a narrower monitor, using only its font's characters", () => {
   const lines = [`${"Quoin".padEnd(59)}Amélie · Credit €5.00`, "─".repeat(80), "À bientôt…"];
   const shown = rowsOf(renderMonitorPage({ lines }, { columns: 64, rows: 3 })).map((row) => row.trim());
   assert.deepEqual(shown, [`${"Quoin".padEnd(36)}Amélie · Credit EUR 5.00`, "─".repeat(60), "A bientôt..."]);

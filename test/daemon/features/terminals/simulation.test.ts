@@ -10,7 +10,7 @@ const routes = [
   ["GET", "/api/v1/kiosk/simulation/sides/1", undefined],
 ] as const;
 
-test("without simulated devices each route refuses and names the setting", async () => {
+test("simulation routes refuse and name the setting when simulated devices are off", async () => {
   await using it = await startFurnishedApi();
   const screen = await bindScreen(it, "hall");
   for (const [method, path, body] of routes) {
@@ -20,7 +20,7 @@ test("without simulated devices each route refuses and names the setting", async
   }
 });
 
-test("with them a hand is laid on a printer beside that screen, and on no other", async () => {
+test("a screen can simulate events only on its own printers", async () => {
   await using it = await startFurnishedApi();
   const hindered: unknown[] = [];
   const simulation: Simulation = {

@@ -9,7 +9,7 @@ import { signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 
-test("an operator sees others' documents after a PIN or password, not by a card alone, nor without the factor that is asked for", async () => {
+test("an operator needs a PIN or password, and any required second factor, to see others' jobs at a terminal", async () => {
   await using it = await startFurnishedApi();
   await signInBrowser(it, "odile", ["operator"]);
   const { accounting, clock } = it.box.deps;

@@ -34,7 +34,7 @@ const post = (endpoint: Endpoint, path: string, body: object): Promise<ApiAnswer
     headers: { "idempotency-key": `till-test-${++key}` },
   });
 
-test("a cashier finds people by card and name, takes money, hands out receipts, undoes one and counts", async () => {
+test("a cashier finds users, takes payments, issues receipts, reverses one and counts the till", async () => {
   await using server = await startSmtpServer();
   await using it = await startFurnishedApi();
   it.box.config.mail = mailSettings(server.port, { sender: "desk@school.example" });
@@ -82,7 +82,7 @@ test("a cashier finds people by card and name, takes money, hands out receipts, 
   );
 });
 
-test("a receipt that is no longer among the last ones is found by its number, and says that it was taken back", async () => {
+test("an old till receipt is found by its number and shows that it was reversed", async () => {
   await using it = await startFurnishedApi();
   await requestApi(it.socket, "PUT", "/api/v1/tills/desk", { body: {} });
   await post(it.socket, "tills/desk/opening", { float: 0 });
@@ -97,7 +97,7 @@ test("a receipt that is no longer among the last ones is found by its number, an
   assert.equal((await find("desk-99")).status, 404);
 });
 
-test("vouchers are made, printed on sheets, redeemed once, and taken over from another program's list", async () => {
+test("vouchers are created, printed, redeemed once and imported from another product", async () => {
   await using it = await startFurnishedApi();
   const made = await post(it.socket, "vouchers", { title: "Cœur", amount: 50_000, count: 20 });
   assert.equal(made.status, 200, made.text);
@@ -131,7 +131,7 @@ test("vouchers are made, printed on sheets, redeemed once, and taken over from a
   assert.equal((await post(ann, "me/vouchers", { code: "P0409-1945-4833-5750-4452" })).json.amount, 50_000);
 });
 
-test("a till and a voucher by commands alone", async () => {
+test("a till and a voucher can be used from the command line alone", async () => {
   await using it = await startTestApi();
   const quoin = async (
     ...args: string[]
@@ -160,7 +160,7 @@ test("a till and a voucher by commands alone", async () => {
 
 const hasPython = spawnSync("python3", ["--version"]).status === 0;
 
-test("the archive of a year verifies without Quoin, and not once a row was changed", {
+test("a year's archive can be verified without Quoin, and fails if a row was changed", {
   skip: !hasPython,
 }, async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "quoin-archive-"));

@@ -10,7 +10,7 @@ import { signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 import { ask, must, startWithTwoAdministrators } from "../../http/safeguards-fixture.ts";
 import { beforeUpgrade } from "../../state/counted-jobs.ts";
 
-test("a sold voucher is a payment with VAT, an offered one a grant, and an earlier sale is carried over", async () => {
+test("a voucher is booked as a payment with VAT, a grant or a carry-over, depending on its origin", async () => {
   await using it = await startFurnishedApi();
   const { world, deps } = it.box;
   world.must({
@@ -50,7 +50,7 @@ test("a sold voucher is a payment with VAT, an offered one a grant, and an earli
   );
 });
 
-test("a large offered voucher is redeemed without a fresh proof or a second approval", async () => {
+test("redeeming a large free voucher needs neither re-authentication nor approval", async () => {
   await using site = await startWithTwoAdministrators();
   const { it } = site;
   const ann = await signInBrowser(it, "ann");

@@ -23,7 +23,7 @@ async function read(lines: readonly string[], choices: Partial<VoucherChoices> =
   };
 }
 
-test("columns are known by their heads: a running number is no value, a day of issue no end", async () => {
+test("the voucher import does not mistake a serial number for a value, or an issue date for an expiry", async () => {
   const { cards, refused } = await read([
     "Cards of the library",
     "No;Batch;Created;Card Number;Value;Valid till;Status",
@@ -57,7 +57,7 @@ test("columns are known by their heads: a running number is no value, a day of i
   );
 });
 
-test("a card that stands twice counts once, and not at all where its rows disagree", async () => {
+test("a voucher listed twice is imported once, or not at all if its rows disagree", async () => {
   const lines = [
     "code;value",
     `${code(1)};5`,
@@ -71,7 +71,7 @@ test("a card that stands twice counts once, and not at all where its rows disagr
   });
 });
 
-test("day and month are ordered by the list itself or by a person, and never by chance", async () => {
+test("the voucher import infers the order of day and month from the list or asks, and never guesses", async () => {
   const unclear = ["code;value;expires", `${code(1)};5;03/04/2027`];
   assert.deepEqual((await read(unclear, { isFrench: true })).refused, ["2 either-day"]);
   assert.deepEqual((await read(unclear, { dates: "month-first" })).cards, ["5 2027-03-04"]);
@@ -91,7 +91,7 @@ test("day and month are ordered by the list itself or by a person, and never by 
   ]);
 });
 
-test("a list without heads is read only where it leaves no choice", async () => {
+test("a voucher list without headers is read only if it is unambiguous", async () => {
   assert.deepEqual((await read([`2027-12-31;${code(1)};5`])).cards, ["5 2027-12-31"]);
   const numbered = [1, 2, 3].map((n) => `${n};${code(n)};5`);
   assert.deepEqual(await read(numbered), {
@@ -103,7 +103,7 @@ test("a list without heads is read only where it leaves no choice", async () => 
   assert.deepEqual((await read([`${code(1)};5;2027-03-01;2027-12-31`])).refused, ["1 unclear-column"]);
 });
 
-test("the preview changes nothing; imported cards end each on its own day; a second import adds none", async () => {
+test("imported vouchers keep their own expiry dates, and a preview or second import adds none", async () => {
   const clock = new ManualClock(Date.UTC(2027, 0, 10, 12));
   await using it = await startTestApi(undefined, fakeBox(clock));
   const day = (days: number): string => new Date(clock.now() + days * 86_400_000).toISOString().slice(0, 10);

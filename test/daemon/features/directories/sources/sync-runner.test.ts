@@ -146,7 +146,7 @@ test("a user list uploaded by a program is synced automatically, exactly once", 
   assert.equal(accounting.query({ name: "run", source: school })?.run, 1, "it is the same file");
 });
 
-test("a list that comes empty, damaged or without logins closes nobody", async (t) => {
+test("a synced list that is empty, damaged or without logins closes no account", async (t) => {
   const { read, named } = await setUp(t);
   await read(rows(0, 5));
   for (const [list, problem] of [
@@ -161,7 +161,7 @@ test("a list that comes empty, damaged or without logins closes nobody", async (
   }
 });
 
-test("half a school is gone: they stay until an administrator says yes, and their credit stays for ever", async (t) => {
+test("if half the users vanish from a source, closing them needs confirmation and keeps their credit", async (t) => {
   const { read, named, accounting, runs } = await setUp(t);
   await read(rows(0, 200));
   const gone = named("p150");
@@ -191,7 +191,7 @@ test("half a school is gone: they stay until an administrator says yes, and thei
   assert.equal(accounting.query({ name: "user-credit", user: gone.id })?.balance, 50_000);
 });
 
-test("49 people fewer each hour are noticed at the second hour", async (t) => {
+test("the mass-departure guard catches 49 departures an hour by the second hour", async (t) => {
   const { read } = await setUp(t);
   await read(rows(0, 300));
   assert.equal((await read(rows(49, 300))).counts?.left, 49);
@@ -199,7 +199,7 @@ test("49 people fewer each hour are noticed at the second hour", async (t) => {
   assert.deepEqual([second.awaits, second.counts?.left], [49, 0]);
 });
 
-test("an activity that the source has no more is closed and keeps its name; it opens again with the first who has it", async (t) => {
+test("an activity dropped by the source is closed, and reopens when a user has it again", async (t) => {
   const { accounting, read } = await setUp(t);
   const list = (...activities: string[]): string =>
     [
@@ -234,7 +234,7 @@ test("an activity that the source has no more is closed and keeps its name; it o
   ]);
 });
 
-test("a list with other ids for the same logins brings no second school", async (t) => {
+test("a list with new ids for the same logins creates no duplicate users", async (t) => {
   const { read, accounting } = await setUp(t);
   await read(rows(0, 100));
   const moved = rows(0, 100).replaceAll(/;(\d+)$/gm, ";new$1");
@@ -256,7 +256,7 @@ test("of two sources that claim one card the first keeps it, and the second has 
   assert.equal(owner(), "bob");
 });
 
-test("what people typed stays text, and what cannot be used is told with its row", async (t) => {
+test("sync keeps typed values as text, and reports unusable ones with their row", async (t) => {
   const { read, named, runs } = await setUp(t);
   const list = [
     "Élèves de l'année;;;",
@@ -291,7 +291,7 @@ test("what people typed stays text, and what cannot be used is told with its row
   assert.equal(named("bob")?.cards.length, 1, "somebody with one wrong field prints all the same");
 });
 
-test("three directories have a paul each, and nobody has another's card", {
+test("the same login in three directories gives three users, each with their own card", {
   skip: needs("slapd", "openssl"),
 }, async (t) => {
   const { accounting, runs, ended } = await setUp(t);
@@ -336,7 +336,7 @@ test("three directories have a paul each, and nobody has another's card", {
   );
 });
 
-test("codes of a supann directory get the names of their entities, and keep those that an administrator gave", {
+test("SupAnn entity codes get their directory names, unless an administrator renamed them", {
   skip: needs("slapd", "openssl"),
 }, async (t) => {
   const { accounting, runs, ended } = await setUp(t);
@@ -371,7 +371,7 @@ test("codes of a supann directory get the names of their entities, and keep thos
   assert.deepEqual(await titles(), [[["HS4", "Sciences"]], [["student", "Students"]]]);
 });
 
-test("a list whose credit is offered gives grants, and names a debt instead of booking it", async (t) => {
+test("a list of free credit creates grants, and reports a debt instead of booking it", async (t) => {
   const { read, named, accounting } = await setUp(t);
   const options = { file: school, creditAs: "offered" };
   await accounting.execute({ name: "set-source", by, source: { name: school, kind: "list", options } });

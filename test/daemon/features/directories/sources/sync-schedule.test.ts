@@ -19,7 +19,7 @@ const run = (startedAt: number, more: Partial<SourceRun> = {}): SourceRun => ({
 });
 const nightly = { at: "02:00" };
 
-test("once a night, whichever minute it is looked at", () => {
+test("the nightly sync runs once, whenever the schedule is polled", () => {
   const night = Date.UTC(2026, 0, 15, 1, 0); // 02:00 in Paris
   assert.equal(dueRun(nightly, undefined, night, "Europe/Paris"), "full");
   assert.equal(dueRun(nightly, run(night - 24 * hour), night - 1, "Europe/Paris"), undefined);
@@ -32,7 +32,7 @@ test("once a night, whichever minute it is looked at", () => {
     );
 });
 
-test("what changed is asked for in between, where the server can tell", () => {
+test("incremental syncs run between nightly ones if the server supports them", () => {
   const at = Date.UTC(2026, 0, 15, 12);
   const hourly = { everyHours: 1 };
   assert.equal(dueRun(hourly, run(at - hour, { marker: "20260115110000Z" }), at, "UTC"), "changes");
@@ -40,7 +40,7 @@ test("what changed is asked for in between, where the server can tell", () => {
   assert.equal(dueRun(hourly, run(at - hour / 2), at, "UTC"), undefined);
 });
 
-test("a server that was away is left in peace for half an hour, and a run under way to itself", () => {
+test("no sync starts while one is running, or for half an hour after the server was unreachable", () => {
   const at = Date.UTC(2026, 0, 15, 12);
   const { fullAt: _none, ...failed } = run(at - 60_000, { problem: "silent" });
   assert.equal(dueRun(nightly, failed, at, "UTC"), undefined);

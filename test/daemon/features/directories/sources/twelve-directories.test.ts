@@ -33,7 +33,7 @@ const realmOf = (realm: string): Realm => ({
   ],
 });
 
-test("twelve directories fill one box, with a paul in two of them; one that answers empty closes nobody, and half a one waits for a yes", {
+test("twelve directories sync into one box, and an empty or halved one closes no account by itself", {
   skip: needs("slapd", "openssl"),
 }, async (t) => {
   const data = await mkdtemp(join(tmpdir(), "quoin-twelve-"));

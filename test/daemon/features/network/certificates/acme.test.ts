@@ -97,7 +97,7 @@ async function setUp(t: TestContext, validDays = 60, proxy?: SiteService) {
   };
 }
 
-test("ordered, in force, renewed at two thirds of its life; its secrets stand in no log and in no answer", {
+test("an ACME certificate is ordered, served and renewed, without leaking secrets", {
   skip,
 }, async (t) => {
   const it = await setUp(t);
@@ -135,7 +135,7 @@ test("ordered, in force, renewed at two thirds of its life; its secrets stand in
   );
 });
 
-test("why there is none is told, tried again ever more rarely, and what is in force stays", {
+test("a failed ACME order is reported and retried with backoff, while the current certificate stays", {
   skip,
 }, async (t) => {
   const it = await setUp(t);
@@ -169,7 +169,9 @@ test("why there is none is told, tried again ever more rarely, and what is in fo
   await it.until(({ source, acme }) => source === "acme" && acme?.failures === 0);
 });
 
-test("ordered through the site's proxy, and only there; one that refuses is told", { skip }, async (t) => {
+test("ACME orders go only through the site's proxy, and a refusal by the proxy is reported", {
+  skip,
+}, async (t) => {
   const proxy = await startProxy();
   t.after(() => proxy.close());
   const it = await setUp(t, 60, proxy);

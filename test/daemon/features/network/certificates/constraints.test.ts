@@ -78,7 +78,7 @@ async function startListener(t: TestContext, data: string, names: string[], doma
   return { certificates, accepts, pem: () => certificates.authority()?.pem ?? assert.fail() };
 }
 
-test("whoever has the authority's key can sign the site's names and private addresses, and nothing else", {
+test("the box's CA can sign only the site's names and private addresses", {
   skip: needs("openssl", "certtool"),
 }, async (t) => {
   const data = await makeDirectory(t);
@@ -121,7 +121,7 @@ test("whoever has the authority's key can sign the site's names and private addr
   }
 });
 
-test("an authority without constraints gets them under its key and name; devices, pins and backups go on", async (t) => {
+test("adding name constraints to an existing CA breaks no device, pin or backup", async (t) => {
   const data = await makeDirectory(t);
   const files = new CertificateFiles(data);
   const old = await makeAuthority("Quoin AB12 (salle d'étude, 1)", identity);
@@ -143,7 +143,7 @@ test("an authority without constraints gets them under its key and name; devices
   assert.deepEqual(restarted.certificates.state(), certificates.state());
 });
 
-test("a name outside the constraints is announced; once it is set, devices keep every name that they knew", async (t) => {
+test("a host name outside the CA's constraints gives a warning, and existing names stay trusted", async (t) => {
   const data = await makeDirectory(t);
   const names: string[] = [];
   const { accepts, pem, certificates } = await startListener(t, data, names, ["it.school.example"]);
@@ -177,7 +177,7 @@ test("a name outside the constraints is announced; once it is set, devices keep 
   assert.deepEqual(await verdicts("a.it.school.example"), [true, true, true]);
 });
 
-test("a queue's announced host gets a certificate, and no other name that a client asks for", async (t) => {
+test("the box issues a certificate for a queue's advertised host, but not for any name a client asks for", async (t) => {
   const { accepts, pem, certificates } = await startListener(t, await makeDirectory(t), []);
   certificates.certifyQueueHosts(new Set(["quoin-ab12-0c5e77d1s.local"]));
   assert.ok(await accepts(pem(), "quoin-ab12-0c5e77d1s.local"));

@@ -108,7 +108,7 @@ async function setUp(t: TestContext, clock = new ManualClock(begin)): Promise<Fi
   });
 }
 
-test("curl trusts it by every name and address once it knows the authority, and openssl finds nothing to say", {
+test("curl and openssl accept the box's certificate for all its names and addresses, given its CA", {
   skip,
 }, async (t) => {
   const it = await setUp(t);
@@ -137,7 +137,7 @@ test("curl trusts it by every name and address once it knows the authority, and 
   assert.equal(new X509Certificate(it.certificates.tls?.cert ?? "").keyUsage?.join(), "1.3.6.1.5.5.7.3.1");
 });
 
-test("a new name, and age, make a new one under the running listener; the authority and what was trusted stay", {
+test("the box's certificate is reissued without a restart when a name is added or it gets old", {
   skip,
 }, async (t) => {
   const it = await setUp(t);
@@ -170,7 +170,9 @@ test("a new name, and age, make a new one under the running listener; the author
   await again.close();
 });
 
-test("a box that starts in 1970 is trusted once its clock is right", { skip }, async (t) => {
+test("a box that boots in 1970 serves a valid certificate once its clock is corrected", {
+  skip,
+}, async (t) => {
   const it = await setUp(t, new ManualClock(5_000));
   const { authority } = it.certificates.state();
   assert.ok(authority && authority.from < begin && authority.until > begin + 15 * 365 * day);
@@ -180,7 +182,7 @@ test("a box that starts in 1970 is trusted once its clock is right", { skip }, a
   assert.ok(inForce && inForce.from <= it.clock.now() && inForce.until > it.clock.now() + 300 * day);
 });
 
-test("one that was brought is shown for its names only; going back destroys it; a damaged one leaves the box its own", {
+test("an uploaded certificate serves only its names, and the box's own is used if it is removed or damaged", {
   skip,
 }, async (t) => {
   const it = await setUp(t);
@@ -224,7 +226,7 @@ test("one that was brought is shown for its names only; going back destroys it; 
   assert.equal(it.certificates.publicName, undefined);
 });
 
-test("a damaged authority keeps the box from starting, rather than have everybody trust another one in silence", {
+test("a damaged CA stops the box from starting instead of being silently replaced", {
   skip,
 }, async (t) => {
   const it = await setUp(t);

@@ -44,7 +44,7 @@ const subjects = (chain: string): string[] =>
     (pem) => /CN=(.*)/.exec(new X509Certificate(pem).subject)?.[1] ?? "",
   );
 
-test("PEM in any order: the chain is put in order, and what does not belong to it is left out", {
+test("an uploaded PEM chain is sorted, and unrelated certificates are dropped", {
   skip,
 }, async (t) => {
   const it = await createSchoolCa(t);
@@ -61,7 +61,9 @@ test("PEM in any order: the chain is put in order, and what does not belong to i
   assert.equal(alone.facts.end, "open", "the one who signed it is not here");
 });
 
-test("encrypted keys, DER and PFX of today and of old Windows, elliptic and RSA", { skip }, async (t) => {
+test("certificate upload accepts encrypted keys, DER and old or new PFX, with EC or RSA keys", {
+  skip,
+}, async (t) => {
   const it = await createSchoolCa(t);
   for (const [name, key] of [
     ["elliptic", undefined],
@@ -116,7 +118,7 @@ test("encrypted keys, DER and PFX of today and of old Windows, elliptic and RSA"
   }
 });
 
-test("what is wrong is said in a sentence", { skip }, async (t) => {
+test("each mistake in an uploaded certificate gets a specific error message", { skip }, async (t) => {
   const it = await createSchoolCa(t);
   await it.leaf(host, { names: [host] });
   await it.leaf("other", { names: [host] });

@@ -36,7 +36,7 @@ function verdictOn(run: () => Promise<void>): Promise<string> {
   });
 }
 
-test("a working system passes, also with a full disk; one with a broken converter or inspector fails", {
+test("the self-test passes on a full disk, but fails with a broken converter or inspector", {
   skip: needs("gs"),
 }, async (t) => {
   const inspection = inspectionFor(t);
@@ -55,7 +55,7 @@ test("a working system passes, also with a full disk; one with a broken converte
   await assert.rejects(runDocumentSelfTest(unconfinable, conversion), /application\/pdf was refused/);
 });
 
-test("the self-test begins unasked on trial only, and is repeated until it passes", async () => {
+test("the self-test starts automatically only after an update, and repeats until it passes", async () => {
   let runs = 0;
   let isBroken = true;
   const run = async (): Promise<void> => {

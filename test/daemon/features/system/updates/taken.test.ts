@@ -60,7 +60,7 @@ async function setUpAppliance(t: TestContext) {
   return { folder, bundle, directory, stateFile, parts, updates: openUpdates({ directory, ...parts }) };
 }
 
-test("an update that fits is kept for the installer, with the time it has to prove itself", async (t) => {
+test("a valid update is stored for the installer with its probation period", async (t) => {
   const { bundle, directory, updates } = await setUpAppliance(t);
   const newer = { version: "0.3.0", built: release.built + 60 };
   assert.deepEqual(await updates.take(chunks(bundle(newer))), newer);
@@ -86,13 +86,13 @@ test("unsigned, older and foreign updates are refused, and leave nothing behind"
   assert.equal(await server.running(), undefined);
 });
 
-test("while an update is tried, no other one is taken", async (t) => {
+test("no other update is accepted while one is on probation", async (t) => {
   const { bundle, stateFile, updates } = await setUpAppliance(t);
   await writeFile(stateFile, JSON.stringify({ state: "trying", at: 1 }));
   assert.deepEqual(await updates.take(chunks(bundle())), refuse("update-under-way"));
 });
 
-test("an order names a file of the daemon's folder, and a trial ends before the former version is too old", () => {
+test("an install request must name a file in the daemon's folder, and probation ends while rollback works", () => {
   const file = "/var/lib/quoin/updates/quoin.update";
   assert.deepEqual(parseUpdateRequest(JSON.stringify({ file, trialMinutes: 60 })), { file, trialMinutes: 8 });
   assert.deepEqual(parseUpdateRequest(JSON.stringify({ file })), { file, trialMinutes: 5 });
@@ -100,7 +100,7 @@ test("an order names a file of the daemon's folder, and a trial ends before the 
     assert.throws(() => parseUpdateRequest(JSON.stringify({ file: wrong })), /names no update/);
 });
 
-test("a stick's file is read as it is meant, or refused with what does not fit", () => {
+test("a USB stick's configuration file is parsed, or refused with its errors", () => {
   const parseStickPlan = (plan: unknown) => parseStickFile(JSON.stringify(plan) ?? "");
   const plan = parseStickPlan({
     settings: { language: "fr", "cluster.standIn": true },
@@ -122,7 +122,7 @@ test("a stick's file is read as it is meant, or refused with what does not fit",
     assert.equal(typeof parseStickPlan(wrong), "string", JSON.stringify(wrong));
 });
 
-test("every box has a turn every night, and a voter's is its own, far from the next voter's", () => {
+test("every box has a nightly update slot, and the voters' slots are far apart", () => {
   const minute = 60_000;
   for (const [count, voters] of [
     [2, 1],
@@ -162,14 +162,14 @@ test("every box has a turn every night, and a voter's is its own, far from the n
   }
 });
 
-test("boxes leave alone what runs, what is older and what did not work", () => {
+test("automatic updates skip the running version, older ones and those that failed", () => {
   const newer = { version: "0.2.0", built: release.built + 1 };
   assert.equal(isWorthTrying(newer, release, undefined), true);
   assert.equal(isWorthTrying(newer, release, { state: "went-back", at: 1, ...newer }), false);
   assert.equal(isWorthTrying(release, release, undefined), false);
 });
 
-test("the site's server brings an update at night, and is asked for no more than its beginning otherwise", async (t) => {
+test("the site's update server is checked at night, and an unneeded update is not downloaded in full", async (t) => {
   const { bundle, directory, updates } = await setUpAppliance(t);
   const newer = { version: "0.3.0", built: release.built + 60 };
   let offered = bundle(newer);
@@ -201,7 +201,7 @@ test("the site's server brings an update at night, and is asked for no more than
   assert.deepEqual(await orders(), []);
 });
 
-test("a stick sets the network of a new box and joins it; a claimed box takes its update only, and only once", async (t) => {
+test("a USB stick configures and joins a new box, but a configured box takes only its update, once", async (t) => {
   const { folder, bundle, directory, stateFile, updates } = await setUpAppliance(t);
   const stick = join(folder, "stick");
   const settings = join(folder, "network");

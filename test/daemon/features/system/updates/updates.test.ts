@@ -32,7 +32,7 @@ const header: BundleHeader = {
 };
 const running = { version: "0.2.0", built: 1_800_000_000, architecture: "x64" };
 
-test("a bundle opens under its key alone, and only as it was signed", () => {
+test("an update bundle is accepted only unaltered and with the right signing key", () => {
   const ours = generateKeyPairSync("ed25519");
   const theirs = generateKeyPairSync("ed25519");
   const signed = signUpdateHeader(header, ours.privateKey);
@@ -51,7 +51,7 @@ test("a bundle opens under its key alone, and only as it was signed", () => {
     assert.equal(openBundle(Buffer.from(other), [ours.publicKey]), "no-bundle");
 });
 
-test("an older release and one for another machine are refused, the same one is not", () => {
+test("an older update or one for other hardware is refused, but the same version is accepted", () => {
   assert.equal(findReleaseProblem(header, running), undefined);
   assert.equal(findReleaseProblem(header, { ...running, built: running.built + 1 }), "older");
   assert.equal(findReleaseProblem(header, { ...running, version: "0.10.0", built: 0 }), "older");
@@ -61,7 +61,7 @@ test("an older release and one for another machine are refused, the same one is 
   assert.equal(isOlderRelease({ version: "2.0.0", built: 1 }, { version: "1.9.9", built: 9 }), false);
 });
 
-test("a slot is tried once, and proven for good; other words of the loader stay", () => {
+test("a new boot slot is tried once and then confirmed, keeping the other boot loader variables", () => {
   const before = new Map([
     ["slot", "a"],
     ["arguments", "console=ttyS0"],
@@ -85,7 +85,7 @@ test("a slot is tried once, and proven for good; other words of the loader stay"
   assert.equal(parseRunningSlot("root=/dev/sda1 quoin.slot=abc"), undefined);
 });
 
-test("a system on trial must serve, have the data, prepare documents, and reach the printers that answered before", () => {
+test("an updated system must serve requests, hold the data, convert documents and reach its printers", () => {
   const answer = (printers: BoxStatusReport["printers"], rows = 7): BoxStatusReport => ({
     store: { breaches: [] },
     books: { rows },

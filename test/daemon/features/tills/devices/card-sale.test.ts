@@ -147,7 +147,7 @@ async function beginSale(sales: CardSales): Promise<UserId> {
   return sale.user.id;
 }
 
-test("a card costs its price, opens its own account, and the rest is its credit", async () => {
+test("a card bought at a dispenser gets its own account, with the change as credit", async () => {
   const terminal = new DispenserTerminal();
   const sales = terminal.start();
   assert.equal(sales.price, price);
@@ -176,7 +176,7 @@ for (const [what, refused, prepare] of [
   ["a card cannot be read", "card-unread", (terminal: DispenserTerminal) => void (terminal.reads = false)],
   ["its card is somebody's", "card-taken", (terminal: DispenserTerminal) => terminal.giveAway("CARD-1")],
 ] as const)
-  test(`where ${what}, the price comes back, and the console tells`, async () => {
+  test(`if ${what}, the card's price is refunded and the console reports it`, async () => {
     const terminal = new DispenserTerminal();
     prepare(terminal);
     const sales = terminal.start();
@@ -191,7 +191,7 @@ for (const [what, refused, prepare] of [
     assert.deepEqual(terminal.box.world.breaches(), []);
   });
 
-test("a card that was read as the box was cut off is its buyer's once the box is back", async () => {
+test("a card dispensed as the box went offline is assigned to its buyer on reconnection", async () => {
   const terminal = new DispenserTerminal();
   const sales = terminal.start();
   const user = await beginSale(sales);
@@ -214,7 +214,7 @@ test("a card that was read as the box was cut off is its buyer's once the box is
   assert.deepEqual([found?.id, terminal.creditOf(user)], [user, paid - price]);
 });
 
-test("wherever the box is killed, there is one account at most, and no coin is lost", async (t) => {
+test("a crash at any step of a card sale creates at most one account and loses no coin", async (t) => {
   let kills = 0;
   let accounts = 0;
   for (const reads of [true, false])

@@ -63,7 +63,7 @@ class CardTerminalFixture extends PaymentTerminal {
 }
 
 for (const [name, profile] of Object.entries(readers)) {
-  test(`${name} pays for a print once, gets an unused payment back, and goes on after a denial or another amount`, async () => {
+  test(`${name} charges a print once, refunds an unused payment and recovers from a declined one`, async () => {
     const hall = await new CardTerminalFixture(profile).start();
     hall.reader.balance = 10;
     assert.equal(await hall.pay(), false);
@@ -116,7 +116,7 @@ for (const [name, profile] of Object.entries(readers)) {
   });
 }
 
-test("an approval that crosses the withdrawal of its request goes back onto the card", async () => {
+test("a bank card approval that races with its cancellation is refunded", async () => {
   const hall = await new CardTerminalFixture().start();
   await hall.request();
   hall.reader.beforeLine = (line) => line === "D,REQ,-1" && hall.reader.hold();
@@ -128,7 +128,7 @@ test("an approval that crosses the withdrawal of its request goes back onto the 
   );
 });
 
-test("a request is withdrawn when the box stops, and when it starts after a kill", async () => {
+test("a pending bank card request is canceled at shutdown, and at the start after a crash", async () => {
   for (const stop of ["close", "kill"]) {
     const hall = await new CardTerminalFixture().start();
     await hall.request();
@@ -140,7 +140,7 @@ test("a request is withdrawn when the box stops, and when it starts after a kill
   }
 });
 
-test("a card that was presented first pays, but not for the next person", async () => {
+test("a bank card tapped before the request pays for that user, but not for the next", async () => {
   const hall = await new CardTerminalFixture(readers["a private purse"]).start();
   for (const leave of [() => hall.terminal.cancel(), () => hall.pass(70_000), () => hall.start()]) {
     hall.reader.hold();
@@ -154,7 +154,7 @@ test("a card that was presented first pays, but not for the next person", async 
   assert.deepEqual(hall.money, [970, 30, []]);
 });
 
-test("an approval that is lost with the line goes back onto the card when the line is back", async () => {
+test("a bank card approval lost with the connection is refunded on reconnection", async () => {
   const hall = await new CardTerminalFixture().start();
   await hall.request();
   hall.isHeard = false;
@@ -166,7 +166,7 @@ test("an approval that is lost with the line goes back onto the card when the li
   assert.deepEqual([hall.money, hall.terminal.isReady], [[1_000, 0, []], true]);
 });
 
-test("a cable that is plugged in again during a print leaves the payment open", async () => {
+test("replugging the card terminal during a print leaves the payment open", async () => {
   const hall = await new CardTerminalFixture().start();
   assert.ok(await hall.pay());
   await hall.device?.close();
@@ -177,7 +177,7 @@ test("a cable that is plugged in again during a print leaves the payment open", 
   assert.deepEqual(hall.money, [970, 0, []]);
 });
 
-test("a payment that the adapter forgot with its power stays credit, and is listed", async () => {
+test("a card payment that the adapter lost in a power cut remains as credit and is listed", async () => {
   const hall = await new CardTerminalFixture().start();
   assert.ok(await hall.pay());
   hall.reader.reboot();
@@ -185,7 +185,7 @@ test("a payment that the adapter forgot with its power stays credit, and is list
   assert.deepEqual([hall.money, hall.terminal.isReady], [[970, 30, [30]], true]);
 });
 
-test("a payment that cannot be booked goes back onto the card once the box is linked again", async () => {
+test("a card payment that cannot be booked is refunded once the box reconnects", async () => {
   const hall = await new CardTerminalFixture().start();
   hall.isCutOff = true;
   assert.equal(await hall.pay(), false);
@@ -194,7 +194,7 @@ test("a payment that cannot be booked goes back onto the card once the box is li
   assert.deepEqual([hall.money, hall.disk.cards], [[1_000, 0, []], []]);
 });
 
-test("a reader that is missing, set to francs or in error is not offered, and comes back by itself", async () => {
+test("a bank card reader is not offered while missing, faulty or in the wrong currency, and recovers", async () => {
   const hall = new CardTerminalFixture();
   const condition = () => [hall.terminal.isReady, hall.terminal.trouble?.code];
   hall.reader.connect(false);

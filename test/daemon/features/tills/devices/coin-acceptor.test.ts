@@ -7,7 +7,7 @@ import { CashPoint } from "../../../../../daemon/features/tills/devices/coin-acc
 import type { Hopper } from "../../../../../devices/index.ts";
 import { PaymentTerminal, user } from "./payment-terminal.ts";
 
-test("a hopper that falls silent amid a payout is no longer offered, and what it kept is credited when it is back", async () => {
+test("a coin hopper that fails during a payout is disabled, and unpaid change is credited on its return", async () => {
   const hall = new PaymentTerminal();
   const point = new CashPoint({ ...hall.restart(), box: hall.box.deps.box });
   let given = 0;

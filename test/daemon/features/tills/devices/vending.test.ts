@@ -39,7 +39,7 @@ for (const [outcome, credit, listed] of [
   ["cancel", 500, []],
   ["reset", 500, [80]],
 ] as const)
-  test(`a sale that ends in ${outcome} leaves ${credit} cents, which the machine shows, also where the box restarted amid it`, async () => {
+  test(`a vending sale that ends in ${outcome} leaves and shows ${credit} cents, even across a restart`, async () => {
     const hall = await new VendingFixture().start();
     hall.machine.outcome = outcome;
     await hall.buy();
@@ -59,7 +59,7 @@ for (const [outcome, credit, listed] of [
   });
 
 for (const error of ['c,ERR,"VEND -2"', 'c,ERR,"VEND -3"', "c,ERR,-3"])
-  test(`an approval that is answered with ${error} is paid back`, async () => {
+  test(`a vending sale whose approval gets ${error} is refunded`, async () => {
     const hall = await new VendingFixture().start();
     hall.machine.outcome = undefined;
     await hall.buy();
@@ -68,7 +68,7 @@ for (const error of ['c,ERR,"VEND -2"', 'c,ERR,"VEND -3"', "c,ERR,-3"])
     assert.deepEqual([hall.credit, hall.disk.sale], [500, undefined]);
   });
 
-test("a request that the machine gives up while it is booked is not approved", async () => {
+test("a vending request that the machine cancels during booking is not approved", async () => {
   const hall = await new VendingFixture().start();
   hall.point.visit(user);
   await hall.pass(100);
@@ -85,7 +85,7 @@ test("a request that the machine gives up while it is booked is not approved", a
   assert.deepEqual([hall.credit, hall.machine.heard.some((line) => line.startsWith("C,VEND"))], [500, false]);
 });
 
-test("a sale whose end was told while the box was down stays paid and is listed, and the next one works", async () => {
+test("a vending sale that ended while the box was down stays paid and is listed, and the next one works", async () => {
   const hall = await new VendingFixture().start();
   hall.machine.outcome = undefined;
   await hall.buy();
@@ -97,7 +97,7 @@ test("a sale whose end was told while the box was down stays paid and is listed,
   assert.deepEqual([hall.credit, hall.machine.sold, hall.listed], [340, 2, [80]]);
 });
 
-test("wherever the box is killed, the person has paid for what came out or the sale is listed, and no credit stays on the machine", async () => {
+test("after a crash at any step, a vending sale is correctly paid or listed for review", async () => {
   let kills = 0;
   for (let steps = 0; ; steps++) {
     const hall = await new VendingFixture().start();
@@ -118,7 +118,7 @@ test("wherever the box is killed, the person has paid for what came out or the s
   assert.ok(kills > 5);
 });
 
-test("a refund that cannot be booked is made once the box is linked again, and signing out does not stop a sale", async () => {
+test("a vending refund is booked once the box reconnects, and signing out does not stop a sale", async () => {
   const hall = await new VendingFixture().start();
   hall.machine.outcome = undefined;
   await hall.buy();
@@ -133,7 +133,7 @@ test("a refund that cannot be booked is made once the box is linked again, and s
   assert.equal(hall.credit, 500);
 });
 
-test("a machine out of service, an unknown error and a silent adapter are faults", async () => {
+test("a vending machine out of service, an unknown error and a silent adapter are reported as faults", async () => {
   const hall = new VendingFixture();
   hall.machine.setInService(false);
   await hall.start(3_000);
