@@ -56,7 +56,7 @@ export class Offline {
     this.#parts = parts;
     const { box, online, copy, journal, clock, log, policy } = parts;
     const overlay = new Overlay(parts);
-    const localCredit = new LocalCredit(parts, policy);
+    const localCredit = new LocalCredit(parts, policy, overlay.readDraft);
     const isIn = (place: BoxId | undefined, { id }: Job): boolean =>
       place === box && parts.isAway?.(id) !== true;
     const isHere = (job: Job): boolean => isIn(job.spoolBox, job);
@@ -330,7 +330,7 @@ export class Offline {
     try {
       const answer = await (command.name === "reserve"
         ? reserveInCluster(this.#reserving, command)
-        : this.#parts.online(command, sessionToken));
+        : this.#parts.online(withoutLocalFields(command), sessionToken));
       if (payment !== undefined) pendingPayments.markAnswered(payment);
       this.#noteRelease(command, answer.outcome);
       return answer;
@@ -434,4 +434,10 @@ export class Offline {
     this.replica.publishViewChange();
     for (const listener of this.#listeners) listener();
   }
+}
+
+function withoutLocalFields(command: Command): Command {
+  if (command.name !== "top-up") return command;
+  const { onlyHere: _local, ...payment } = command;
+  return payment;
 }

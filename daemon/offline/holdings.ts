@@ -108,6 +108,11 @@ export class Holdings {
     return money(Math.max(0, granted + paidIn - spent - returned - (isNew ? 0 : this.held(account))));
   }
 
+  /** Sums the payments that the journal has added to an account's allowance. */
+  paidIn(account: AccountId, epoch: number): Money {
+    return epoch === this.#epoch ? (this.#moved.get(account)?.paidIn ?? zero) : zero;
+  }
+
   /**
    * Sums what unfinished print jobs have reserved from the part of an account's credit that is set aside for
    * this box.

@@ -33,12 +33,15 @@ export const accountIdOfKey = (key: string): AccountId | undefined =>
 export class LocalCredit {
   readonly #context: OfflineContext;
   readonly #policy: OfflinePolicy;
+  /** Reads the state as it will be once the whole journal is booked. */
+  readonly #readBooked: ReadText;
   /** What an account owes for copies at this box. They are not in the journal, and wait for the cluster. */
   unbookedCost: (account: AccountId) => number = () => 0;
 
-  constructor(context: OfflineContext, policy: OfflinePolicy) {
+  constructor(context: OfflineContext, policy: OfflinePolicy, readBooked: ReadText) {
     this.#context = context;
     this.#policy = policy;
+    this.#readBooked = readBooked;
   }
 
   /**
@@ -46,7 +49,18 @@ export class LocalCredit {
    * replica of the state, minus the amount used according to the journal.
    */
   available(account: AccountId, { holdings, epoch }: LocalHoldings): Money {
-    return holdings.available(account, this.record(account), epoch);
+    const left = holdings.available(account, this.record(account), epoch);
+    return money(Math.max(0, left - this.#uncredited(account, holdings.paidIn(account, epoch))));
+  }
+
+  /**
+   * Returns the part of the journal's payments that the cluster does not add to the allowance, because it had
+   * booked them already or put them in suspense. Otherwise the box could spend that part in every outage.
+   */
+  #uncredited(account: AccountId, paidIn: Money): number {
+    if (paidIn === 0) return 0;
+    const found = this.#readBooked(keys.allowance(this.#context.box, account));
+    return Math.max(0, paidIn - (found ? (JSON.parse(found.value) as Allowance).paidIn : 0));
   }
 
   record(account: AccountId): Allowance | undefined {

@@ -114,29 +114,21 @@ const readRecord = <T>(read: ReadText, key: string): T | undefined => {
 };
 
 /**
- * Credits a payment to a user's account while the box is offline. The user can spend the money at this box at
- * once. The exception is a payment that was already sent to the cluster without an answer, because the
- * cluster might have credited it too.
+ * Credits a payment to a user's account while the box is offline. The user can spend the money here at once
+ * only if nobody else can have credited it too: a client may repeat a payment at another box, and the cluster
+ * may have booked one that it never answered. A till's payments are refused at every other box.
  */
-function decideTopUp(command: Command<"top-up">, context: DecisionContext): LocalDecision {
+function decideTopUp({ onlyHere, ...command }: Command<"top-up">, context: DecisionContext): LocalDecision {
   const { outcome, writes } = runDecision(command, context);
   if (isRefusal(outcome)) return { outcome, facts: [] };
   const account = readRecord<Account>(context.read, keys.account(userAccount(command.user)));
+  const isLimited = account?.limited === true;
+  const here = isLimited && !context.doubt && (onlyHere === true || command.till !== undefined);
   const paid = outcome as Exclude<Outcome<"top-up">, Refusal>;
-  const offlineOutcome: Outcome<"top-up"> = { ...paid, alone: true };
   return {
-    outcome: offlineOutcome,
+    outcome: { ...paid, alone: true, ...(isLimited && !here ? { deferred: true } : {}) },
     facts:
-      writes.size === 0
-        ? []
-        : [
-            {
-              kind: "paid-in",
-              command,
-              here: !context.doubt && account?.limited === true,
-              ...defined({ receipt: paid.receipt }),
-            },
-          ],
+      writes.size === 0 ? [] : [{ kind: "paid-in", command, here, ...defined({ receipt: paid.receipt }) }],
   };
 }
 

@@ -107,6 +107,7 @@ const paymentResult = z.object({
   balance: moneyOut,
   /** The box is cut off from the cluster, so `balance` may be out of date. */
   alone: z.literal(true).exactOptional(),
+  deferred: z.literal(true).exactOptional(),
 });
 
 const vat = z.object({ permille: z.int(), net: moneyOut, amount: moneyOut });

@@ -15,7 +15,7 @@ export type EarlierRows = (id: CommandId) => readonly Row[];
 
 /**
  * Returns a fingerprint of a command's content, used to tell a repeat from a different command with the same
- * id. The fields `by`, `attempt`, `engines` and `after` are left out, so a repeat can differ in them.
+ * id. A repeat can differ in the fields that are left out here.
  */
 export const fingerprintOf = (command: object): string =>
   JSON.stringify({
@@ -25,6 +25,7 @@ export const fingerprintOf = (command: object): string =>
     engines: undefined,
     recalled: undefined,
     after: undefined,
+    onlyHere: undefined,
   });
 
 /**

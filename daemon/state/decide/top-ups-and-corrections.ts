@@ -31,10 +31,21 @@ export interface CreditCommands {
    * Adds credit to a user's account. `till` is the till where the money was paid; the answer then has a
    * receipt number. `after` is the last receipt number that the till's box issued or reserved. `alone` in the
    * answer means that the box was cut off, so `balance` is only the balance known to that box.
+   *
+   * `onlyHere` promises that this command's id is sent to no other box. Only the box that takes the payment
+   * reads it: it is neither stored nor passed on. `deferred` in the answer means that the money cannot be spent
+   * until the box is connected again.
    */
   "top-up": {
-    input: { user: UserId; amount: Money; reason: string; till?: PayingTill; after?: number };
-    answer: { balance: Money; alone?: true; receipt?: string };
+    input: {
+      user: UserId;
+      amount: Money;
+      reason: string;
+      till?: PayingTill;
+      after?: number;
+      onlyHere?: boolean;
+    };
+    answer: { balance: Money; alone?: true; deferred?: true; receipt?: string };
   };
   /**
    * Corrects a user's balance. With `own`, only the money that the user paid in changes, and granted money is

@@ -58,6 +58,34 @@ test("nor where a crash made the box forget that it asked", async (t) => {
   assert.deepEqual([cluster.account.balance, cluster.free], [2_000, 2_000]);
 });
 
+test("a cut-off box does not let a payment be spent that its sender may repeat at another box", async (t) => {
+  const cluster = await new Cluster().found(0);
+  const [place, other] = [await OfflineBox.open(t, cluster), await OfflineBox.open(t, cluster, "box-2")];
+  await place.cut();
+  place.copy.holds = true;
+  await other.pay("c-1", 2_000, false);
+  assert.deepEqual(await place.pay("c-1", 2_000, false), { balance: 2_000, alone: true, deferred: true });
+  assert.equal(place.spendable, 0);
+  await place.heal();
+  assert.deepEqual([cluster.account.balance, place.spendable], [2_000, 2_000]);
+});
+
+test("a journaled payment that the cluster had already booked cannot be spent again in the next outage", async (t) => {
+  const cluster = await new Cluster().found(0);
+  const [place, other] = [await OfflineBox.open(t, cluster), await OfflineBox.open(t, cluster, "box-2")];
+  await place.accept("j1");
+  await place.cut();
+  place.copy.holds = true;
+  await other.pay("c-1", 2_000);
+  await place.pay("c-1", 2_000);
+  await place.settle(await place.reserve("j1"), 3);
+  await place.heal();
+  assert.deepEqual([cluster.account.balance, place.spendable], [500, 500]);
+  await place.cut();
+  assert.equal(place.spendable, 0);
+  assertNoBreaches(cluster);
+});
+
 test("a release that nobody answered is made here, and should the other come to be it is void", async (t) => {
   for (const link of ["mute", "lost"] as const) {
     const cluster = await new Cluster().found();

@@ -207,7 +207,7 @@ export class OfflineBox {
     });
   }
 
-  pay(id: string, amount: number): Promise<{ balance: Money }> {
+  pay(id: string, amount: number, onlyHere = true): Promise<{ balance: Money }> {
     return this.must({
       name: "top-up",
       by: operator,
@@ -215,6 +215,7 @@ export class OfflineBox {
       user: amelie,
       amount: money(amount),
       reason: "cash",
+      onlyHere,
     });
   }
 

@@ -17,6 +17,8 @@ import type { PayerPlanName } from "./payer-plans.ts";
 export interface BugReplacements {
   readonly files?: (files: JournalFiles) => JournalFiles;
   readonly holdings?: (saved: unknown) => Holdings;
+  /** Treats every payment as one that no other box gets. */
+  readonly trustsEveryPayment?: true;
   readonly online?: (online: Online) => Online;
   /**
    * Wraps the function that decides a command's outcome, both at the cluster's leader and on boxes that are
@@ -43,6 +45,7 @@ class BelievingHoldings extends Holdings {
 }
 
 export const bugs = {
+  "a cut-off box spends a payment that another box has booked": { trustsEveryPayment: true },
   "an allowance is returned twice": { holdings: (saved) => new ForgetfulHoldings(saved) },
   "the copy of the state is believed for what was spent": {
     holdings: (saved) => new BelievingHoldings(saved),

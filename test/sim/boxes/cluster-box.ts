@@ -225,8 +225,8 @@ export class SimClusterBox {
     return job.id;
   }
 
-  async pay(id: CommandId, user: UserId, amount: number): Promise<void> {
-    const { wallets } = this.#town;
+  async pay(id: CommandId, user: UserId, amount: number, isOnlyHere = false): Promise<void> {
+    const { wallets, bug } = this.#town;
     const payment = {
       name: "top-up",
       by: { kind: "operator", name: desk },
@@ -234,6 +234,7 @@ export class SimClusterBox {
       user,
       amount: money(amount),
       reason: "cash",
+      onlyHere: isOnlyHere || bug.trustsEveryPayment === true,
     } as const;
     const outcome = await this.sendCommand(payment, desk);
     if (outcome !== undefined) wallets.paid(id, isRefusal(outcome) ? "refused" : "paid");

@@ -61,7 +61,8 @@ export class ClusterSimulation {
     readonly id: CommandId;
     readonly user: UserId;
     readonly amount: number;
-    readonly at: SimClusterBox;
+    /** The only box that gets this payment, if its sender promises that. */
+    readonly onlyAt: SimClusterBox | undefined;
   }[] = [];
   #copied = false;
   #cuts = 0;
@@ -218,22 +219,23 @@ export class ClusterSimulation {
 
   #pay(branch: SimClusterBox): void {
     const { wallets } = this.#town;
-    // Sometimes repeat a payment with the same id, possibly after a restart. Send the repeat to the box that
-    // took the original payment, because a box that is cut off from that one could not recognise the
-    // duplicate.
-    const before = this.#payments.filter(({ at }) => at === branch);
+    // Sometimes repeat a payment with the same id, possibly after a restart.
+    const before = this.#payments.filter(({ onlyAt = branch }) => onlyAt === branch);
     const again = before.length > 0 && this.#chance.is(0.3) ? this.#chance.pick(before) : undefined;
     const payment = again ?? {
       id: `c-${this.#payments.length}` as CommandId,
       user: this.#chance.pick(wallets.people),
       amount: sidePrice * (1 + this.#chance.below(5)),
-      at: branch,
+      onlyAt: this.#chance.is(0.6) ? branch : undefined,
     };
     if (!again) {
       this.#payments.push(payment);
       wallets.asksFor(payment.id, payment.user, payment.amount);
     }
-    void branch.pay(payment.id, payment.user, payment.amount);
+    const { id, user, amount, onlyAt } = payment;
+    // A client that gets no answer tries the other boxes, and one of them may be cut off.
+    const asked = !onlyAt && this.#chance.is(0.5) ? this.#branches : [branch];
+    for (const each of asked) void each.pay(id, user, amount, onlyAt !== undefined);
   }
 
   #release(branch: SimClusterBox): void {

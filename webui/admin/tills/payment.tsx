@@ -206,14 +206,15 @@ function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
         body: { login: person.login, amount: paidAmount, form: paidBy },
         key,
       }),
-    ({ receipt, balance, alone }, paidAmount) => {
+    ({ receipt, balance, alone, deferred }, paidAmount) => {
       const message = say("till.paid", {
         name: person.name,
         amount: money(paidAmount),
         balance: money(balance),
         receipt,
       });
-      done(alone ? `${message} ${say("cluster.paid-in-alone")}` : message);
+      const note = deferred ? "cluster.paid-in-deferred" : "cluster.paid-in-alone";
+      done(alone ? `${message} ${say(note)}` : message);
     },
   );
   const ready = amount !== undefined && amount > 0;

@@ -17,6 +17,7 @@ export const cluster = {
   "cluster.now.cut-off":
     "This box has been cut off since {since}. People can print what was sent here and add credit.",
   "cluster.paid-in-alone": "This box is cut off. The credit can be spent here right away.",
+  "cluster.paid-in-deferred": "This box is cut off. The credit can be spent once it is connected again.",
   "cluster.now.waiting": "Connected again. Syncing: {undrained} entries to go.",
   "cluster.upgrade.waits": {
     one: "Update in progress: {names} doesn't have it yet.",

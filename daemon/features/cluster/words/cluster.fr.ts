@@ -21,6 +21,7 @@ export const cluster: Translation<typeof english> = {
   "cluster.now.cut-off":
     "Ce boîtier est isolé depuis {since}. On peut imprimer ce qui a été envoyé ici et ajouter du crédit.",
   "cluster.paid-in-alone": "Ce boîtier est isolé. Ce crédit peut être dépensé ici dès maintenant.",
+  "cluster.paid-in-deferred": "Ce boîtier est isolé. Ce crédit pourra être dépensé dès sa reconnexion.",
   "cluster.now.waiting": "Connexion rétablie. Synchronisation : {undrained} mouvements restants.",
   "cluster.upgrade.waits": {
     one: "Mise à jour en cours : {names} ne l'a pas encore.",

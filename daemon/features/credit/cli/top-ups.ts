@@ -42,20 +42,24 @@ export const moneyCommands = (cli: Cli, run: RunCommand, language: Language): Cl
           const amount = parseAmountArgument(context, typed);
           const answer = await context.client.call(route, {
             params: { login },
-            body: { amount, reason },
+            // A key that was typed may be typed at another box too.
+            body: { amount, reason, ...(command === "topup" && key === undefined ? { onlyHere: true } : {}) },
             once: key ?? context.newKey(),
           });
           const { balance } = answer;
           const alone = "alone" in answer && answer.alone;
+          const deferred = "deferred" in answer && answer.deferred;
           return {
-            value: { login, amount, balance, ...(alone ? { alone } : {}) },
+            value: { login, amount, balance, ...(alone ? { alone } : {}), ...(deferred ? { deferred } : {}) },
             lines: [
               say(context.language, done, {
                 login,
                 amount: context.money(amount),
                 balance: context.money(balance),
               }),
-              ...(alone ? [say(context.language, "cluster.paid-in-alone")] : []),
+              ...(alone
+                ? [say(context.language, deferred ? "cluster.paid-in-deferred" : "cluster.paid-in-alone")]
+                : []),
             ],
           };
         }),

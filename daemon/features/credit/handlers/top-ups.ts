@@ -9,7 +9,7 @@ export const topUpHandlers: Handlers<typeof topUpRoutes> = {
   "POST /api/v1/users/{login}/top-ups": {
     measure: (core, { params, body }) => userCreditSize(core, params.login, body.amount),
     amount: (_, { body }) => body.amount,
-    handle: (core, { params, body, by, id }) =>
+    handle: (core, { params, body, by, id, session }) =>
       withUser(core, params.login, (user) =>
         core.accounting.execute({
           name: "top-up",
@@ -18,6 +18,8 @@ export const topUpHandlers: Handlers<typeof topUpRoutes> = {
           user: user.id,
           amount: body.amount,
           reason: body.reason,
+          // A page repeats a request only at the address from which it came.
+          onlyHere: body.onlyHere ?? session !== undefined,
         }),
       ),
   },

@@ -30,7 +30,19 @@ export const topUpRoutes = defineRoutes({
     approval: "when-large",
     repeat: "by-key",
     params,
-    body: z.strictObject({ amount, reason: text }),
+    body: z.strictObject({
+      amount,
+      reason: text,
+      onlyHere: z
+        .boolean()
+        .optional()
+        .meta(
+          note(
+            "Promises that this Idempotency-Key is sent to no other box, so that a cut-off box lets the money be spent at once",
+            "Garantit que cette Idempotency-Key n'est envoyée à aucun autre boîtier : un boîtier isolé laisse alors dépenser la somme aussitôt",
+          ),
+        ),
+    }),
     answer: z.object({
       balance: moneyOut,
       alone: z
@@ -40,6 +52,15 @@ export const topUpRoutes = defineRoutes({
           note(
             "The box is cut off: it tells the balance as far as it knows, and books it when it is linked again",
             "Le boîtier est isolé : il dit le solde tel qu'il le connaît, et le reportera une fois relié",
+          ),
+        ),
+      deferred: z
+        .literal(true)
+        .optional()
+        .meta(
+          note(
+            "The money can be spent only once the box is connected again",
+            "La somme ne pourra être dépensée qu'une fois le boîtier reconnecté",
           ),
         ),
     }),

@@ -88,6 +88,7 @@ async function topUp(scene: Scene): Promise<void> {
     user: person.id,
     amount: euros(2),
     reason: "cash",
+    onlyHere: true,
   });
 }
 
