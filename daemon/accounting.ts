@@ -9,17 +9,17 @@ import {
   type StateStore,
   StoreUnavailable,
 } from "../cluster/index.ts";
-import type { Account } from "./domain/account.ts";
-import type { ConversionEngine } from "./domain/conversion-plan.ts";
+import type { Account } from "./domain/money/account.ts";
+import type { ConversionEngine } from "./domain/jobs/conversion-plan.ts";
 import { defined } from "./domain/defined.ts";
 import type { AccountId, BoxId, JobId, UserId } from "./domain/ids.ts";
-import type { Job } from "./domain/job.ts";
-import type { Row } from "./domain/ledger.ts";
-import type { Domains } from "./domain/login.ts";
-import type { PrintRoomOrder } from "./domain/print-room-order.ts";
-import { isQuotaAccount } from "./domain/quota.ts";
+import type { Job } from "./domain/jobs/job.ts";
+import type { Row } from "./domain/money/ledger.ts";
+import type { Domains } from "./domain/people/login.ts";
+import type { PrintRoomOrder } from "./domain/jobs/print-room-order.ts";
+import { isQuotaAccount } from "./domain/limits/quota.ts";
 import { isRefusal, type RefusalCode } from "./domain/refusal.ts";
-import { sendGuarded } from "./request-safeguards.ts";
+import { sendGuarded } from "./state/request-safeguards.ts";
 import { Fault } from "./runtime/faults.ts";
 import type { Command, CommandName, Outcome } from "./state/commands.ts";
 import { type EndedJob, JobIndex } from "./state/job-index.ts";

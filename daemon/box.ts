@@ -3,13 +3,13 @@
 
 import { restoreEngine, StoreDamaged, StoreInUse, StoreUnavailable } from "../cluster/index.ts";
 import type { Config } from "../config/index.ts";
-import type { MoneyMovement } from "./box-id.ts";
+import type { MoneyMovement } from "./boxes/box-id.ts";
 import { waitForMissedErasures } from "./boxes/catching-up.ts";
 import type { Engine } from "./boxes/engine.ts";
 import { openCluster } from "./boxes/engine-start.ts";
 import { prefetchAllowances } from "./boxes/offline-adapter.ts";
 import type { StartupCore } from "./core.ts";
-import type { RestoreInput } from "./domain/backup.ts";
+import type { RestoreInput } from "./domain/boxes/backup.ts";
 import { defined } from "./domain/defined.ts";
 import { errorMessage } from "./domain/error-message.ts";
 import {
@@ -24,17 +24,27 @@ import {
   runPendingRestore,
   startFeatures,
 } from "./features.ts";
-import { type BoxSettings, type ListenFlags, readSettings, type SettingProblem } from "./layered-settings.ts";
-import { cannotListen, chooseListenAddresses, findListenProblems, portsOf } from "./listen-addresses.ts";
-import { openCore } from "./open-core.ts";
+import {
+  type BoxSettings,
+  type ListenFlags,
+  readSettings,
+  type SettingProblem,
+} from "./settings/layered-settings.ts";
+import {
+  cannotListen,
+  chooseListenAddresses,
+  findListenProblems,
+  portsOf,
+} from "./settings/listen-addresses.ts";
+import { openCore } from "./start-up/open-core.ts";
 import { startPrinting } from "./printing/start.ts";
 import {
   recordNotices,
   recordSettings,
   recordSettingsChanges,
   type SettingsRecord,
-} from "./recorded-settings.ts";
-import { createRestartControl, type RestartState } from "./restart-state.ts";
+} from "./settings/recorded-settings.ts";
+import { createRestartControl, type RestartState } from "./start-up/restart-state.ts";
 import { type BoxLog, openBoxLog } from "./runtime/box-log.ts";
 import { createCatchUp } from "./runtime/catch-up.ts";
 import { type Clock, systemClock } from "./runtime/clock.ts";
@@ -48,8 +58,8 @@ import type { HashCost } from "./runtime/password-hashing.ts";
 import { systemRandom, uuidv7 } from "./runtime/random.ts";
 import { createShutdown, type Shutdown } from "./runtime/shutdown.ts";
 import { decideOnKeys } from "./state/decide/on-keys.ts";
-import { undoSettings } from "./settings-file.ts";
-import { sealSettingsAfterUpgrade } from "./settings-sealing.ts";
+import { undoSettings } from "./settings/settings-file.ts";
+import { sealSettingsAfterUpgrade } from "./settings/settings-sealing.ts";
 
 export interface BoxOptions extends ListenFlags {
   readonly data: string;

@@ -4,11 +4,14 @@ import { routes as backup } from "./features/backup/routes.ts";
 import { routes as cluster } from "./features/cluster/routes.ts";
 import { routes as copiers } from "./features/copiers/routes.ts";
 import { routes as credit } from "./features/credit/routes.ts";
+import { routes as diagnosis } from "./features/diagnosis/routes.ts";
 import { routes as directories } from "./features/directories/routes.ts";
+import { routes as firstRun } from "./features/first-run/routes.ts";
+import { routes as home } from "./features/home/routes.ts";
 import { routes as integrations } from "./features/integrations/routes.ts";
 import { routes as jobs } from "./features/jobs/routes.ts";
 import { routes as leases } from "./features/leases/routes.ts";
-import { routes as limits } from "./features/limits/routes.ts";
+import { routes as lists } from "./features/lists/routes.ts";
 import { routes as meters } from "./features/meters/routes.ts";
 import { routes as network } from "./features/network/routes.ts";
 import { routes as notifications } from "./features/notifications/routes.ts";
@@ -20,20 +23,23 @@ import { routes as printers } from "./features/printers/routes.ts";
 import { routes as privacy } from "./features/privacy/routes.ts";
 import { routes as reports } from "./features/reports/routes.ts";
 import { routes as scans } from "./features/scans/routes.ts";
+import { routes as settings } from "./features/settings/routes.ts";
 import { routes as signIn } from "./features/sign-in/routes.ts";
-import { routes as system } from "./features/system/routes.ts";
 import { routes as terminals } from "./features/terminals/routes.ts";
 import { routes as tills } from "./features/tills/routes.ts";
+import { routes as updates } from "./features/updates/routes.ts";
 import { routes as vouchers } from "./features/vouchers/routes.ts";
+import { routes as whoMayWhat } from "./features/who-may-what/routes.ts";
 
 export const contract = {
   ...network,
   ...signIn,
   ...printers,
-  ...limits,
+  ...whoMayWhat,
   ...credit,
   ...vouchers,
   ...people,
+  ...lists,
   ...directories,
   ...tills,
   ...payments,
@@ -51,7 +57,11 @@ export const contract = {
   ...privacy,
   ...backup,
   ...cluster,
-  ...system,
+  ...updates,
+  ...settings,
+  ...diagnosis,
+  ...home,
+  ...firstRun,
 };
 
 export type Contract = typeof contract;

@@ -3,6 +3,7 @@
 
 import type { OpenLedger } from "./books/ledger-reader.ts";
 import type { Cluster } from "./boxes/cluster.ts";
+import type { Engine } from "./boxes/engine.ts";
 import type { EngineAccess } from "./boxes/offline-adapter.ts";
 import { type Contract, contract } from "./contract.ts";
 import type { Core, StartupCore } from "./core.ts";
@@ -11,11 +12,14 @@ import * as backup from "./features/backup/index.ts";
 import * as clusterFeature from "./features/cluster/index.ts";
 import * as copiers from "./features/copiers/index.ts";
 import * as credit from "./features/credit/index.ts";
+import * as diagnosis from "./features/diagnosis/index.ts";
 import * as directories from "./features/directories/index.ts";
+import * as firstRun from "./features/first-run/index.ts";
+import * as home from "./features/home/index.ts";
 import * as integrations from "./features/integrations/index.ts";
 import * as jobs from "./features/jobs/index.ts";
 import * as leases from "./features/leases/index.ts";
-import * as limits from "./features/limits/index.ts";
+import * as lists from "./features/lists/index.ts";
 import * as meters from "./features/meters/index.ts";
 import * as network from "./features/network/index.ts";
 import * as notifications from "./features/notifications/index.ts";
@@ -27,16 +31,19 @@ import * as printers from "./features/printers/index.ts";
 import * as privacy from "./features/privacy/index.ts";
 import * as reports from "./features/reports/index.ts";
 import * as scans from "./features/scans/index.ts";
+import * as settings from "./features/settings/index.ts";
 import * as signIn from "./features/sign-in/index.ts";
-import * as system from "./features/system/index.ts";
 import * as terminals from "./features/terminals/index.ts";
 import * as tills from "./features/tills/index.ts";
+import * as updates from "./features/updates/index.ts";
 import * as vouchers from "./features/vouchers/index.ts";
+import * as whoMayWhat from "./features/who-may-what/index.ts";
 import { startApi } from "./http/api-listeners.ts";
 import { scheduleApprovedActs } from "./http/approvals/carry-out.ts";
 import { type Handlers, withService } from "./http/handler.ts";
+import { UploadAdmission } from "./http/upload-admission.ts";
 import type { WebApp } from "./http/web-app.ts";
-import { type ListenAddresses, portsOf } from "./listen-addresses.ts";
+import { type ListenAddresses, portsOf } from "./settings/listen-addresses.ts";
 import type { Printing } from "./printing/start.ts";
 import type { Addresses } from "./runtime/addresses.ts";
 import type { BoxLog } from "./runtime/box-log.ts";
@@ -46,9 +53,10 @@ export interface Services {
   readonly network: network.NetworkService;
   readonly signIn: signIn.SignInService;
   readonly printers: printers.PrintersService;
-  readonly limits: limits.LimitsService;
+  readonly whoMayWhat: whoMayWhat.LimitsService;
   readonly vouchers: vouchers.VouchersService;
   readonly people: people.PeopleService;
+  readonly lists: lists.ListsService;
   readonly directories: directories.DirectoriesService;
   readonly payments: payments.PaymentsService;
   readonly copiers: copiers.CopiersService;
@@ -62,7 +70,11 @@ export interface Services {
   readonly privacy: privacy.PrivacyService;
   readonly backup: backup.BackupService;
   readonly cluster: clusterFeature.ClusterService;
-  readonly system: system.SystemService;
+  readonly updates: updates.UpdatesService;
+  readonly settings: settings.SettingsService;
+  readonly diagnosis: diagnosis.DiagnosisService;
+  readonly home: home.HomeService;
+  readonly firstRun: firstRun.FirstRunService;
 }
 
 /**
@@ -111,7 +123,7 @@ export async function startFeatures(core: StartupCore, platform: Platform): Prom
   await services.printers.announce();
   return {
     addresses: listening,
-    notice: system.buildSetupNotice(services.system, listening, core.config.language).text,
+    notice: firstRun.buildSetupNotice(services.firstRun, listening, core.config.language).text,
   };
 }
 
@@ -136,14 +148,16 @@ async function startBaseFeatures(core: StartupCore, platform: Platform, listenin
     documentFormats: printing.reads,
   });
   credit.start(core);
+  const listsService = lists.start(core, { ledger });
   return {
     network: networkService,
     signIn: signInService,
     printers: printersService,
-    limits: limits.start(core, { cluster }),
+    whoMayWhat: whoMayWhat.start(core, { cluster }),
     vouchers: vouchers.start(core, { addresses }),
     people: peopleService,
-    directories: directories.start(core, { ledger, certificates, addresses }),
+    lists: listsService,
+    directories: directories.start(core, { lists: listsService, certificates, addresses }),
     tills: tills.start(core, { visits: peopleService.visits }),
     payments: payments.start(core, { certificates, addresses, ledger, clustered }),
     copiers: copiers.start(core, {
@@ -214,13 +228,55 @@ async function startDocumentFeatures(
   };
 }
 
+type EarlierServices = Omit<BaseServices, "copiers"> &
+  Awaited<ReturnType<typeof startDocumentFeatures>> &
+  Pick<Services, "backup">;
+
+/** Starts the features about the box itself. */
+async function startBoxFeatures(
+  core: StartupCore,
+  platform: Platform,
+  listening: Addresses,
+  earlier: EarlierServices,
+) {
+  const { engine, ledger, cluster, logFiles, printing } = platform;
+  const updatesService = updates.start(core);
+  const diagnosisService = diagnosis.start(core, {
+    ...updatesService,
+    signIn: earlier.signIn,
+    printers: earlier.printers.printers,
+    cardClaims: earlier.people.cardClaims,
+    payments: earlier.payments.payments,
+    copiers: earlier.copiers.copiers,
+    panels: earlier.copiers.panels,
+    terminals: earlier.terminals.terminals,
+    backup: earlier.backup,
+    network: earlier.network.network,
+    sources: earlier.directories.sources,
+    scans: earlier.scans.scans,
+    cluster,
+    ledger,
+    engine,
+    logFiles,
+    printing,
+    isListening: () => listening.http !== "",
+  });
+  return {
+    updates: updatesService,
+    settings: settings.start(core, platform),
+    diagnosis: diagnosisService,
+    home: home.start(diagnosisService),
+    firstRun: await firstRun.start(core, { ...diagnosisService, upload: earlier.jobs.upload }),
+  };
+}
+
 /** Starts all features. Those that monitor or administer other features start last. */
 async function startServices(core: StartupCore, platform: Platform, listening: Addresses) {
   const { engine, ledger, cluster, logFiles } = platform;
   const base = await startBaseFeatures(core, platform, listening);
   const documents = await startDocumentFeatures(core, platform, listening, base);
   const { certificates, addresses } = base.network;
-  const { unreachableBox, deletions, upload } = documents.jobs;
+  const { unreachableBox, deletions } = documents.jobs;
   const printerAccess = base.printers.printers;
   notifications.start(core, { certificates, addresses, printers: printerAccess, cluster });
   meters.start(core, base.printers);
@@ -244,28 +300,7 @@ async function startServices(core: StartupCore, platform: Platform, listening: A
     leases: leases.start(),
     backup: backupService,
     cluster: clusterFeature.start({ cluster }),
-    system: await system.start(core, {
-      signIn: base.signIn,
-      printers: printerAccess,
-      cardClaims: base.people.cardClaims,
-      payments: base.payments.payments,
-      copiers: base.copiers.copiers,
-      panels: documents.copiers.panels,
-      terminals: documents.terminals.terminals,
-      backup: backupService,
-      network: base.network.network,
-      sources: base.directories.sources,
-      scans: documents.scans.scans,
-      upload,
-      cluster,
-      ledger,
-      engine,
-      logFiles,
-      printing: platform.printing,
-      restart: platform.restart,
-      moneyMoved: platform.moneyMoved,
-      isListening: () => listening.http !== "",
-    }),
+    ...(await startBoxFeatures(core, platform, listening, { ...base, ...documents, backup: backupService })),
   };
   return {
     ...services,
@@ -280,7 +315,7 @@ async function startServices(core: StartupCore, platform: Platform, listening: A
       scans: documents.scans.scans,
       forgetPasswords: base.signIn.forgetPasswords,
       eraseFromLists: (erased) => base.directories.sources.eraseFromLists(erased),
-      loginKeepers: [base.directories.sources, documents.jobs.subscriptions, services.system.firstRun],
+      loginKeepers: [base.directories.sources, documents.jobs.subscriptions, services.firstRun.firstRun],
     }),
   };
 }
@@ -290,10 +325,11 @@ export const joinHandlers = (services: Services): Handlers<Contract> => ({
   ...withService(network.handlers, services.network),
   ...withService(signIn.handlers, services.signIn),
   ...withService(printers.handlers, services.printers),
-  ...withService(limits.handlers, services.limits),
+  ...withService(whoMayWhat.handlers, services.whoMayWhat),
   ...credit.handlers,
   ...withService(vouchers.handlers, services.vouchers),
   ...withService(people.handlers, services.people),
+  ...withService(lists.handlers, services.lists),
   ...withService(directories.handlers, services.directories),
   ...tills.handlers,
   ...withService(payments.handlers, services.payments),
@@ -311,7 +347,11 @@ export const joinHandlers = (services: Services): Handlers<Contract> => ({
   ...withService(privacy.handlers, services.privacy),
   ...withService(backup.handlers, services.backup),
   ...withService(clusterFeature.handlers, services.cluster),
-  ...withService(system.handlers, services.system),
+  ...withService(updates.handlers, services.updates),
+  ...withService(settings.handlers, services.settings),
+  ...withService(diagnosis.handlers, services.diagnosis),
+  ...withService(home.handlers, services.home),
+  ...withService(firstRun.handlers, services.firstRun),
 });
 
 /** Everything that the features give to the HTTP server. */
@@ -320,10 +360,10 @@ export function createWebApp(core: Core, services: Services): WebApp {
     routes: contract,
     handlers: joinHandlers(services),
     sessions: services.signIn,
-    probes: system.createProbes({ ...core, ...services.system }),
+    probes: diagnosis.createProbes({ ...core, ...services.diagnosis }),
     uploads: new UploadAdmission(),
     isOwnName: (name) => services.network.certificates.isOwnName(name),
-    isNew: () => services.system.setup.isOpen() && core.accounting.query({ name: "user-count" }) === 0,
+    isNew: () => services.firstRun.setup.isOpen() && core.accounting.query({ name: "user-count" }) === 0,
     followPrinters: (changed) => services.printers.printers.follow(changed),
     takesForeignOrigin: (request) =>
       signIn.isSignInServiceMessage(request) || payments.isPaymentCallback(request),
@@ -349,9 +389,6 @@ export {
   restoreBox,
   runPendingRestore,
 } from "./features/backup/index.ts";
-
-import type { Engine } from "./boxes/engine.ts";
-import { UploadAdmission } from "./http/upload-admission.ts";
 
 export { repeatErasuresAfterRestore } from "./features/privacy/index.ts";
 export { listDeviceProblems } from "./features/terminals/index.ts";

@@ -179,7 +179,7 @@ async function loadSettings(file: string | undefined, data: string): Promise<Set
   const [{ defaultConfig }, { listDeviceProblems, listDriverNames }, { readSettings }] = await Promise.all([
     import("../config/index.ts"),
     import("./terminals/device-plan.ts"),
-    import("./layered-settings.ts"),
+    import("./settings/layered-settings.ts"),
   ]);
   const request = { data, ...defined({ file }), flags: {}, judge: () => [] };
   const loaded = await readSettings(request).catch((error: unknown) => {

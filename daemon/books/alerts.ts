@@ -6,7 +6,7 @@ import {
   type AlertQuery,
   type DeviceAlerts,
   sumAlertsByDevice,
-} from "../domain/alert.ts";
+} from "../domain/reports/alert.ts";
 import { defined } from "../domain/defined.ts";
 import type { BooksFile } from "./ledger-database.ts";
 

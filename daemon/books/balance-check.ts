@@ -1,9 +1,9 @@
 // Checks that the last balance of each account in the ledger equals that account's current balance in the
 // state. A ledger that is empty or outdated still has a valid hash chain, so only this comparison reveals
 // missing rows.
-import type { Account } from "../domain/account.ts";
+import type { Account } from "../domain/money/account.ts";
 import type { AccountId } from "../domain/ids.ts";
-import { isMoneyRow, type Row } from "../domain/ledger.ts";
+import { isMoneyRow, type Row } from "../domain/money/ledger.ts";
 import type {
   AccountPosition,
   PauseBetweenSlices,

@@ -1,6 +1,6 @@
 // Reads from the ledger who spent a budget's money, and its last movements. No title of a document is returned.
 import type { AccountId, UserId } from "../domain/ids.ts";
-import type { MoneyRow } from "../domain/ledger.ts";
+import type { MoneyRow } from "../domain/money/ledger.ts";
 import type { BooksFile } from "./ledger-database.ts";
 import { readStatement } from "./queries.ts";
 

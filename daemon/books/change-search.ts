@@ -1,5 +1,5 @@
 // Searches the ledger for who changed what, newest first.
-import type { AuditThing } from "../domain/audit-acts.ts";
+import type { AuditThing } from "../domain/reports/audit-acts.ts";
 import {
   authorOf,
   type ChangeRow,
@@ -8,10 +8,10 @@ import {
   listConcerned,
   type NamedPerson,
   thingOf,
-} from "../domain/audit-entry.ts";
+} from "../domain/reports/audit-entry.ts";
 import { type UserId, uuidTimeOf } from "../domain/ids.ts";
-import type { Row } from "../domain/ledger.ts";
-import type { Unit } from "../domain/organisational-unit.ts";
+import type { Row } from "../domain/money/ledger.ts";
+import type { Unit } from "../domain/people/organisational-unit.ts";
 import { foldForSearch, splitSearchWords } from "../domain/search-text.ts";
 import type { BooksFile } from "./ledger-database.ts";
 import { maxClockSkewMs } from "./personal-data-expiry.ts";

@@ -16,10 +16,10 @@ import {
   statementLineKinds,
   sumStatementLines,
   toBudgetListAct,
-} from "../domain/closed-month.ts";
+} from "../domain/money/closed-month.ts";
 import { defined } from "../domain/defined.ts";
 import { type AccountId, revenueAccount, rowId, type UserId } from "../domain/ids.ts";
-import { budgetAccount, budgetOwnerOf } from "../domain/purse.ts";
+import { budgetAccount, budgetOwnerOf } from "../domain/limits/purse.ts";
 import type { BooksFile } from "./ledger-database.ts";
 
 interface StoredClosing {

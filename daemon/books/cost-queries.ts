@@ -1,5 +1,5 @@
 // Reads the totals of periods and the spending of budgets from the ledger, for the cost report.
-import type { PeriodSums, PeriodsQuery, ReportLine } from "../domain/report.ts";
+import type { PeriodSums, PeriodsQuery, ReportLine } from "../domain/reports/report.ts";
 import {
   addReportSums,
   buildRangeSql,

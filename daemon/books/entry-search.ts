@@ -1,6 +1,6 @@
 // Searches the ledger's money rows, newest first. It reads in slices because a match may be years back.
 import type { RowId } from "../domain/ids.ts";
-import type { MoneyRow } from "../domain/ledger.ts";
+import type { MoneyRow } from "../domain/money/ledger.ts";
 import type { BooksFile } from "./ledger-database.ts";
 
 export interface EntriesQuery {

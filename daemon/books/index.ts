@@ -10,7 +10,7 @@ import type {
   TillName,
   UserId,
 } from "../domain/ids.ts";
-import type { JobRow, MoneyRow, Row, TillRow } from "../domain/ledger.ts";
+import type { JobRow, MoneyRow, Row, TillRow } from "../domain/money/ledger.ts";
 import { type EntriesQuery, type Entry, findEntry, searchEntries } from "./entry-search.ts";
 import { BooksFile } from "./ledger-database.ts";
 import {

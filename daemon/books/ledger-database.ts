@@ -3,8 +3,8 @@
 import { dirname } from "node:path";
 import { DatabaseSync, type StatementSync } from "node:sqlite";
 import { assert } from "../domain/bug.ts";
-import { type AlertRow, isPosted, type JobReport, type JobRow, type Row } from "../domain/ledger.ts";
-import { budgetOwnerOf } from "../domain/purse.ts";
+import { type AlertRow, isPosted, type JobReport, type JobRow, type Row } from "../domain/money/ledger.ts";
+import { budgetOwnerOf } from "../domain/limits/purse.ts";
 import { foldForSearch } from "../domain/search-text.ts";
 import { Fault } from "../runtime/faults.ts";
 import { TitleSeal } from "../runtime/title-seal.ts";

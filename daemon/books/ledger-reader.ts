@@ -10,7 +10,7 @@ import {
   refundCommandId,
   vatCorrectionCommandId,
 } from "../domain/ids.ts";
-import { listVat, paymentRateAt, type Vat } from "../domain/vat.ts";
+import { listVat, paymentRateAt, type Vat } from "../domain/money/vat.ts";
 import type { Clock } from "../runtime/clock.ts";
 import {
   BookReview,

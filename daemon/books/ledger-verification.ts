@@ -9,7 +9,7 @@ import {
   type MoneyRow,
   type Row,
   type TillRow,
-} from "../domain/ledger.ts";
+} from "../domain/money/ledger.ts";
 import { computeChainHash, initialChainHash, type StoredRow, toCanonicalJson } from "./hash-chain.ts";
 import type { BooksFile } from "./ledger-database.ts";
 import { hasReservedFields, isSalted, type KeptRow } from "./personal-fields.ts";

@@ -2,7 +2,7 @@
 // write them. The rows are removed from the outbox only once the ledger has them on disk.
 
 import { errorMessage } from "../domain/error-message.ts";
-import type { Row } from "../domain/ledger.ts";
+import type { Row } from "../domain/money/ledger.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { isFault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";

@@ -1,7 +1,7 @@
 // Reads the devices' meter readings from the ledger.
 import { addDays, type Period } from "../domain/calendar.ts";
 import { defined } from "../domain/defined.ts";
-import { type ChainedReading, type CountedClicks, countClicks } from "../domain/meter-reading.ts";
+import { type ChainedReading, type CountedClicks, countClicks } from "../domain/printers/meter-reading.ts";
 import type { BooksFile } from "./ledger-database.ts";
 import { meterDaySql, meterPrinterSql } from "./schema.ts";
 

@@ -1,7 +1,7 @@
 // Sums of a period: jobs, pages, charges and payments.
 import type { UserId } from "../domain/ids.ts";
-import type { JobRow } from "../domain/ledger.ts";
-import { type ExplainedPaper, toExplainedPaper } from "../domain/unexplained-pages.ts";
+import type { JobRow } from "../domain/money/ledger.ts";
+import { type ExplainedPaper, toExplainedPaper } from "../domain/printers/unexplained-pages.ts";
 import type { BooksFile } from "./ledger-database.ts";
 import { userInListSql } from "./queries.ts";
 import { isMovedChargeSql } from "./schema.ts";

@@ -2,8 +2,8 @@
 // on them.
 import { defined } from "../domain/defined.ts";
 import { type UserId, userAccount, uuidTimeOf } from "../domain/ids.ts";
-import type { Row } from "../domain/ledger.ts";
-import { maxExportedRows } from "../domain/personal-data-retention.ts";
+import type { Row } from "../domain/money/ledger.ts";
+import { maxExportedRows } from "../domain/people/personal-data-retention.ts";
 import type { BooksFile } from "./ledger-database.ts";
 import { maxClockSkewMs } from "./personal-data-expiry.ts";
 

@@ -1,10 +1,10 @@
 // Decides which personal fields of a ledger row must be deleted, because its retention has expired or the
 // user was erased. Deterministic, so all boxes delete the same fields.
 import { hash } from "node:crypto";
-import type { Erasure, IdentifierHashes } from "../domain/erasure.ts";
+import type { Erasure, IdentifierHashes } from "../domain/people/erasure.ts";
 import { type UserId, uuidTimeOf } from "../domain/ids.ts";
-import { isPosted, type JobRow, type Row } from "../domain/ledger.ts";
-import { daysAgo, type Retention } from "../domain/personal-data-retention.ts";
+import { isPosted, type JobRow, type Row } from "../domain/money/ledger.ts";
+import { daysAgo, type Retention } from "../domain/people/personal-data-retention.ts";
 import { foldForSearch } from "../domain/search-text.ts";
 import type { PersonalField } from "./personal-fields.ts";
 

@@ -3,7 +3,7 @@
 // the value itself. A value can therefore be erased later, and the ledger still verifies.
 import { hash } from "node:crypto";
 import { type CommandId, executedCommandId } from "../domain/ids.ts";
-import type { Row } from "../domain/ledger.ts";
+import type { Row } from "../domain/money/ledger.ts";
 
 /**
  * The personal fields of a ledger row. A field's position in this list determines its salt and so its hash.

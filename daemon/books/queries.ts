@@ -15,9 +15,9 @@ import {
   userAccount,
   type UserId,
 } from "../domain/ids.ts";
-import type { Currency, JobEnd, JobRow, MoneyRow, Row, Service } from "../domain/ledger.ts";
-import type { JobFacts } from "../domain/report.ts";
-import { type SavingFilter, savingCauses } from "../domain/saving.ts";
+import type { Currency, JobEnd, JobRow, MoneyRow, Row, Service } from "../domain/money/ledger.ts";
+import type { JobFacts } from "../domain/reports/report.ts";
+import { type SavingFilter, savingCauses } from "../domain/reports/saving.ts";
 import { splitSearchWords } from "../domain/search-text.ts";
 import {
   formatDumpLine,

@@ -10,7 +10,7 @@ import type {
   ReportResult,
   SumsQuery,
   TransactionsQuery,
-} from "../domain/report.ts";
+} from "../domain/reports/report.ts";
 import { isFault } from "../runtime/faults.ts";
 import { listAlerts, sumDeviceAlerts } from "./alerts.ts";
 import { findChanges } from "./change-search.ts";

@@ -12,7 +12,7 @@ import {
   reportKeys,
   type SumsQuery,
   type TransactionsQuery,
-} from "../domain/report.ts";
+} from "../domain/reports/report.ts";
 import { dayMs } from "../domain/time-units.ts";
 import { findFirstJob, listBudgetLines } from "./cost-queries.ts";
 import {

@@ -14,8 +14,8 @@ import {
   reportKeys,
   type SumsQuery,
   type TransactionsQuery,
-} from "../domain/report.ts";
-import { type SavingCause, savingCauses } from "../domain/saving.ts";
+} from "../domain/reports/report.ts";
+import { type SavingCause, savingCauses } from "../domain/reports/saving.ts";
 import type { BooksFile } from "./ledger-database.ts";
 import { mayBeStandaloneChargeSql } from "./schema.ts";
 

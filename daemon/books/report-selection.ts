@@ -1,6 +1,6 @@
 // Chooses the cached sums that can answer a report. Each sum is kept by one job attribute and by department,
 // so the cache serves every report that involves at most one attribute besides the department.
-import { type ReportKey, reportKeys, type SumsQuery } from "../domain/report.ts";
+import { type ReportKey, reportKeys, type SumsQuery } from "../domain/reports/report.ts";
 
 /** Besides a job attribute, sums are kept for jobs without report data, money transactions and budgets. */
 export type CacheKey = ReportKey | "unknown" | "transaction" | "budget";

@@ -1,9 +1,9 @@
 // Checks the ledger for VAT and cash till mistakes that an accountant would reject. The first review reads
 // the ledger rows of all payments and till operations, a slice at a time. Later reviews read only new rows.
-import type { BookMistake } from "../domain/book-mistakes.ts";
+import type { BookMistake } from "../domain/money/book-mistakes.ts";
 import { type RowId, receiptCorrectionCommandId, vatCorrectionCommandId } from "../domain/ids.ts";
-import { type AuditRow, isMoneyRow, isPosted, type Row } from "../domain/ledger.ts";
-import { vatRuleSet } from "../domain/vat.ts";
+import { type AuditRow, isMoneyRow, isPosted, type Row } from "../domain/money/ledger.ts";
+import { vatRuleSet } from "../domain/money/vat.ts";
 import type { Entry } from "./entry-search.ts";
 import type { BooksFile } from "./ledger-database.ts";
 import { TillReview } from "./till-review.ts";

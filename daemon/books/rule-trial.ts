@@ -1,6 +1,6 @@
 // Dry-runs a new print rule against past jobs from the ledger, newest first.
-import type { JobRow } from "../domain/ledger.ts";
-import { type RuleTrial, type TrialQuery, tryRule } from "../domain/rule-trial.ts";
+import type { JobRow } from "../domain/money/ledger.ts";
+import { type RuleTrial, type TrialQuery, tryRule } from "../domain/limits/rule-trial.ts";
 import type { BooksFile } from "./ledger-database.ts";
 
 /**

@@ -1,10 +1,10 @@
 // Checks the entries that cash tills wrote to the ledger: no entry is missing, no receipt number is missing
 // or duplicated, and each till closing matches the sum of its entries. The script `verify-archive.py` in the
 // yearly archive runs the same checks.
-import type { BookMistake } from "../domain/book-mistakes.ts";
+import type { BookMistake } from "../domain/money/book-mistakes.ts";
 import type { RowId, TillName } from "../domain/ids.ts";
-import type { MoneyRow, TillRow } from "../domain/ledger.ts";
-import { parseReceiptSequence, receiptPrefix } from "../domain/receipt-numbers.ts";
+import type { MoneyRow, TillRow } from "../domain/money/ledger.ts";
+import { parseReceiptSequence, receiptPrefix } from "../domain/money/receipt-numbers.ts";
 import {
   addAmounts,
   type ClosingSpan,
@@ -14,8 +14,8 @@ import {
   sumAmounts,
   type TillLine,
   type TillTotals,
-} from "../domain/till.ts";
-import { addToTotals } from "../domain/till-bookkeeping.ts";
+} from "../domain/money/till.ts";
+import { addToTotals } from "../domain/money/till-bookkeeping.ts";
 
 interface TillProgress {
   line: number;

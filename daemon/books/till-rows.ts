@@ -1,7 +1,7 @@
 // Reads the rows of a till from the ledger: its lines, its differences and its receipts.
 import { type RowId, tillDifferencesAccount, type TillName, type UserId } from "../domain/ids.ts";
-import type { MoneyRow, TillRow } from "../domain/ledger.ts";
-import { tillAccount } from "../domain/till.ts";
+import type { MoneyRow, TillRow } from "../domain/money/ledger.ts";
+import { tillAccount } from "../domain/money/till.ts";
 import type { BooksFile } from "./ledger-database.ts";
 import { seqOfRowId } from "./queries.ts";
 

@@ -1,7 +1,7 @@
 // Queries a user's timeline from the ledger, newest first: ended jobs, refused or stopped attempts, payments,
 // refunds and corrections.
 import { type PrinterName, type UserId, userAccount } from "../domain/ids.ts";
-import type { AttemptRow, JobEnd, JobRow, MoneyRow, TimelineState } from "../domain/ledger.ts";
+import type { AttemptRow, JobEnd, JobRow, MoneyRow, TimelineState } from "../domain/money/ledger.ts";
 import type { BooksFile } from "./ledger-database.ts";
 import { isMovedChargeSql } from "./schema.ts";
 

@@ -1,18 +1,18 @@
 // Finds payments, reversals and pay-outs whose recorded VAT differs from what the VAT rule at the time
 // required.
-import type { BookMistake } from "../domain/book-mistakes.ts";
+import type { BookMistake } from "../domain/money/book-mistakes.ts";
 import { defined } from "../domain/defined.ts";
 import { paymentCreditCommandId, type RowId, rowId, type UserId } from "../domain/ids.ts";
-import type { MoneyRow } from "../domain/ledger.ts";
-import { type Money, money, zero } from "../domain/money.ts";
+import type { MoneyRow } from "../domain/money/ledger.ts";
+import { type Money, money, zero } from "../domain/money/money.ts";
 import {
   addCreditPart,
   type CreditPart,
   removeCreditPart,
   sliceCreditParts,
   vatOfPayOut,
-} from "../domain/taxed-credit.ts";
-import { listVat, type Vat, vatBetween, vatIn } from "../domain/vat.ts";
+} from "../domain/money/taxed-credit.ts";
+import { listVat, type Vat, vatBetween, vatIn } from "../domain/money/vat.ts";
 import type { Entry } from "./entry-search.ts";
 
 /** The VAT rate on payments from ledger row `seq` onwards. */

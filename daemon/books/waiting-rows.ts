@@ -1,7 +1,7 @@
 // When a store is copied, restores the order of the ledger rows that still wait in it to be written to the
 // ledger file. They are normally ordered by store revision, but the copy has new revision numbers.
 import type { AccountId } from "../domain/ids.ts";
-import { isMoneyRow, type Row } from "../domain/ledger.ts";
+import { isMoneyRow, type Row } from "../domain/money/ledger.ts";
 import type { OutboxRow } from "../state/keys.ts";
 
 /**

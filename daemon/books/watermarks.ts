@@ -1,12 +1,12 @@
 // Finds an ended job by the number on its watermark. The number gives the beginning of the job's id, so the
 // search needs only the index of row ids.
-import type { JobRow } from "../domain/ledger.ts";
+import type { JobRow } from "../domain/money/ledger.ts";
 import {
   jobIdPrefixOf,
   normalizeWatermarkNumber,
   watermarkNumberOf,
   watermarkNumberPattern,
-} from "../domain/watermark.ts";
+} from "../domain/jobs/watermark.ts";
 import type { BooksFile } from "./ledger-database.ts";
 
 export function findJobByWatermark(books: BooksFile, number: string): JobRow | undefined {

@@ -4,9 +4,9 @@ import { existsSync } from "node:fs";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { NodeIdentity } from "../../cluster/index.ts";
-import type { BoxRecord } from "../domain/box.ts";
+import type { BoxRecord } from "../domain/boxes/box.ts";
 import { defined } from "../domain/defined.ts";
-import type { Actor } from "../domain/ledger.ts";
+import type { Actor } from "../domain/money/ledger.ts";
 import { makeDirectory, replaceFile, syncDirectory } from "../runtime/files.ts";
 
 /** Last known contact details of another box, used until the replicated state has its record. */

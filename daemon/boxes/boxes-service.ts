@@ -2,8 +2,8 @@
 // validated before anything changes; a change of this box's own role takes effect at its next start.
 import type { Accounting } from "../accounting.ts";
 
-import type { BoxRecord, BoxRole } from "../domain/box.ts";
-import { joinTokenMs } from "../domain/join-token.ts";
+import type { BoxRecord, BoxRole } from "../domain/boxes/box.ts";
+import { joinTokenMs } from "../domain/boxes/join-token.ts";
 import type { BoxId } from "../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import { declareDead } from "../offline/index.ts";

@@ -13,7 +13,7 @@ import {
 import type { Config } from "../../config/index.ts";
 import type { Accounting } from "../accounting.ts";
 import type { BoxId } from "../domain/ids.ts";
-import type { Actor } from "../domain/ledger.ts";
+import type { Actor } from "../domain/money/ledger.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import { offlinePolicy } from "../offline/index.ts";
 import type { Log } from "../runtime/log.ts";

@@ -15,7 +15,7 @@ import {
   storeFeed,
 } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
-import type { BoxRecord } from "../domain/box.ts";
+import type { BoxRecord } from "../domain/boxes/box.ts";
 import { defined } from "../domain/defined.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { Fault } from "../runtime/faults.ts";

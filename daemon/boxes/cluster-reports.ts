@@ -1,9 +1,9 @@
 // Builds the cluster service's read-only answers: the list of all boxes, and the facts behind findings.
 import type { StoreSize } from "../../cluster/index.ts";
 import type { Accounting } from "../accounting.ts";
-import type { BoxRecord } from "../domain/box.ts";
+import type { BoxRecord } from "../domain/boxes/box.ts";
 import type { BoxId } from "../domain/ids.ts";
-import type { ShutOutReason } from "../domain/offline-status.ts";
+import type { ShutOutReason } from "../domain/boxes/offline-status.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Cluster } from "./cluster.ts";
 import { buildClusterView } from "./cluster-status-view.ts";

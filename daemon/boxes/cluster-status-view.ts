@@ -1,9 +1,9 @@
 // Builds the administrators' view of the cluster, with a status sentence for each box.
 
-import { type BoxRecord, type BoxRole, getUpgradeStatus } from "../domain/box.ts";
-import type { ClusterBoxView, ClusterView } from "../domain/cluster-view.ts";
+import { type BoxRecord, type BoxRole, getUpgradeStatus } from "../domain/boxes/box.ts";
+import type { ClusterBoxView, ClusterView } from "../domain/boxes/cluster-view.ts";
 import { defined } from "../domain/defined.ts";
-import type { Halt, ShutOutReason } from "../domain/offline-status.ts";
+import type { Halt, ShutOutReason } from "../domain/boxes/offline-status.ts";
 import { formatDate, formatDuration } from "../words/format.ts";
 import { fill, type Language, say } from "../words/index.ts";
 import { isClockOff, type NeighbourStatus } from "./health-polling.ts";

@@ -1,9 +1,9 @@
 // The interface through which features see and change the cluster. `boxes-service.ts` implements it.
-import type { InvitedBox } from "../domain/join-token.ts";
-import type { BoxRecord } from "../domain/box.ts";
-import type { ClusterView } from "../domain/cluster-view.ts";
-import type { Actor } from "../domain/ledger.ts";
-import type { Halt, ShutOutReason } from "../domain/offline-status.ts";
+import type { InvitedBox } from "../domain/boxes/join-token.ts";
+import type { BoxRecord } from "../domain/boxes/box.ts";
+import type { ClusterView } from "../domain/boxes/cluster-view.ts";
+import type { Actor } from "../domain/money/ledger.ts";
+import type { Halt, ShutOutReason } from "../domain/boxes/offline-status.ts";
 import type { Refusal } from "../domain/refusal.ts";
 import type { Language } from "../words/index.ts";
 

@@ -17,9 +17,9 @@ import {
   type StateStore,
   type StoreStatus,
 } from "../../cluster/index.ts";
-import type { BoxRole } from "../domain/box.ts";
+import type { BoxRole } from "../domain/boxes/box.ts";
 import type { BoxId } from "../domain/ids.ts";
-import type { Halt } from "../domain/offline-status.ts";
+import type { Halt } from "../domain/boxes/offline-status.ts";
 import { makeDirectory } from "../runtime/files.ts";
 import type { Shutdown } from "../runtime/shutdown.ts";
 import type { Command, Outcome } from "../state/commands.ts";

@@ -3,8 +3,8 @@
 // version.
 import type { FollowedProjection } from "../../cluster/index.ts";
 import type { Accounting } from "../accounting.ts";
-import { checkStoreLevel } from "../box-id.ts";
-import { getUpgradeStatus } from "../domain/box.ts";
+import { checkStoreLevel } from "./box-id.ts";
+import { getUpgradeStatus } from "../domain/boxes/box.ts";
 import type { BoxId } from "../domain/ids.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";

@@ -1,6 +1,6 @@
 // Polls the other boxes' health every few seconds and caches it, so that reading it never waits.
 import { RequestRejected, type StoreSize } from "../../cluster/index.ts";
-import type { Halt } from "../domain/offline-status.ts";
+import type { Halt } from "../domain/boxes/offline-status.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 

@@ -1,7 +1,7 @@
 // Invites a list of boxes to the cluster. Each gets its own join token, valid for thirty days and tied to its
 // name.
 import type { Accounting } from "../accounting.ts";
-import { invitationMs, type JoinToken, joinTokenExpiryOf } from "../domain/join-token.ts";
+import { invitationMs, type JoinToken, joinTokenExpiryOf } from "../domain/boxes/join-token.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";

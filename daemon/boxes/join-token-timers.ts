@@ -1,9 +1,9 @@
 // Expires join tokens with a monotonic timer, so that setting the wall clock back cannot make them valid
 // again. Tokens from before a restart have no timer and are revoked at once.
 import type { Accounting } from "../accounting.ts";
-import { isJoinTokenValid, joinTokenMs } from "../domain/join-token.ts";
+import { isJoinTokenValid, joinTokenMs } from "../domain/boxes/join-token.ts";
 import type { BoxId } from "../domain/ids.ts";
-import type { Actor } from "../domain/ledger.ts";
+import type { Actor } from "../domain/money/ledger.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 

@@ -3,7 +3,7 @@ import { AmbiguousOutcome, StoreUnavailable } from "../../cluster/index.ts";
 import type { BoxAccounting } from "../accounting.ts";
 import type { Books } from "../books/index.ts";
 import type { BoxId } from "../domain/ids.ts";
-import type { ClusterBooks } from "../maintenance.ts";
+import type { ClusterBooks } from "../upkeep/maintenance.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { isFault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";

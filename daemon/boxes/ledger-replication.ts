@@ -7,7 +7,7 @@ import type { BoxAccounting } from "../accounting.ts";
 import type { Books, Outbox } from "../books/index.ts";
 import type { CopyPosition } from "../books/ledger-database.ts";
 import { defined } from "../domain/defined.ts";
-import type { Row } from "../domain/ledger.ts";
+import type { Row } from "../domain/money/ledger.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { Fault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";

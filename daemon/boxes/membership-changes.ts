@@ -21,10 +21,10 @@ import {
 } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
 import type { Accounting } from "../accounting.ts";
-import type { BoxRecord, BoxRole } from "../domain/box.ts";
-import { joinTokenMs } from "../domain/join-token.ts";
+import type { BoxRecord, BoxRole } from "../domain/boxes/box.ts";
+import { joinTokenMs } from "../domain/boxes/join-token.ts";
 import type { BoxId } from "../domain/ids.ts";
-import type { Actor } from "../domain/ledger.ts";
+import type { Actor } from "../domain/money/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { isFault } from "../runtime/faults.ts";

@@ -6,10 +6,10 @@ import { AmbiguousOutcome, type FollowedProjection, StoreUnavailable } from "../
 import type { Config } from "../../config/index.ts";
 import type { BoxAccounting } from "../accounting.ts";
 import type { BoxId, JobId, UserId } from "../domain/ids.ts";
-import { firstPartOf } from "../domain/job-parts.ts";
-import { isHeld } from "../domain/job.ts";
-import { type Money, money, zero } from "../domain/money.ts";
-import { type CutOff, neverCutOff, type ShutOutReason } from "../domain/offline-status.ts";
+import { firstPartOf } from "../domain/jobs/job-parts.ts";
+import { isHeld } from "../domain/jobs/job.ts";
+import { type Money, money, zero } from "../domain/money/money.ts";
+import { type CutOff, neverCutOff, type ShutOutReason } from "../domain/boxes/offline-status.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import { haltOf, type Offline, offlinePolicy, openOffline } from "../offline/index.ts";
 import type { Spool } from "../printing/spool/spool.ts";

@@ -1,5 +1,5 @@
 // Remembers which boxes this voter has lately refused to let back in, and why, for its administrators.
-import type { ShutOutReason } from "../domain/offline-status.ts";
+import type { ShutOutReason } from "../domain/boxes/offline-status.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 

@@ -3,12 +3,12 @@
 import type { FollowedProjection, RunningVoter } from "../../cluster/index.ts";
 import type { Accounting } from "../accounting.ts";
 import type { BoxId } from "../domain/ids.ts";
-import { isHeld } from "../domain/job.ts";
-import type { Actor } from "../domain/ledger.ts";
-import { type Money, money } from "../domain/money.ts";
-import { type Allowance, outstandingAllowance } from "../domain/offline-allowance.ts";
-import { isQuotaAccount } from "../domain/quota.ts";
-import type { Reservation } from "../domain/reservation.ts";
+import { isHeld } from "../domain/jobs/job.ts";
+import type { Actor } from "../domain/money/ledger.ts";
+import { type Money, money } from "../domain/money/money.ts";
+import { type Allowance, outstandingAllowance } from "../domain/boxes/offline-allowance.ts";
+import { isQuotaAccount } from "../domain/limits/quota.ts";
+import type { Reservation } from "../domain/jobs/reservation.ts";
 import { declareDead } from "../offline/index.ts";
 import { keys } from "../state/keys.ts";
 

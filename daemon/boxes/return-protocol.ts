@@ -2,7 +2,7 @@
 // cluster and gets a new certificate.
 import { z } from "zod";
 import type { Position } from "../../cluster/index.ts";
-import type { ShutOutReason } from "../domain/offline-status.ts";
+import type { ShutOutReason } from "../domain/boxes/offline-status.ts";
 import type { KnownBox } from "./box-role.ts";
 
 const question = z.object({

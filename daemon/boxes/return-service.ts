@@ -9,9 +9,9 @@ import {
   renewalPath,
   StoreUnavailable,
 } from "../../cluster/index.ts";
-import type { BoxRecord } from "../domain/box.ts";
+import type { BoxRecord } from "../domain/boxes/box.ts";
 import type { BoxId } from "../domain/ids.ts";
-import type { ShutOutReason } from "../domain/offline-status.ts";
+import type { ShutOutReason } from "../domain/boxes/offline-status.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { type Epoch, keys } from "../state/keys.ts";

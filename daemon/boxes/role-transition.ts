@@ -12,7 +12,7 @@ import {
 } from "../../cluster/index.ts";
 import { openBooks, sortInAccountOrder } from "../books/index.ts";
 import type { BoxId } from "../domain/ids.ts";
-import type { Row } from "../domain/ledger.ts";
+import type { Row } from "../domain/money/ledger.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { Fault } from "../runtime/faults.ts";

@@ -1,8 +1,8 @@
 // Works out whether this box, or another one, is shut out of the cluster, and why.
 import { expiryOf } from "../../cluster/index.ts";
-import type { BoxRecord } from "../domain/box.ts";
+import type { BoxRecord } from "../domain/boxes/box.ts";
 import type { BoxId } from "../domain/ids.ts";
-import type { ShutOutReason } from "../domain/offline-status.ts";
+import type { ShutOutReason } from "../domain/boxes/offline-status.ts";
 import { keys } from "../state/keys.ts";
 import type { ClusterAccess } from "./engine.ts";
 

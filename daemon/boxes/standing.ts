@@ -13,10 +13,10 @@ import {
   type Replica,
   type SigningTools,
 } from "../../cluster/index.ts";
-import type { BoxRecord } from "../domain/box.ts";
+import type { BoxRecord } from "../domain/boxes/box.ts";
 import { defined } from "../domain/defined.ts";
 import type { BoxId } from "../domain/ids.ts";
-import { type ShutOutReason, shutOutReasons } from "../domain/offline-status.ts";
+import { type ShutOutReason, shutOutReasons } from "../domain/boxes/offline-status.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { replaceFile } from "../runtime/files.ts";
 import type { Log } from "../runtime/log.ts";

@@ -1,9 +1,9 @@
 // Gives a non-voting box the vote of a box that has been silent for 15 minutes. This is done while the
 // cluster still has a quorum, because one more failure could stop it.
 import type { Accounting } from "../accounting.ts";
-import type { BoxRecord } from "../domain/box.ts";
+import type { BoxRecord } from "../domain/boxes/box.ts";
 import type { BoxId } from "../domain/ids.ts";
-import type { Actor } from "../domain/ledger.ts";
+import type { Actor } from "../domain/money/ledger.ts";
 import { isRefusal, type Refusal } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";

@@ -12,10 +12,10 @@ import {
   signCertificate,
 } from "../../cluster/index.ts";
 import type { Accounting } from "../accounting.ts";
-import type { BoxRecord, BoxRole } from "../domain/box.ts";
+import type { BoxRecord, BoxRole } from "../domain/boxes/box.ts";
 import { defined } from "../domain/defined.ts";
 import type { BoxId } from "../domain/ids.ts";
-import type { Actor } from "../domain/ledger.ts";
+import type { Actor } from "../domain/money/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { Log } from "../runtime/log.ts";
 import { type KnownBox, toKnownBox } from "./box-role.ts";

@@ -1,5 +1,5 @@
 // Reads amounts of money from the arguments of a command.
-import type { Money } from "../domain/money.ts";
+import type { Money } from "../domain/money/money.ts";
 import { disambiguateAmount, readAmount } from "../words/format.ts";
 import { say } from "../words/index.ts";
 import { type Context, UsageError } from "./context.ts";

@@ -4,7 +4,6 @@ import yargs from "yargs";
 import { backupCommands, nightlyBackupCommand } from "../features/backup/cli.ts";
 import { clusterCommands } from "../features/cluster/cli.ts";
 import { copierCommands } from "../features/copiers/cli.ts";
-import { meterCommands } from "../features/meters/cli.ts";
 import {
   debtCommands,
   grantCommands,
@@ -14,7 +13,8 @@ import {
   refundCommands,
   transferCommand,
 } from "../features/credit/cli.ts";
-import { importCommand, schoolYearCommand, sourceCommands } from "../features/directories/cli.ts";
+import { doctorCommand, statusCommand } from "../features/diagnosis/cli.ts";
+import { sourceCommands } from "../features/directories/cli.ts";
 import { apiKeyCommand, approvalCommand, webhookCommand } from "../features/integrations/cli.ts";
 import {
   delegationCommands,
@@ -23,15 +23,8 @@ import {
   plainPrintingCommand,
 } from "../features/jobs/cli.ts";
 import { leaseCommands } from "../features/leases/cli.ts";
-import {
-  quotaCommands,
-  rightCommands,
-  ruleCommands,
-  trialCommands,
-  budgetCommands,
-  payerCommands,
-  printApprovalCommands,
-} from "../features/limits/cli.ts";
+import { importCommand, schoolYearCommand } from "../features/lists/cli.ts";
+import { meterCommands } from "../features/meters/cli.ts";
 import { certificateCommand } from "../features/network/cli.ts";
 import { mailCommands } from "../features/notifications/cli.ts";
 import { paymentCommands } from "../features/payments/cli.ts";
@@ -48,17 +41,21 @@ import { priceCommands, printerCommands, queueCommands } from "../features/print
 import { privacyCommands } from "../features/privacy/cli.ts";
 import { auditCommand, monthCommand, reportCommand } from "../features/reports/cli.ts";
 import { scanCommands } from "../features/scans/cli.ts";
+import { establishmentCommand } from "../features/settings/cli.ts";
 import { signInCommands } from "../features/sign-in/cli.ts";
-import {
-  doctorCommand,
-  establishmentCommand,
-  statusCommand,
-  stickCommand,
-  updateCommand,
-} from "../features/system/cli.ts";
 import { displayCommand, readerCommands, simCommands, terminalCommands } from "../features/terminals/cli.ts";
 import { tillCommands } from "../features/tills/cli.ts";
+import { stickCommand, updateCommand } from "../features/updates/cli.ts";
 import { voucherCommands } from "../features/vouchers/cli.ts";
+import {
+  quotaCommands,
+  rightCommands,
+  ruleCommands,
+  trialCommands,
+  budgetCommands,
+  payerCommands,
+  printApprovalCommands,
+} from "../features/who-may-what/cli.ts";
 import { type Fault, isFault } from "../runtime/faults.ts";
 import { faultSentence } from "../words/faults.ts";
 import { type Language, languageOf, say } from "../words/index.ts";

@@ -1,5 +1,5 @@
 // Reads the argument of a command that says who pays.
-import { budgetOwnerOf, type Purse, toBudgetName } from "../domain/purse.ts";
+import { budgetOwnerOf, type Purse, toBudgetName } from "../domain/limits/purse.ts";
 import { say } from "../words/index.ts";
 import { type Context, UsageError } from "./context.ts";
 

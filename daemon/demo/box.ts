@@ -6,7 +6,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
-import type { Row } from "../domain/ledger.ts";
+import type { Row } from "../domain/money/ledger.ts";
 import { charsetAndLanguage, group, groupOf, mime, nameValue, numberOf, uri } from "../ipp-protocol/build.ts";
 import { sendIppRequest } from "../ipp-protocol/client.ts";
 import { operations } from "../ipp-protocol/codes.ts";

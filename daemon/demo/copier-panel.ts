@@ -2,7 +2,7 @@
 // who somebody is, and copies only for those whom the box admits.
 import { createServer, type IncomingMessage } from "node:http";
 import { text } from "node:stream/consumers";
-import { panelBase, panelBindNameOf } from "../domain/copier-panel.ts";
+import { panelBase, panelBindNameOf } from "../domain/printers/copier-panel.ts";
 import type { CopierName, PrinterName, TerminalName } from "../domain/ids.ts";
 import { minuteMs } from "../domain/time-units.ts";
 import { systemClock } from "../runtime/clock.ts";

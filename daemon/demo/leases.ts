@@ -2,7 +2,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { addDays, addMonths, dateAt, firstDayOfSpan, type Period } from "../domain/calendar.ts";
-import type { MeterReading } from "../domain/meter-reading.ts";
+import type { MeterReading } from "../domain/printers/meter-reading.ts";
 import { systemClock } from "../runtime/clock.ts";
 import type { DemoBox } from "./box.ts";
 import { writeUblInvoice } from "./e-invoice.ts";

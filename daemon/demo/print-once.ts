@@ -3,8 +3,8 @@ import { execFile } from "node:child_process";
 import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import type { JobRow } from "../domain/ledger.ts";
-import { money, showMoney } from "../domain/money.ts";
+import type { JobRow } from "../domain/money/ledger.ts";
+import { money, showMoney } from "../domain/money/money.ts";
 import { buildCalibrationPdf } from "../printing/printers/calibration.ts";
 import type { DemoBox, PrintLine } from "./box.ts";
 

@@ -1,9 +1,9 @@
 // Sets the demo school up through the real commands: its box, prices, printers, till, limits and users.
 import { defined } from "../domain/defined.ts";
 import type { PriceName, PrinterName, QueueName, TillName, UserId } from "../domain/ids.ts";
-import type { Actor } from "../domain/ledger.ts";
-import { money } from "../domain/money.ts";
-import { dailyTakingsLimit } from "../domain/observer-takings-limit.ts";
+import type { Actor } from "../domain/money/ledger.ts";
+import { money } from "../domain/money/money.ts";
+import { dailyTakingsLimit } from "../domain/boxes/observer-takings-limit.ts";
 import { dayMs, hourMs } from "../domain/time-units.ts";
 import { type Random, uuidv7 } from "../runtime/random.ts";
 import type { Calendar } from "./events.ts";

@@ -2,7 +2,7 @@
 // along the way.
 import { createHash } from "node:crypto";
 import { readdirSync } from "node:fs";
-import { money, showMoney } from "../domain/money.ts";
+import { money, showMoney } from "../domain/money/money.ts";
 import { buildCalibrationPdf } from "../printing/printers/calibration.ts";
 import type { DemoBox, PrintLine } from "./box.ts";
 import { type DemoBoxes, type DemoBoxName, demoBoxNames } from "./boxes.ts";

@@ -2,9 +2,9 @@
 // events that an operator still has to handle.
 import { dateAt } from "../domain/calendar.ts";
 import type { CommandId, PriceName } from "../domain/ids.ts";
-import type { Actor } from "../domain/ledger.ts";
-import { money } from "../domain/money.ts";
-import { noAmounts } from "../domain/till.ts";
+import type { Actor } from "../domain/money/ledger.ts";
+import { money } from "../domain/money/money.ts";
+import { noAmounts } from "../domain/money/till.ts";
 import { dayMs, hourMs, minuteMs } from "../domain/time-units.ts";
 import { type DemoEvent, generateDemoEvents } from "./events.ts";
 import { float, playEvents } from "./history.ts";

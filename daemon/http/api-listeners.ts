@@ -7,7 +7,7 @@ import { join } from "node:path";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Core } from "../core.ts";
 import { defined } from "../domain/defined.ts";
-import { hasPermission, type Permission } from "../domain/role-permissions.ts";
+import { hasPermission, type Permission } from "../domain/access/role-permissions.ts";
 import type { Tls } from "../runtime/tls.ts";
 import { type Language, languageOf } from "../words/index.ts";
 import {

@@ -2,7 +2,7 @@
 
 import type { Core } from "../core.ts";
 import type { CommandId } from "../domain/ids.ts";
-import type { Actor } from "../domain/ledger.ts";
+import type { Actor } from "../domain/money/ledger.ts";
 import type { Refusal } from "../domain/refusal.ts";
 import type { Language } from "../words/index.ts";
 import { refusalSentence } from "../words/refusal-sentence.ts";

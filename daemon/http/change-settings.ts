@@ -2,9 +2,9 @@
 import { formatSettingValue, type Setting } from "../../config/index.ts";
 import type { Core } from "../core.ts";
 import type { Refusal } from "../domain/refusal.ts";
-import type { SettingProblem, SettingState, SettingsChange } from "../layered-settings.ts";
+import type { SettingProblem, SettingState, SettingsChange } from "../settings/layered-settings.ts";
 import { stripUrlCredentials, credentialsMask, maskUrlCredentials } from "../runtime/log.ts";
-import { trustSetting } from "../server-passwords.ts";
+import { trustSetting } from "../settings/server-passwords.ts";
 import type { OutsideAct } from "../state/commands.ts";
 import { type Language, say } from "../words/index.ts";
 import { type SettingText, settingProblem, settingText, settingValueText } from "../words/settings.ts";

@@ -4,7 +4,7 @@ import { timingSafeEqual } from "node:crypto";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { withBrowserToken } from "../accounting.ts";
 import type { Core } from "../core.ts";
-import { providerSignInTimeoutMs } from "../domain/identity-provider.ts";
+import { providerSignInTimeoutMs } from "../domain/access/identity-provider.ts";
 import type { UserId } from "../domain/ids.ts";
 import {
   type BrowserSession,
@@ -14,8 +14,8 @@ import {
   mustChoosePassword,
   sessionTouchIntervalMs,
   userOfSession,
-} from "../domain/session-lifetime.ts";
-import { isUserActive, type User } from "../domain/user.ts";
+} from "../domain/access/session-lifetime.ts";
+import { isUserActive, type User } from "../domain/people/user.ts";
 import { type ArrivedRequest, clientAddressOf, clientUsesTls } from "../runtime/client-address.ts";
 import type { Principal } from "./caller-authentication.ts";
 import type { RouteAudience } from "./route.ts";

@@ -2,9 +2,9 @@
 
 import type { Core } from "../core.ts";
 import type { UserId } from "../domain/ids.ts";
-import { normalizeLogin } from "../domain/login.ts";
+import { normalizeLogin } from "../domain/people/login.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
-import type { User } from "../domain/user.ts";
+import type { User } from "../domain/people/user.ts";
 
 /** Refusal for a login that no user has. */
 export const noSuchUser = (login: string): Refusal => refuse("no-such-thing", { kind: "user", name: login });

@@ -3,10 +3,10 @@
 import type { Readable } from "node:stream";
 import type { Core } from "../core.ts";
 import type { CommandId, TerminalName } from "../domain/ids.ts";
-import type { Actor } from "../domain/ledger.ts";
+import type { Actor } from "../domain/money/ledger.ts";
 import type { Refusal } from "../domain/refusal.ts";
-import type { BrowserSession } from "../domain/session-lifetime.ts";
-import type { User } from "../domain/user.ts";
+import type { BrowserSession } from "../domain/access/session-lifetime.ts";
+import type { User } from "../domain/people/user.ts";
 import type { Language } from "../words/index.ts";
 import type { ActSize } from "./approvals/request-size.ts";
 import type { Browser } from "./cookies-and-csrf.ts";

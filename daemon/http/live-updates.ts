@@ -6,7 +6,7 @@ import { type WebSocket, WebSocketServer } from "ws";
 import type { Fact } from "../accounting.ts";
 import type { Core } from "../core.ts";
 import type { UserId } from "../domain/ids.ts";
-import { budgetOwnerOf } from "../domain/purse.ts";
+import { budgetOwnerOf } from "../domain/limits/purse.ts";
 import type { WebApp } from "./web-app.ts";
 
 export const livePath = "/api/v1/live";

@@ -1,16 +1,16 @@
 // Limits what an operator can read from the state and the ledger to the sites and departments that they are
 // responsible for (their scope). Users of other sites and departments are hidden, along with those users'
 // jobs and money, and so are the printers, terminals, copiers and tills of other sites.
-import { isBudgetInScope } from "../state/queries/budgets.ts";
-import { isCopierInScope } from "../state/queries/copiers.ts";
+import { isBudgetInScope } from "../state/queries/limits/budgets.ts";
+import { isCopierInScope } from "../state/queries/printers/copiers.ts";
 import type { Accounting } from "../accounting.ts";
 import type { MeterQuery } from "../books/meter-readings.ts";
-import { copierMeterName } from "../domain/meter-reading.ts";
+import { copierMeterName } from "../domain/printers/meter-reading.ts";
 import type { Core } from "../core.ts";
-import type { AlertDevice } from "../domain/alert.ts";
+import type { AlertDevice } from "../domain/reports/alert.ts";
 import { assert } from "../domain/bug.ts";
 import type { AccountId, PrinterName, TillName, UserId } from "../domain/ids.ts";
-import { budgetAccount } from "../domain/purse.ts";
+import { budgetAccount } from "../domain/limits/purse.ts";
 import { refuse } from "../domain/refusal.ts";
 import {
   isWithinReach,
@@ -18,8 +18,8 @@ import {
   type Permission,
   type Reach,
   reachOf,
-} from "../domain/role-permissions.ts";
-import type { User } from "../domain/user.ts";
+} from "../domain/access/role-permissions.ts";
+import type { User } from "../domain/people/user.ts";
 import type { Command } from "../state/commands.ts";
 import type { OperatorScope } from "../state/queries/query-table.ts";
 import { withPrintersInScope } from "../state/queries/scope-rules.ts";

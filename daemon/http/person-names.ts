@@ -2,7 +2,7 @@
 import type { Core } from "../core.ts";
 import { defined } from "../domain/defined.ts";
 import { type UserId, uuidTimeOf } from "../domain/ids.ts";
-import { programActorNames } from "../domain/role-permissions.ts";
+import { programActorNames } from "../domain/access/role-permissions.ts";
 
 /**
  * Returns the current name of the person in a ledger row. It returns no name if the row's login was erased or

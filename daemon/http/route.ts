@@ -1,8 +1,8 @@
 // The declaration of an API route: who may call it, its input and its response. The server, the clients'
 // types and the OpenAPI description are derived from these declarations.
 import type { z } from "zod";
-import type { AuditAct } from "../domain/audit-acts.ts";
-import type { Permission } from "../domain/role-permissions.ts";
+import type { AuditAct } from "../domain/reports/audit-acts.ts";
+import type { Permission } from "../domain/access/role-permissions.ts";
 import type { Language } from "../words/index.ts";
 import type { Subject } from "./schemas/subjects.ts";
 
@@ -39,7 +39,7 @@ export type Route = RouteAccess & {
   readonly subject: Subject;
   /**
    * When the route asks a browser for a fresh proof before its handler runs. Each command is also judged by
-   * its effect (`daemon/state/decide/effect-table.ts`), so a route that sends one command needs nothing here.
+   * its effect (`daemon/state/decide/access/effect-table.ts`), so a route that sends one command needs nothing here.
    * - `never`: not beforehand, unless the handler's `measure` finds a large amount.
    * - `large-amounts`: if the handler's `amount` check finds one.
    * - `always`: for what no command shows, such as a backup.

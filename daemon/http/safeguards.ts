@@ -1,12 +1,12 @@
 // Runs a handler under the two safeguards: a fresh proof, so that a page left open is not enough, and a second
 // administrator's approval. The whole request is judged first, and then each of its commands.
 import type { Core } from "../core.ts";
-import { asksApproval, isOverLimit } from "../domain/approval.ts";
+import { asksApproval, isOverLimit } from "../domain/access/approval.ts";
 import { defined } from "../domain/defined.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
-import { maxWithoutProof, type Safeguards } from "../domain/safeguards.ts";
-import type { BrowserSession } from "../domain/session-lifetime.ts";
-import { guardRequest } from "../request-safeguards.ts";
+import { maxWithoutProof, type Safeguards } from "../domain/access/safeguards.ts";
+import type { BrowserSession } from "../domain/access/session-lifetime.ts";
+import { guardRequest } from "../state/request-safeguards.ts";
 import { readUploadBytes } from "../runtime/sheets/sheet-reader.ts";
 import { accountControlFrom } from "../state/feature-levels.ts";
 import {

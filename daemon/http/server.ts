@@ -9,7 +9,7 @@ import type { Core } from "../core.ts";
 import { defined } from "../domain/defined.ts";
 import { type CommandId, requestCommandId } from "../domain/ids.ts";
 import { isRefusal, refuse } from "../domain/refusal.ts";
-import type { Permission } from "../domain/role-permissions.ts";
+import type { Permission } from "../domain/access/role-permissions.ts";
 import { finishInTurns, inTurns, longWorkPause, yieldToEventLoop } from "../runtime/event-loop.ts";
 import { actorOf, mayUseRoute, type Principal } from "./caller-authentication.ts";
 import { createBrowser, passesCsrfCheck, readBrowserRequest, withSessionToken } from "./cookies-and-csrf.ts";

@@ -1,6 +1,6 @@
 // Parses PWG self-describing paper names (PWG 5101.1). They come from printers and clients, so a name that
 // does not parse is dropped.
-import { type PrintOptions, plainPaper } from "../domain/print-options.ts";
+import { type PrintOptions, plainPaper } from "../domain/jobs/print-options.ts";
 import { attribute, collection, integer } from "./build.ts";
 import { type Attribute, tags } from "./message.ts";
 

@@ -1,7 +1,7 @@
 // Reads from an LPD client's socket: a line, a number of bytes, or everything up to the end. An idle client
 // is disconnected.
 import type { Socket } from "node:net";
-import { decodeClientText } from "../domain/client-text.ts";
+import { decodeClientText } from "../domain/jobs/client-text.ts";
 import type { Clock } from "../runtime/clock.ts";
 
 /** Thrown when the client disconnects, times out or violates the protocol. */

@@ -2,19 +2,19 @@
 // which can spend it even while cut off from the cluster. The box requests an allowance when a user with
 // limited credit signs in or sends a job. It gives the allowance back if it goes unused, or if another box
 // asks for it back (a recall).
-import { availableCredit } from "../domain/account.ts";
+import { availableCredit } from "../domain/money/account.ts";
 import type { AccountId, BoxId, UserId } from "../domain/ids.ts";
-import { type Money, money, zero } from "../domain/money.ts";
+import { type Money, money, zero } from "../domain/money/money.ts";
 import {
   type Allowance,
   computeAllowanceIncrease,
   outstandingAllowance,
   computeBudgetAllowanceIncrease,
-} from "../domain/offline-allowance.ts";
-import { isBudgetAccount } from "../domain/purse.ts";
-import { computeQuotaAllowanceIncrease, isQuotaAccount } from "../domain/quota.ts";
-import type { Hold } from "../domain/reservation.ts";
-import type { User } from "../domain/user.ts";
+} from "../domain/boxes/offline-allowance.ts";
+import { isBudgetAccount } from "../domain/limits/purse.ts";
+import { computeQuotaAllowanceIncrease, isQuotaAccount } from "../domain/limits/quota.ts";
+import type { Hold } from "../domain/jobs/reservation.ts";
+import type { User } from "../domain/people/user.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 import { activityOf } from "../state/activities.ts";

@@ -3,11 +3,11 @@
 // journal is booked, commands that move money keep going through the journal.
 import { defined } from "../domain/defined.ts";
 import type { AccountId, BoxId, UserId } from "../domain/ids.ts";
-import type { Job } from "../domain/job.ts";
-import type { Actor } from "../domain/ledger.ts";
+import type { Job } from "../domain/jobs/job.ts";
+import type { Actor } from "../domain/money/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
-import type { Reservation, ReservationAnswer } from "../domain/reservation.ts";
-import type { TillState } from "../domain/till.ts";
+import type { Reservation, ReservationAnswer } from "../domain/jobs/reservation.ts";
+import type { TillState } from "../domain/money/till.ts";
 import { Fault, isFault } from "../runtime/faults.ts";
 import { type Command, isSignInCommand, type Outcome } from "../state/commands.ts";
 import type { DrainPosition, JournalEntry } from "../state/journal.ts";

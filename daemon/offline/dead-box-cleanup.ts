@@ -3,10 +3,10 @@
 // batches.
 
 import type { BoxId } from "../domain/ids.ts";
-import type { Actor } from "../domain/ledger.ts";
-import type { Allowance } from "../domain/offline-allowance.ts";
+import type { Actor } from "../domain/money/ledger.ts";
+import type { Allowance } from "../domain/boxes/offline-allowance.ts";
 import { isRefusal, type Refusal } from "../domain/refusal.ts";
-import type { Reservation } from "../domain/reservation.ts";
+import type { Reservation } from "../domain/jobs/reservation.ts";
 import type { Command, Outcome } from "../state/commands.ts";
 import { keys } from "../state/keys.ts";
 import { type Copy, readEpoch } from "./cluster-interface.ts";

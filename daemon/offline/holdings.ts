@@ -2,10 +2,10 @@
 // given back is never read from the replica of the state, which may lag.
 
 import { type AccountId, type ReservationId, userAccount } from "../domain/ids.ts";
-import { type Money, money, zero } from "../domain/money.ts";
-import { type Allowance, type AllowanceUse, noAllowanceUse } from "../domain/offline-allowance.ts";
-import { isQuotaAccount } from "../domain/quota.ts";
-import type { Hold } from "../domain/reservation.ts";
+import { type Money, money, zero } from "../domain/money/money.ts";
+import { type Allowance, type AllowanceUse, noAllowanceUse } from "../domain/boxes/offline-allowance.ts";
+import { isQuotaAccount } from "../domain/limits/quota.ts";
+import type { Hold } from "../domain/jobs/reservation.ts";
 import type { JournalEntry } from "../state/journal.ts";
 
 interface SavedHoldings {

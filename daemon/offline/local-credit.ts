@@ -1,9 +1,9 @@
 // Computes the credit that a user can spend at this box. Credit set aside for other boxes is never available.
 // While this box is cut off from the cluster, only the credit set aside for it (its allowance) is available.
-import { type Account, availableCredit } from "../domain/account.ts";
+import { type Account, availableCredit } from "../domain/money/account.ts";
 import { type AccountId, isUserAccount } from "../domain/ids.ts";
-import { type Money, money } from "../domain/money.ts";
-import type { Allowance } from "../domain/offline-allowance.ts";
+import { type Money, money } from "../domain/money/money.ts";
+import type { Allowance } from "../domain/boxes/offline-allowance.ts";
 import { keys } from "../state/keys.ts";
 import type { OfflineContext, ReadText, Text } from "./cluster-interface.ts";
 import type { Holdings } from "./holdings.ts";

@@ -1,16 +1,16 @@
 // Decides commands locally while the box is cut off from the cluster, and produces the facts to write to the
 // offline journal. Each fact records a command's result, so the cluster later books it without deciding the
 // command again.
-import type { Account } from "../domain/account.ts";
+import type { Account } from "../domain/money/account.ts";
 import { defined } from "../domain/defined.ts";
-import { computeSettlement } from "../domain/final-charge.ts";
+import { computeSettlement } from "../domain/jobs/final-charge.ts";
 import { type BoxId, reservationId, userAccount } from "../domain/ids.ts";
-import type { Job } from "../domain/job.ts";
-import { money } from "../domain/money.ts";
-import { countingOf, type Printer, type Queue } from "../domain/printing.ts";
+import type { Job } from "../domain/jobs/job.ts";
+import { money } from "../domain/money/money.ts";
+import { countingOf, type Printer, type Queue } from "../domain/printers/printing.ts";
 import { isRefusal, type Refusal, refuse, lacksMoney } from "../domain/refusal.ts";
-import type { Hold, Reservation, ReservationAnswer } from "../domain/reservation.ts";
-import type { User } from "../domain/user.ts";
+import type { Hold, Reservation, ReservationAnswer } from "../domain/jobs/reservation.ts";
+import type { User } from "../domain/people/user.ts";
 import { type Command, type Outcome, offlineRuleOf } from "../state/commands.ts";
 import type { JournaledWithAmounts, PlainAct } from "../state/decide/command-table.ts";
 import type { JournalFact } from "../state/journal.ts";

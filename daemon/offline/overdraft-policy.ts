@@ -1,7 +1,7 @@
 // How much users may spend beyond the credit set aside for this box while it is cut off from the cluster.
 // That is nothing, unless the settings allow it.
 import type { Config } from "../../config/index.ts";
-import { currencyUnit, type Money, money } from "../domain/money.ts";
+import { currencyUnit, type Money, money } from "../domain/money/money.ts";
 
 export interface OfflinePolicy {
   /**

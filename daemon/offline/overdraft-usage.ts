@@ -1,8 +1,8 @@
 // Tracks the overdraft used during the current outage, which the box's policy limits.
-import type { Settlement } from "../domain/final-charge.ts";
+import type { Settlement } from "../domain/jobs/final-charge.ts";
 import { type AccountId, type ReservationId, userAccount } from "../domain/ids.ts";
-import { type Money, money } from "../domain/money.ts";
-import type { Hold, Reservation } from "../domain/reservation.ts";
+import { type Money, money } from "../domain/money/money.ts";
+import type { Hold, Reservation } from "../domain/jobs/reservation.ts";
 import type { JournalFact } from "../state/journal.ts";
 import type { OfflinePolicy } from "./overdraft-policy.ts";
 

@@ -1,8 +1,8 @@
 // The dependencies of `daemon/offline/`, and the status that it reports.
 
 import type { BoxId, JobId, UserId } from "../domain/ids.ts";
-import type { Money } from "../domain/money.ts";
-import type { Halt } from "../domain/offline-status.ts";
+import type { Money } from "../domain/money/money.ts";
+import type { Halt } from "../domain/boxes/offline-status.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 import type { JournalFact } from "../state/journal.ts";

@@ -2,8 +2,8 @@
 // needs that credit. Waits briefly for it to come back.
 
 import type { AccountId, BoxId } from "../domain/ids.ts";
-import type { Actor } from "../domain/ledger.ts";
-import { type Allowance, outstandingAllowance } from "../domain/offline-allowance.ts";
+import type { Actor } from "../domain/money/ledger.ts";
+import { type Allowance, outstandingAllowance } from "../domain/boxes/offline-allowance.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Copy, Online } from "./cluster-interface.ts";
 

@@ -2,7 +2,7 @@
 // box. A request that gets no answer might still succeed, so its number is never given to another receipt,
 // even after a restart. Each till (cash desk) has at most one command in flight.
 import type { TillName } from "../domain/ids.ts";
-import { parseReceiptSequence } from "../domain/receipt-numbers.ts";
+import { parseReceiptSequence } from "../domain/money/receipt-numbers.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import type { Command, CommandName } from "../state/commands.ts";
 import type { ProposalAnswer } from "./cluster-interface.ts";

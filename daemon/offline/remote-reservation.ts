@@ -2,10 +2,10 @@
 // request carries that number, so that the cluster can refuse a delayed request from an earlier attempt. If
 // the user needs credit that is set aside for boxes, the boxes give it back first.
 import type { AccountId, JobId, UserId } from "../domain/ids.ts";
-import { isHeld, type Job } from "../domain/job.ts";
-import { payingAccount } from "../domain/purse.ts";
+import { isHeld, type Job } from "../domain/jobs/job.ts";
+import { payingAccount } from "../domain/limits/purse.ts";
 import { isRefusal, type Refusal, lacksMoney } from "../domain/refusal.ts";
-import type { ReservationAnswer } from "../domain/reservation.ts";
+import type { ReservationAnswer } from "../domain/jobs/reservation.ts";
 import type { Command } from "../state/commands.ts";
 import { keys } from "../state/keys.ts";
 import type { ProposalAnswer } from "./cluster-interface.ts";

@@ -3,7 +3,7 @@
 // revision numbers just above the replica's, so code that waits for a revision need not know about the
 // journal.
 import type { AccountId } from "../domain/ids.ts";
-import type { Money } from "../domain/money.ts";
+import type { Money } from "../domain/money/money.ts";
 import { keys } from "../state/keys.ts";
 import {
   type Changes,

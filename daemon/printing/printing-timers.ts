@@ -3,9 +3,9 @@
 import type { Config } from "../../config/index.ts";
 import type { Accounting } from "../accounting.ts";
 import type { BoxId, JobId } from "../domain/ids.ts";
-import { firstPartOf } from "../domain/job-parts.ts";
-import type { Job } from "../domain/job.ts";
-import type { Actor } from "../domain/ledger.ts";
+import { firstPartOf } from "../domain/jobs/job-parts.ts";
+import type { Job } from "../domain/jobs/job.ts";
+import type { Actor } from "../domain/money/ledger.ts";
 import { hourMs } from "../domain/time-units.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";

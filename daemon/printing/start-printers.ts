@@ -1,8 +1,8 @@
 // Builds the printing components that talk to printers, for `start.ts`.
 import { join } from "node:path";
 import type { PrinterName } from "../domain/ids.ts";
-import { type CountRange, countRange, paperOf } from "../domain/lifetime-counter.ts";
-import { deviceOf } from "../domain/printing.ts";
+import { type CountRange, countRange, paperOf } from "../domain/printers/lifetime-counter.ts";
+import { deviceOf } from "../domain/printers/printing.ts";
 import type { Guard } from "../runtime/outgoing/address-guard.ts";
 import { type Conversion, createConversion } from "./documents/convert/conversion.ts";
 import { deliverAsPdf } from "./documents/convert/convert-at-release.ts";

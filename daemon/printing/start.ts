@@ -2,12 +2,12 @@
 // previous run left behind is recovered before any new job is accepted.
 import { join } from "node:path";
 import type { Config } from "../../config/index.ts";
-import type { DocumentFormat } from "../domain/document.ts";
+import type { DocumentFormat } from "../domain/jobs/document.ts";
 import type { JobId } from "../domain/ids.ts";
-import type { Job } from "../domain/job.ts";
+import type { Job } from "../domain/jobs/job.ts";
 import type { Guard } from "../runtime/outgoing/address-guard.ts";
 import { runEvery } from "../runtime/periodic-tasks.ts";
-import { SignInAttempts } from "../sign-in-rate-limit.ts";
+import { SignInAttempts } from "../access/sign-in-rate-limit.ts";
 import type { AwayBox } from "../words/away.ts";
 import { createInspection, type Inspection, pauseForUpload } from "./documents/inspect/inspector-pool.ts";
 import { runDocumentSelfTest } from "./documents/self-test.ts";

@@ -2,7 +2,7 @@
 // a reverse proxy that the setting `network.reverseProxies` names, because any client can write them.
 import type { IncomingHttpHeaders } from "node:http";
 import { BlockList, isIP, SocketAddress } from "node:net";
-import { unknownAddress } from "../domain/network-address.ts";
+import { unknownAddress } from "../domain/access/network-address.ts";
 
 /** The parts of a request that tell where it comes from. Node's and fastify's requests both have them. */
 export interface ArrivedRequest {

@@ -11,7 +11,7 @@ import {
   type ClockTrust,
   clockToleranceMs,
   judgeClock,
-} from "../domain/clock-trust.ts";
+} from "../domain/boxes/clock-trust.ts";
 import { type Refusal, refuse } from "../domain/refusal.ts";
 import { type Clock, systemClock } from "./clock.ts";
 import { replaceFile } from "./files.ts";

@@ -1,6 +1,6 @@
 // Lays out the heading that all generated PDFs share: the establishment's logo beside its name.
 import type { Content } from "pdfmake";
-import { fitLogo, type Letterhead } from "../domain/establishment.ts";
+import { fitLogo, type Letterhead } from "../domain/boxes/establishment.ts";
 
 const grey = "#475569";
 

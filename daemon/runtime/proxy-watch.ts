@@ -1,5 +1,5 @@
 // Notices reverse proxies that are not set up as the box needs, for `quoin doctor`.
-import { unknownAddress } from "../domain/network-address.ts";
+import { unknownAddress } from "../domain/access/network-address.ts";
 import { dayMs } from "../domain/time-units.ts";
 import {
   type ArrivedRequest,

@@ -1,10 +1,14 @@
 // An activity is an organisational unit that prints can be charged to. This module determines which
 // activities a user is allowed to charge (their own, or all of the site's), and searches them.
 
-import { type ActivityChoice, everyActivity, hasActivityChoice } from "../domain/organisational-unit.ts";
+import {
+  type ActivityChoice,
+  everyActivity,
+  hasActivityChoice,
+} from "../domain/people/organisational-unit.ts";
 import { type Refusal, refuse } from "../domain/refusal.ts";
 import { foldForSearch } from "../domain/search-text.ts";
-import type { User } from "../domain/user.ts";
+import type { User } from "../domain/people/user.ts";
 import { deriveFrom } from "./kept-records.ts";
 import { keys } from "./keys.ts";
 import type { StateReader } from "./reader.ts";

@@ -6,11 +6,11 @@ import {
   judgeByRows,
   type Rights,
   selectRightRows,
-} from "../domain/access-right.ts";
+} from "../domain/limits/access-right.ts";
 import type { PrinterName } from "../domain/ids.ts";
-import type { Job } from "../domain/job.ts";
-import type { Rule } from "../domain/print-rule.ts";
-import { displayName, type Printer } from "../domain/printing.ts";
+import type { Job } from "../domain/jobs/job.ts";
+import type { Rule } from "../domain/limits/print-rule.ts";
+import { displayName, type Printer } from "../domain/printers/printing.ts";
 import type { Refusal, RefusalCode } from "../domain/refusal.ts";
 import { foldForSearch } from "../domain/search-text.ts";
 import { groupsOf } from "./groups.ts";

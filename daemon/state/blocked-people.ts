@@ -1,8 +1,8 @@
 // Counts the people who cannot print until an administrator acts, by cause. It ignores a used-up quota, which
 // renews by itself, and a single empty account, which its owner can top up.
-import { type Obstacle, obstacles } from "../domain/group-overview.ts";
+import { type Obstacle, obstacles } from "../domain/limits/group-overview.ts";
 import type { LongWork } from "../domain/long-work.ts";
-import type { Reach } from "../domain/role-permissions.ts";
+import type { Reach } from "../domain/access/role-permissions.ts";
 import { keys } from "./keys.ts";
 import { PrintObstacles } from "./print-obstacles.ts";
 import type { StateReader } from "./reader.ts";

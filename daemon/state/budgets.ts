@@ -1,5 +1,5 @@
 // Reads budgets: their terms, their money as of today, and who may charge them.
-import { openAccount, spendableCredit } from "../domain/account.ts";
+import { openAccount, spendableCredit } from "../domain/money/account.ts";
 import {
   applyDueRefill,
   type Budget,
@@ -7,10 +7,10 @@ import {
   type BudgetStanding,
   type ListedBudget,
   warningLevelOf,
-} from "../domain/budget.ts";
+} from "../domain/limits/budget.ts";
 import { defined } from "../domain/defined.ts";
 import type { AccountId } from "../domain/ids.ts";
-import type { Unit } from "../domain/organisational-unit.ts";
+import type { Unit } from "../domain/people/organisational-unit.ts";
 import {
   type BudgetOwner,
   budgetAccount,
@@ -18,9 +18,9 @@ import {
   isSameBudget,
   type OwnedPayerSetting,
   type SharedPurse,
-} from "../domain/purse.ts";
-import type { QuotaUse } from "../domain/quota-usage.ts";
-import type { User } from "../domain/user.ts";
+} from "../domain/limits/purse.ts";
+import type { QuotaUse } from "../domain/limits/quota-usage.ts";
+import type { User } from "../domain/people/user.ts";
 import { mayPrintFor } from "./activities.ts";
 import { keys } from "./keys.ts";
 import type { View } from "./transaction-view.ts";

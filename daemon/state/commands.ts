@@ -5,7 +5,7 @@ import type { Refusal } from "../domain/refusal.ts";
 import { type AllCommands, findCommandEntry } from "./decide/command-list.ts";
 import type { CommandOf, OfflineRule } from "./decide/command-table.ts";
 
-export type { OutsideAct } from "./decide/audit.ts";
+export type { OutsideAct } from "./decide/reports/audit.ts";
 
 export type CommandName = keyof AllCommands;
 

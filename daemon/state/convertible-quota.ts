@@ -1,7 +1,7 @@
 // Finds what is left of a quota of money that can become a budget.
-import type { ConvertibleQuota } from "../domain/budget.ts";
-import { money } from "../domain/money.ts";
-import type { BudgetOwner } from "../domain/purse.ts";
+import type { ConvertibleQuota } from "../domain/limits/budget.ts";
+import { money } from "../domain/money/money.ts";
+import type { BudgetOwner } from "../domain/limits/purse.ts";
 import { budgetOf, titleOfBudget } from "./budgets.ts";
 import { limitsOfOwner, quotaAccountOf } from "./remaining-quota.ts";
 import type { View } from "./transaction-view.ts";

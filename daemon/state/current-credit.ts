@@ -1,10 +1,10 @@
 // Computes a user's current credit, including regular grants that are due and excluding expired ones.
-import type { Account } from "../domain/account.ts";
+import type { Account } from "../domain/money/account.ts";
 import { defined } from "../domain/defined.ts";
-import type { GrantPlan } from "../domain/grant-plan.ts";
+import type { GrantPlan } from "../domain/money/grant-plan.ts";
 import { type UserId, userAccount } from "../domain/ids.ts";
-import { type Entitlement, listDueGrantSteps } from "../domain/regular-grant.ts";
-import type { User } from "../domain/user.ts";
+import { type Entitlement, listDueGrantSteps } from "../domain/money/regular-grant.ts";
+import type { User } from "../domain/people/user.ts";
 import { featureLevelOf, grantRecordsFrom } from "./feature-levels.ts";
 import { findPlanOfMember } from "./grant-plans.ts";
 import { keys } from "./keys.ts";

@@ -1,10 +1,10 @@
 // Index of people who owe money, kept in memory beside the index of users.
-import { type Account, debtOf } from "../domain/account.ts";
+import { type Account, debtOf } from "../domain/money/account.ts";
 import { defined } from "../domain/defined.ts";
 import type { UserId } from "../domain/ids.ts";
-import { type Money, money } from "../domain/money.ts";
-import { isWithinReach, type Reach } from "../domain/role-permissions.ts";
-import type { User } from "../domain/user.ts";
+import { type Money, money } from "../domain/money/money.ts";
+import { isWithinReach, type Reach } from "../domain/access/role-permissions.ts";
+import type { User } from "../domain/people/user.ts";
 
 export const debtorStandings = ["left", "guest", "present"] as const;
 

@@ -1,6 +1,6 @@
 // Finds the regular grant of a person's groups.
-import { type GrantPlan, pickMostGenerous } from "../domain/grant-plan.ts";
-import type { Membership } from "../domain/group-nesting.ts";
+import { type GrantPlan, pickMostGenerous } from "../domain/money/grant-plan.ts";
+import type { Membership } from "../domain/people/group-nesting.ts";
 import { foldForSearch } from "../domain/search-text.ts";
 import { groupsOf } from "./groups.ts";
 import { readTable } from "./tables.ts";

@@ -1,12 +1,12 @@
 // Reads from the state what the overview of groups is made of.
-import { expandGroups } from "../domain/group-nesting.ts";
-import type { Cohort, GroupFacts } from "../domain/group-overview.ts";
+import { expandGroups } from "../domain/people/group-nesting.ts";
+import type { Cohort, GroupFacts } from "../domain/limits/group-overview.ts";
 import type { LongWork } from "../domain/long-work.ts";
-import { pricesAt } from "../domain/price.ts";
-import type { Purse } from "../domain/purse.ts";
-import type { Reach } from "../domain/role-permissions.ts";
+import { pricesAt } from "../domain/jobs/price.ts";
+import type { Purse } from "../domain/limits/purse.ts";
+import type { Reach } from "../domain/access/role-permissions.ts";
 import { foldForSearch } from "../domain/search-text.ts";
-import type { User } from "../domain/user.ts";
+import type { User } from "../domain/people/user.ts";
 import { activityOf } from "./activities.ts";
 import { readNesting } from "./groups.ts";
 import { keys } from "./keys.ts";

@@ -1,6 +1,6 @@
 // Finds all groups of a person. A group's record names its parents and its department. These links are also
 // kept in two tables, so that a person with 1,000 groups needs no more keys than a transaction takes.
-import { expandGroups, type Membership, type Nesting } from "../domain/group-nesting.ts";
+import { expandGroups, type Membership, type Nesting } from "../domain/people/group-nesting.ts";
 import { foldForSearch } from "../domain/search-text.ts";
 import type { Tables } from "./table-records.ts";
 import { readTable, setTableEntry } from "./tables.ts";

@@ -1,15 +1,15 @@
 // Invariants of the state at every revision. Checked at start, by the simulator after every step, and by
 // `quoin doctor`.
-import { availableCredit } from "../domain/account.ts";
-import type { Budget } from "../domain/budget.ts";
+import { availableCredit } from "../domain/money/account.ts";
+import type { Budget } from "../domain/limits/budget.ts";
 import type { AccountId, ReservationId } from "../domain/ids.ts";
-import type { Job } from "../domain/job.ts";
-import { findUnbalancedCurrency, isPosted, type Row } from "../domain/ledger.ts";
-import { outstandingAllowance } from "../domain/offline-allowance.ts";
-import { payingAccount, isBudgetAccount } from "../domain/purse.ts";
-import { amountDueFor } from "../domain/print-room-order.ts";
-import { isQuotaAccount } from "../domain/quota.ts";
-import { isJournalled } from "../domain/reservation.ts";
+import type { Job } from "../domain/jobs/job.ts";
+import { findUnbalancedCurrency, isPosted, type Row } from "../domain/money/ledger.ts";
+import { outstandingAllowance } from "../domain/boxes/offline-allowance.ts";
+import { payingAccount, isBudgetAccount } from "../domain/limits/purse.ts";
+import { amountDueFor } from "../domain/jobs/print-room-order.ts";
+import { isQuotaAccount } from "../domain/limits/quota.ts";
+import { isJournalled } from "../domain/jobs/reservation.ts";
 import { foldForSearch } from "../domain/search-text.ts";
 import { keys, type Prefix, type Records } from "./keys.ts";
 

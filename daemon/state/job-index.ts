@@ -1,11 +1,11 @@
 // In-memory index of live jobs by owner and number, plus the most recently ended jobs. Built from the store
 // at start and kept parsed, so that listing jobs at a terminal needs no parsing.
 import type { BoxId, JobId, UserId } from "../domain/ids.ts";
-import type { Job, JobState } from "../domain/job.ts";
-import type { JobRow } from "../domain/ledger.ts";
-import type { Money } from "../domain/money.ts";
-import type { SharedPurse } from "../domain/purse.ts";
-import type { QuotaUse } from "../domain/quota-usage.ts";
+import type { Job, JobState } from "../domain/jobs/job.ts";
+import type { JobRow } from "../domain/money/ledger.ts";
+import type { Money } from "../domain/money/money.ts";
+import type { SharedPurse } from "../domain/limits/purse.ts";
+import type { QuotaUse } from "../domain/limits/quota-usage.ts";
 
 /** A job that recently left the store, kept in memory so that clients can still ask how it ended. */
 export interface EndedJob {

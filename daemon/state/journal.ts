@@ -1,21 +1,21 @@
 // Types for the journal, in which a box logs what it does while cut off from the cluster. Entries are stored
 // and hashed, so their format never changes.
 
-import type { Settlement } from "../domain/final-charge.ts";
+import type { Settlement } from "../domain/jobs/final-charge.ts";
 import type { AccountId, ReservationId, UserId } from "../domain/ids.ts";
-import type { Money } from "../domain/money.ts";
-import type { Reservation } from "../domain/reservation.ts";
+import type { Money } from "../domain/money/money.ts";
+import type { Reservation } from "../domain/jobs/reservation.ts";
 import type { CommandOf, JournaledWithAmounts, PlainAct } from "./decide/command-table.ts";
-import type { JobCommands } from "./decide/jobs.ts";
-import type { NotificationCommands } from "./decide/notifications.ts";
-import type { PrintApprovalCommands } from "./decide/print-approvals.ts";
-import type { ReleaseCommands } from "./decide/reserve.ts";
-import type { SignInCommands } from "./decide/sessions-and-lockout.ts";
-import type { SettlementCommands } from "./decide/settle.ts";
-import type { SignInProviderCommands } from "./decide/sign-in-providers.ts";
-import type { TillCountCommands } from "./decide/till-opening-and-closing.ts";
-import type { TillCommands } from "./decide/tills.ts";
-import type { CreditCommands } from "./decide/top-ups-and-corrections.ts";
+import type { JobCommands } from "./decide/jobs/jobs.ts";
+import type { NotificationCommands } from "./decide/reports/notifications.ts";
+import type { PrintApprovalCommands } from "./decide/limits/print-approvals.ts";
+import type { ReleaseCommands } from "./decide/jobs/reserve.ts";
+import type { SignInCommands } from "./decide/access/sessions-and-lockout.ts";
+import type { SettlementCommands } from "./decide/jobs/settle.ts";
+import type { SignInProviderCommands } from "./decide/access/sign-in-providers.ts";
+import type { TillCountCommands } from "./decide/money/till-opening-and-closing.ts";
+import type { TillCommands } from "./decide/money/tills.ts";
+import type { CreditCommands } from "./decide/money/top-ups-and-corrections.ts";
 
 /** The command tables that contain commands which a box can decide while cut off. */
 type OfflineCommands = CreditCommands &

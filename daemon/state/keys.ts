@@ -1,24 +1,29 @@
 // Every key of the store and the record it holds. Values are JSON; readers keep fields they do not know.
 
-import type { Rights } from "../domain/access-right.ts";
-import type { RecentActs } from "../domain/account-control.ts";
-import type { Account } from "../domain/account.ts";
-import type { AlertDevice, OpenAlert } from "../domain/alert.ts";
-import type { MeterRecord } from "../domain/toner-forecast.ts";
-import type { ApiKey } from "../domain/api-key.ts";
-import type { ApprovalRule, LargeAct } from "../domain/approval.ts";
-import type { BoxRecord } from "../domain/box.ts";
-import type { Establishment } from "../domain/establishment.ts";
-import type { FirstStep } from "../domain/first-steps.ts";
-import type { HeldPayment } from "../domain/held-payment.ts";
-import type { JoinToken } from "../domain/join-token.ts";
-import type { Budget, BudgetMembership } from "../domain/budget.ts";
-import type { CloudAccess, CloudKind } from "../domain/cloud.ts";
-import type { Copier } from "../domain/copier.ts";
-import type { Delegation } from "../domain/delegation.ts";
-import type { Erasure } from "../domain/erasure.ts";
-import type { GrantPlans } from "../domain/grant-plan.ts";
-import type { IdentityProvider, ProvenSignIn, SamlKey, SecondFactor } from "../domain/identity-provider.ts";
+import type { Rights } from "../domain/limits/access-right.ts";
+import type { RecentActs } from "../domain/access/account-control.ts";
+import type { Account } from "../domain/money/account.ts";
+import type { AlertDevice, OpenAlert } from "../domain/reports/alert.ts";
+import type { MeterRecord } from "../domain/printers/toner-forecast.ts";
+import type { ApiKey } from "../domain/access/api-key.ts";
+import type { ApprovalRule, LargeAct } from "../domain/access/approval.ts";
+import type { BoxRecord } from "../domain/boxes/box.ts";
+import type { Establishment } from "../domain/boxes/establishment.ts";
+import type { FirstStep } from "../domain/boxes/first-steps.ts";
+import type { HeldPayment } from "../domain/money/held-payment.ts";
+import type { JoinToken } from "../domain/boxes/join-token.ts";
+import type { Budget, BudgetMembership } from "../domain/limits/budget.ts";
+import type { CloudAccess, CloudKind } from "../domain/jobs/cloud.ts";
+import type { Copier } from "../domain/printers/copier.ts";
+import type { Delegation } from "../domain/jobs/delegation.ts";
+import type { Erasure } from "../domain/people/erasure.ts";
+import type { GrantPlans } from "../domain/money/grant-plan.ts";
+import type {
+  IdentityProvider,
+  ProvenSignIn,
+  SamlKey,
+  SecondFactor,
+} from "../domain/access/identity-provider.ts";
 import type {
   AccountId,
   BoxId,
@@ -39,45 +44,45 @@ import type {
   TillName,
   UserId,
 } from "../domain/ids.ts";
-import type { Job } from "../domain/job.ts";
-import type { Lease } from "../domain/lease.ts";
-import type { JobField } from "../domain/job-field.ts";
-import type { Row } from "../domain/ledger.ts";
-import type { Incident, MailOrder, MailWay, ReceivedMail } from "../domain/mail-queue.ts";
-import type { Money } from "../domain/money.ts";
-import type { BackupSecrets, NightlyBackup } from "../domain/nightly-backup.ts";
-import type { DayTakings } from "../domain/observer-takings-limit.ts";
-import type { Allowance } from "../domain/offline-allowance.ts";
-import type { Unit, UnitKind } from "../domain/organisational-unit.ts";
-import type { Payment, PaymentContract } from "../domain/payment.ts";
-import type { PaymentFinding } from "../domain/payment-finding.ts";
-import type { Retention } from "../domain/personal-data-retention.ts";
-import type { PriceProfile } from "../domain/price.ts";
-import type { PrintRoom, PrintRoomOrder } from "../domain/print-room-order.ts";
-import type { RuleBook } from "../domain/print-rule.ts";
-import type { Printer, Queue, Terminal, TerminalScreen } from "../domain/printing.ts";
-import type { OwnedPayerSetting } from "../domain/purse.ts";
-import type { PushAddress } from "../domain/push-address.ts";
-import type { Quota, QuotaOwner } from "../domain/quota.ts";
-import type { QuotaUsage } from "../domain/quota-usage.ts";
-import type { ReaderProfiles } from "../domain/reader-profile.ts";
-import type { RefundRequest } from "../domain/refund-request.ts";
-import type { ReportMail } from "../domain/report-mail.ts";
-import type { Reservation, Resolution } from "../domain/reservation.ts";
-import type { Scanning } from "../domain/scan.ts";
-import type { ScanPreferences } from "../domain/scan-preferences.ts";
+import type { Job } from "../domain/jobs/job.ts";
+import type { Lease } from "../domain/printers/lease.ts";
+import type { JobField } from "../domain/jobs/job-field.ts";
+import type { Row } from "../domain/money/ledger.ts";
+import type { Incident, MailOrder, MailWay, ReceivedMail } from "../domain/reports/mail-queue.ts";
+import type { Money } from "../domain/money/money.ts";
+import type { BackupSecrets, NightlyBackup } from "../domain/boxes/nightly-backup.ts";
+import type { DayTakings } from "../domain/boxes/observer-takings-limit.ts";
+import type { Allowance } from "../domain/boxes/offline-allowance.ts";
+import type { Unit, UnitKind } from "../domain/people/organisational-unit.ts";
+import type { Payment, PaymentContract } from "../domain/money/payment.ts";
+import type { PaymentFinding } from "../domain/money/payment-finding.ts";
+import type { Retention } from "../domain/people/personal-data-retention.ts";
+import type { PriceProfile } from "../domain/jobs/price.ts";
+import type { PrintRoom, PrintRoomOrder } from "../domain/jobs/print-room-order.ts";
+import type { RuleBook } from "../domain/limits/print-rule.ts";
+import type { Printer, Queue, Terminal, TerminalScreen } from "../domain/printers/printing.ts";
+import type { OwnedPayerSetting } from "../domain/limits/purse.ts";
+import type { PushAddress } from "../domain/reports/push-address.ts";
+import type { Quota, QuotaOwner } from "../domain/limits/quota.ts";
+import type { QuotaUsage } from "../domain/limits/quota-usage.ts";
+import type { ReaderProfiles } from "../domain/printers/reader-profile.ts";
+import type { RefundRequest } from "../domain/money/refund-request.ts";
+import type { ReportMail } from "../domain/reports/report-mail.ts";
+import type { Reservation, Resolution } from "../domain/jobs/reservation.ts";
+import type { Scanning } from "../domain/jobs/scan.ts";
+import type { ScanPreferences } from "../domain/jobs/scan-preferences.ts";
 import { foldForSearch } from "../domain/search-text.ts";
-import type { BrowserSession } from "../domain/session-lifetime.ts";
-import type { Lock } from "../domain/sign-in-lockout.ts";
-import type { TaxedCredit } from "../domain/taxed-credit.ts";
-import type { Till, TillState } from "../domain/till.ts";
-import type { SetterRights, User } from "../domain/user.ts";
-import type { Message, NoticeDefaults } from "../domain/user-notification.ts";
-import type { ScimAddress, ScimChanges, ScimMembership, ScimResource } from "../domain/scim.ts";
-import type { Source, SourceRun } from "../domain/user-source.ts";
-import type { VatRule } from "../domain/vat.ts";
-import type { Voucher, VoucherBatch } from "../domain/voucher.ts";
-import type { Webhook } from "../domain/webhook.ts";
+import type { BrowserSession } from "../domain/access/session-lifetime.ts";
+import type { Lock } from "../domain/access/sign-in-lockout.ts";
+import type { TaxedCredit } from "../domain/money/taxed-credit.ts";
+import type { Till, TillState } from "../domain/money/till.ts";
+import type { SetterRights, User } from "../domain/people/user.ts";
+import type { Message, NoticeDefaults } from "../domain/reports/user-notification.ts";
+import type { ScimAddress, ScimChanges, ScimMembership, ScimResource } from "../domain/people/scim.ts";
+import type { Source, SourceRun } from "../domain/people/user-source.ts";
+import type { VatRule } from "../domain/money/vat.ts";
+import type { Voucher, VoucherBatch } from "../domain/money/voucher.ts";
+import type { Webhook } from "../domain/reports/webhook.ts";
 import type { TableName, TableRecords } from "./table-records.ts";
 
 export interface Meta {

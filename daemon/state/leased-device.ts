@@ -1,9 +1,9 @@
 // Finds the printer or the copier that a lease names, with what its costs and invoices need to know of it.
-import type { Copier } from "../domain/copier.ts";
+import type { Copier } from "../domain/printers/copier.ts";
 import type { PriceName, PrinterName } from "../domain/ids.ts";
-import { copierOfMeter } from "../domain/meter-reading.ts";
-import { isLarge, mediaSize } from "../domain/paper-size.ts";
-import { defaultPrice } from "./decide/price-profiles.ts";
+import { copierOfMeter } from "../domain/printers/meter-reading.ts";
+import { isLarge, mediaSize } from "../domain/jobs/paper-size.ts";
+import { defaultPrice } from "./decide/jobs/price-profiles.ts";
 import { keys } from "./keys.ts";
 import type { View } from "./transaction-view.ts";
 

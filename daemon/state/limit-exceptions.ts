@@ -1,9 +1,9 @@
 // Lists the people whose own quota or payer replaces those of their groups.
-import type { OwnedPayerSetting } from "../domain/purse.ts";
-import type { Quota } from "../domain/quota.ts";
-import type { Reach } from "../domain/role-permissions.ts";
+import type { OwnedPayerSetting } from "../domain/limits/purse.ts";
+import type { Quota } from "../domain/limits/quota.ts";
+import type { Reach } from "../domain/access/role-permissions.ts";
 import { splitSearchWords } from "../domain/search-text.ts";
-import type { User } from "../domain/user.ts";
+import type { User } from "../domain/people/user.ts";
 import { isPayerRemoved } from "./budgets.ts";
 import { keys } from "./keys.ts";
 import type { StateReader } from "./reader.ts";

@@ -1,6 +1,6 @@
 // Finds the lowest price of a black A4 page at the printers where the members of some groups may print.
-import { hasTick, judgeRight } from "../domain/access-right.ts";
-import { type PriceProfile, pricesFor, sidePrices } from "../domain/price.ts";
+import { hasTick, judgeRight } from "../domain/limits/access-right.ts";
+import { type PriceProfile, pricesFor, sidePrices } from "../domain/jobs/price.ts";
 import { foldForSearch } from "../domain/search-text.ts";
 import { deriveFrom } from "./kept-records.ts";
 import type { StateReader } from "./reader.ts";

@@ -1,6 +1,6 @@
 // Works out what a group's new parents or department give to people, for fresh proofs and approvals.
-import { yearlyAmount } from "../domain/grant-plan.ts";
-import type { Unit } from "../domain/organisational-unit.ts";
+import { yearlyAmount } from "../domain/money/grant-plan.ts";
+import type { Unit } from "../domain/people/organisational-unit.ts";
 import { foldForSearch } from "../domain/search-text.ts";
 import { findPlanOfGroups } from "./grant-plans.ts";
 import { groupsOf } from "./groups.ts";

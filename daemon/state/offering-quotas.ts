@@ -1,6 +1,6 @@
 // Reads what the quotas that offer pages have left for a person, and prices a job with it. Quotes and
 // decisions share this code, so that the price shown is the price charged.
-import { availableCredit } from "../domain/account.ts";
+import { availableCredit } from "../domain/money/account.ts";
 import { typicalDaysInSpan } from "../domain/calendar.ts";
 import { defined } from "../domain/defined.ts";
 import {
@@ -8,12 +8,12 @@ import {
   deductOffered,
   type OfferedSides,
   type SideSequence,
-} from "../domain/offered-pages.ts";
-import type { Offer, OfferRoom } from "../domain/offer.ts";
-import type { Quote } from "../domain/price.ts";
-import type { QuotaAccount } from "../domain/quota.ts";
-import { type Measure, measureOf } from "../domain/quota-usage.ts";
-import type { User } from "../domain/user.ts";
+} from "../domain/limits/offered-pages.ts";
+import type { Offer, OfferRoom } from "../domain/limits/offer.ts";
+import type { Quote } from "../domain/jobs/price.ts";
+import type { QuotaAccount } from "../domain/limits/quota.ts";
+import { type Measure, measureOf } from "../domain/limits/quota-usage.ts";
+import type { User } from "../domain/people/user.ts";
 import { keys } from "./keys.ts";
 import { type CountedLimit, lentAccountOf, quotaAccountOf, quotaLimitsFor } from "./remaining-quota.ts";
 import type { View } from "./transaction-view.ts";

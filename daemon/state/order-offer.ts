@@ -1,11 +1,11 @@
 // Plans what quotas offer of a print-room order. The quoted price is spread over the order's sides by their list
 // prices, so an order whose pages are all offered costs nothing.
 import type { PriceName } from "../domain/ids.ts";
-import { money } from "../domain/money.ts";
-import { toPrintSequence } from "../domain/offered-pages.ts";
-import { pricesFor, quoteDocument, type UserPrices } from "../domain/price.ts";
-import type { PrintRoomOrder } from "../domain/print-room-order.ts";
-import type { User } from "../domain/user.ts";
+import { money } from "../domain/money/money.ts";
+import { toPrintSequence } from "../domain/limits/offered-pages.ts";
+import { pricesFor, quoteDocument, type UserPrices } from "../domain/jobs/price.ts";
+import type { PrintRoomOrder } from "../domain/jobs/print-room-order.ts";
+import type { User } from "../domain/people/user.ts";
 import { keys } from "./keys.ts";
 import { listOfferCounters, type OfferReads, type PlannedSides, planOffer } from "./offering-quotas.ts";
 

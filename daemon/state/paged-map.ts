@@ -1,6 +1,6 @@
 // A map of any size, stored as pages of a few entries each. The hash of an entry's name gives its page. When
 // the map grows, one page at a time is split in two (linear hashing), so a change writes at most three pages.
-import { entryOf } from "../domain/group-nesting.ts";
+import { entryOf } from "../domain/people/group-nesting.ts";
 import type { Key } from "./keys.ts";
 import type { MapSize, Page } from "./table-records.ts";
 import type { View } from "./transaction-view.ts";

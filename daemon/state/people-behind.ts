@@ -1,9 +1,9 @@
 // Finds the people who may be behind the name under which a command is sent.
-import { listRecent } from "../domain/account-control.ts";
-import { type ApiKey, keyOfActor, maxApiKeys } from "../domain/api-key.ts";
+import { listRecent } from "../domain/access/account-control.ts";
+import { type ApiKey, keyOfActor, maxApiKeys } from "../domain/access/api-key.ts";
 import type { UserId } from "../domain/ids.ts";
-import { programActorNames } from "../domain/role-permissions.ts";
-import type { User } from "../domain/user.ts";
+import { programActorNames } from "../domain/access/role-permissions.ts";
+import type { User } from "../domain/people/user.ts";
 import { keys } from "./keys.ts";
 import type { StateReader } from "./reader.ts";
 

@@ -1,14 +1,14 @@
 // In-memory index for the user list, so that paging, searching and sorting are instant with 100,000 users. It
 // holds only the fields used to sort and search (about 400 bytes a user); full records are read from the
 // state.
-import { type Account, fundsOf, ownBalance, spendableCredit } from "../domain/account.ts";
-import type { Nesting } from "../domain/group-nesting.ts";
+import { type Account, fundsOf, ownBalance, spendableCredit } from "../domain/money/account.ts";
+import type { Nesting } from "../domain/people/group-nesting.ts";
 import { type UserId, userAccount } from "../domain/ids.ts";
-import { normalizeEmail } from "../domain/login.ts";
+import { normalizeEmail } from "../domain/people/login.ts";
 import { type LongWork, sortInSteps } from "../domain/long-work.ts";
-import type { Reach } from "../domain/role-permissions.ts";
+import type { Reach } from "../domain/access/role-permissions.ts";
 import { foldForSearch } from "../domain/search-text.ts";
-import type { User } from "../domain/user.ts";
+import type { User } from "../domain/people/user.ts";
 import { Debtors } from "./debtors.ts";
 import { type Block, SearchTexts } from "./search-texts.ts";
 import { SortedIndex, type SortPosition } from "./sorted-index.ts";

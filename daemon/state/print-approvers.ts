@@ -1,10 +1,10 @@
 // Finds the people who may approve a print.
-import { includesGroup } from "../domain/group-nesting.ts";
+import { includesGroup } from "../domain/people/group-nesting.ts";
 import type { UserId } from "../domain/ids.ts";
-import { type Approver, isSameApprover } from "../domain/print-approval.ts";
-import type { Rule } from "../domain/print-rule.ts";
+import { type Approver, isSameApprover } from "../domain/limits/print-approval.ts";
+import type { Rule } from "../domain/limits/print-rule.ts";
 import { type Refusal, refuse } from "../domain/refusal.ts";
-import { isUserActive, type User } from "../domain/user.ts";
+import { isUserActive, type User } from "../domain/people/user.ts";
 import { groupsOf, readNesting } from "./groups.ts";
 import { keys } from "./keys.ts";
 import { readRuleBook } from "./rule-books.ts";

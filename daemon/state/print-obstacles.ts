@@ -1,15 +1,21 @@
 // Finds who cannot print one black A4 page at any printer, and whose quota is used up. A release takes too long to
 // decide for 100,000 people, so this works out once what people with the same units have in common. It leaves out
 // opening hours and print rules, which depend on the moment and the document.
-import { fundsOf } from "../domain/account.ts";
+import { fundsOf } from "../domain/money/account.ts";
 import { defined } from "../domain/defined.ts";
-import type { Obstacle } from "../domain/group-overview.ts";
+import type { Obstacle } from "../domain/limits/group-overview.ts";
 import type { UserId } from "../domain/ids.ts";
 import type { LongWork } from "../domain/long-work.ts";
-import type { Purse } from "../domain/purse.ts";
-import { parseQuotaAccountId, type QuotaAccount, type QuotaUnit, spanAt, termsOf } from "../domain/quota.ts";
-import { measureOf, noUse, usageInPeriod } from "../domain/quota-usage.ts";
-import type { User } from "../domain/user.ts";
+import type { Purse } from "../domain/limits/purse.ts";
+import {
+  parseQuotaAccountId,
+  type QuotaAccount,
+  type QuotaUnit,
+  spanAt,
+  termsOf,
+} from "../domain/limits/quota.ts";
+import { measureOf, noUse, usageInPeriod } from "../domain/limits/quota-usage.ts";
+import type { User } from "../domain/people/user.ts";
 import { activityOf } from "./activities.ts";
 import { budgetOfPurse, currentBudgetAccount } from "./budgets.ts";
 import { computeCurrentCredit } from "./current-credit.ts";

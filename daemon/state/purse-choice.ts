@@ -1,8 +1,8 @@
 // Chooses the one purse that pays for a user's job. Prints, copies, scans and orders all ask here, both for the
 // price that is shown and for the charge.
-import type { Budget } from "../domain/budget.ts";
+import type { Budget } from "../domain/limits/budget.ts";
 import { defined } from "../domain/defined.ts";
-import { everyActivity } from "../domain/organisational-unit.ts";
+import { everyActivity } from "../domain/people/organisational-unit.ts";
 import {
   type BudgetOwner,
   budgetKinds,
@@ -12,10 +12,10 @@ import {
   type Purse,
   sortByGenerosity,
   toBudgetName,
-} from "../domain/purse.ts";
+} from "../domain/limits/purse.ts";
 import { type Refusal, refuse } from "../domain/refusal.ts";
 import { foldForSearch } from "../domain/search-text.ts";
-import { isPayingVisitor, type User } from "../domain/user.ts";
+import { isPayingVisitor, type User } from "../domain/people/user.ts";
 import { activityOf, mayPrintFor } from "./activities.ts";
 import {
   belongsToUnit,

@@ -8,8 +8,8 @@ import {
   type QuotaUnit,
   quotaAccount,
   quotaUnits,
-} from "../domain/quota.ts";
-import type { PeriodUse, QuotaUsage } from "../domain/quota-usage.ts";
+} from "../domain/limits/quota.ts";
+import type { PeriodUse, QuotaUsage } from "../domain/limits/quota-usage.ts";
 import { featureLevelOf, quotaUsageFrom } from "./feature-levels.ts";
 import { keys } from "./keys.ts";
 import type { View } from "./transaction-view.ts";

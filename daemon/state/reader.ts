@@ -1,8 +1,8 @@
 // The interface through which queries read this box's copy of the state.
-import type { ConversionEngine } from "../domain/conversion-plan.ts";
+import type { ConversionEngine } from "../domain/jobs/conversion-plan.ts";
 import type { AccountId } from "../domain/ids.ts";
-import type { Domains } from "../domain/login.ts";
-import type { Money } from "../domain/money.ts";
+import type { Domains } from "../domain/people/login.ts";
+import type { Money } from "../domain/money/money.ts";
 import type { JobIndex } from "./job-index.ts";
 import type { Key, Prefix, RecordOf, Records } from "./keys.ts";
 import type { PeopleIndex } from "./people-index.ts";

@@ -1,25 +1,25 @@
 // Answers "would this print, and if not, what would?" by running the decision of `reserve` on a scratch view of
 // this box's state. Nothing is stored.
-import { type Account, spendableCredit } from "../domain/account.ts";
+import { type Account, spendableCredit } from "../domain/money/account.ts";
 import { defined } from "../domain/defined.ts";
-import { rangesOf, type Ticket } from "../domain/document.ts";
+import { rangesOf, type Ticket } from "../domain/jobs/document.ts";
 import { type PrinterName, userAccount } from "../domain/ids.ts";
-import type { Job } from "../domain/job.ts";
-import { type Money, money } from "../domain/money.ts";
-import { withMonochrome } from "../domain/print-rule.ts";
-import { budgetOwnerOf } from "../domain/purse.ts";
+import type { Job } from "../domain/jobs/job.ts";
+import { type Money, money } from "../domain/money/money.ts";
+import { withMonochrome } from "../domain/limits/print-rule.ts";
+import { budgetOwnerOf } from "../domain/limits/purse.ts";
 import { isRefusal, type Refusal } from "../domain/refusal.ts";
 import {
   type Explanation,
   missingCreditOf,
   type ReleaseChange,
   type WayOut,
-} from "../domain/release-step.ts";
-import type { User } from "../domain/user.ts";
+} from "../domain/jobs/release-step.ts";
+import type { User } from "../domain/people/user.ts";
 import { findStandIns, renameRefusal } from "./alike-printers.ts";
 import { titleOfBudget } from "./budgets.ts";
-import { openPurse } from "./decide/purse-holds.ts";
-import { decideRelease, findOpenQuestion, type ReleaseRequest } from "./decide/release-decision.ts";
+import { openPurse } from "./decide/jobs/purse-holds.ts";
+import { decideRelease, findOpenQuestion, type ReleaseRequest } from "./decide/jobs/release-decision.ts";
 import { type Key, keys } from "./keys.ts";
 import { listOwnPurses } from "./purse-choice.ts";
 import type { StateReader } from "./reader.ts";

@@ -1,9 +1,9 @@
 // Turns what the decision of a release found into the steps that people read.
-import { defaultRightsGroup } from "../domain/access-right.ts";
-import { availableCredit, spendableCredit } from "../domain/account.ts";
+import { defaultRightsGroup } from "../domain/limits/access-right.ts";
+import { availableCredit, spendableCredit } from "../domain/money/account.ts";
 import { defined } from "../domain/defined.ts";
-import { budgetOwnerOf } from "../domain/purse.ts";
-import { measureOf } from "../domain/quota-usage.ts";
+import { budgetOwnerOf } from "../domain/limits/purse.ts";
+import { measureOf } from "../domain/limits/quota-usage.ts";
 import type { Refusal } from "../domain/refusal.ts";
 import {
   type PassedStepCode,
@@ -11,11 +11,11 @@ import {
   type StepTopic,
   stepTopics,
   toRefusedStep,
-} from "../domain/release-step.ts";
-import type { User } from "../domain/user.ts";
+} from "../domain/jobs/release-step.ts";
+import type { User } from "../domain/people/user.ts";
 import { titleOfBudget } from "./budgets.ts";
-import type { PricedJob, RuledPrint } from "./decide/payer-and-print-checks.ts";
-import { openPurse } from "./decide/purse-holds.ts";
+import type { PricedJob, RuledPrint } from "./decide/jobs/payer-and-print-checks.ts";
+import { openPurse } from "./decide/jobs/purse-holds.ts";
 import { groupsOf } from "./groups.ts";
 import { keys } from "./keys.ts";
 import { lentAccountOf, quotaAccountOf, quotaLimitsFor } from "./remaining-quota.ts";

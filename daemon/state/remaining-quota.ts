@@ -1,10 +1,10 @@
 // Computes a user's quotas and what is left of them. Used when deciding commands, when answering queries, and
 // when pages are set aside for a box's offline use. It reads only individual records, because the code that
 // decides commands cannot scan the state.
-import { availableCredit, spendableCredit } from "../domain/account.ts";
+import { availableCredit, spendableCredit } from "../domain/money/account.ts";
 import { firstDayOfPreviousSpan } from "../domain/calendar.ts";
 import type { AccountId } from "../domain/ids.ts";
-import { money } from "../domain/money.ts";
+import { money } from "../domain/money/money.ts";
 import {
   limitsIn,
   limitsOf,
@@ -18,10 +18,10 @@ import {
   spanAt,
   termsOf,
   type UserLimit,
-} from "../domain/quota.ts";
-import { measureOf, offerUseIn, usageInPeriod } from "../domain/quota-usage.ts";
+} from "../domain/limits/quota.ts";
+import { measureOf, offerUseIn, usageInPeriod } from "../domain/limits/quota-usage.ts";
 import { foldForSearch } from "../domain/search-text.ts";
-import { isPayingVisitor, type User } from "../domain/user.ts";
+import { isPayingVisitor, type User } from "../domain/people/user.ts";
 import { groupsOf } from "./groups.ts";
 import { keys } from "./keys.ts";
 import { quotaUsageOf, storedQuotaAccount } from "./quota-usage.ts";

@@ -15,8 +15,8 @@ import {
   type Rights,
   type RightVerdict,
   type Ticks,
-} from "../domain/access-right.ts";
-import { entryOf } from "../domain/group-nesting.ts";
+} from "../domain/limits/access-right.ts";
+import { entryOf } from "../domain/people/group-nesting.ts";
 import type { LongWork } from "../domain/long-work.ts";
 import { foldForSearch } from "../domain/search-text.ts";
 import { keys } from "./keys.ts";

@@ -1,6 +1,6 @@
 // Reads and stores the print rules. A long list is cut into parts: the book's own record holds the first, and
 // counts the others. The parts are named by the book's version, so an earlier version keeps its own.
-import type { Rule, RuleBook } from "../domain/print-rule.ts";
+import type { Rule, RuleBook } from "../domain/limits/print-rule.ts";
 import { keys, type StoredRuleBook } from "./keys.ts";
 import { hasTables } from "./tables.ts";
 import type { View } from "./transaction-view.ts";

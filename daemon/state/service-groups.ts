@@ -1,8 +1,8 @@
 // Works out a user's groups and department after a sign-in service has named them.
-import { expandGroups, fitGroups, fitOwnGroups, type Membership } from "../domain/group-nesting.ts";
-import type { IdentityProvider } from "../domain/identity-provider.ts";
+import { expandGroups, fitGroups, fitOwnGroups, type Membership } from "../domain/people/group-nesting.ts";
+import type { IdentityProvider } from "../domain/access/identity-provider.ts";
 import { foldForSearch } from "../domain/search-text.ts";
-import type { User } from "../domain/user.ts";
+import type { User } from "../domain/people/user.ts";
 import { readNesting } from "./groups.ts";
 import { keys } from "./keys.ts";
 import type { View } from "./transaction-view.ts";

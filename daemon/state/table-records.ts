@@ -1,11 +1,11 @@
 // The records of tables (`tables.ts`): their heads, their pages, and what the pages of each table hold.
-import type { Ticks } from "../domain/access-right.ts";
-import type { GrantPlan } from "../domain/grant-plan.ts";
-import type { NestedGroup } from "../domain/group-nesting.ts";
-import type { Incident } from "../domain/mail-queue.ts";
-import type { Overrun } from "../domain/overrun.ts";
-import type { OwnedPayerSetting } from "../domain/purse.ts";
-import type { Quota } from "../domain/quota.ts";
+import type { Ticks } from "../domain/limits/access-right.ts";
+import type { GrantPlan } from "../domain/money/grant-plan.ts";
+import type { NestedGroup } from "../domain/people/group-nesting.ts";
+import type { Incident } from "../domain/reports/mail-queue.ts";
+import type { Overrun } from "../domain/jobs/overrun.ts";
+import type { OwnedPayerSetting } from "../domain/limits/purse.ts";
+import type { Quota } from "../domain/limits/quota.ts";
 
 /**
  * The entries of each table. Groups and departments are listed by their names without capitals and accents.

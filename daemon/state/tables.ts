@@ -1,7 +1,7 @@
 // Tables: maps that grow with the site, such as the quotas of all groups. A table has a head and pages
 // (`paged-map.ts`). Every change writes the head, so the head alone is a condition of the transaction, and a
 // decision may read any number of pages.
-import { entryOf } from "../domain/group-nesting.ts";
+import { entryOf } from "../domain/people/group-nesting.ts";
 import { featureLevelOf, tablesFrom } from "./feature-levels.ts";
 import { type Key, keys } from "./keys.ts";
 import { emptyMap, findMapEntry, listMapEntries, type MapLayout, setMapEntries } from "./paged-map.ts";

@@ -2,10 +2,10 @@
 // the conditions of the etcd transaction, so a command depends on exactly what it read. Only individual keys
 // can be read, because etcd's conditions on key ranges miss deletions. The pages of a table are no
 // conditions: its head stands for all of them.
-import type { AuditAct } from "../domain/audit-acts.ts";
+import type { AuditAct } from "../domain/reports/audit-acts.ts";
 import { assert } from "../domain/bug.ts";
 import { type RowId, rowId, type UserId } from "../domain/ids.ts";
-import type { AuditRow, Row } from "../domain/ledger.ts";
+import type { AuditRow, Row } from "../domain/money/ledger.ts";
 import { featureLevelOf, saltedRowsFrom } from "./feature-levels.ts";
 import { type Key, keys, type RecordOf } from "./keys.ts";
 import { isTablePage } from "./table-records.ts";

@@ -1,10 +1,10 @@
 // Makes up a job, so that a release can be tried for a person without a document.
 import { defined } from "../domain/defined.ts";
-import { packFacts, plainTicket, type Sides, type SizeClass } from "../domain/document.ts";
+import { packFacts, plainTicket, type Sides, type SizeClass } from "../domain/jobs/document.ts";
 import type { BoxId, JobId, PrinterName, QueueName, UserId } from "../domain/ids.ts";
-import type { Job } from "../domain/job.ts";
-import type { Queue } from "../domain/printing.ts";
-import type { Purse } from "../domain/purse.ts";
+import type { Job } from "../domain/jobs/job.ts";
+import type { Queue } from "../domain/printers/printing.ts";
+import type { Purse } from "../domain/limits/purse.ts";
 
 export interface TrialDocument {
   readonly pages: number;

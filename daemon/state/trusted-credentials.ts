@@ -1,10 +1,15 @@
-// Says whether a user's credentials open a power (`daemon/domain/credential-trust.ts`). A command does not say
+// Says whether a user's credentials open a power (`daemon/domain/access/credential-trust.ts`). A command does not say
 // how its sender signed in, so every credential that leads to the power has to open it.
-import { type GroupedPrinter, judgeRight, listNamedPrinters, type Rights } from "../domain/access-right.ts";
-import { heading, type Power, releasingAll, releasingFor } from "../domain/credential-trust.ts";
+import {
+  type GroupedPrinter,
+  judgeRight,
+  listNamedPrinters,
+  type Rights,
+} from "../domain/limits/access-right.ts";
+import { heading, type Power, releasingAll, releasingFor } from "../domain/access/credential-trust.ts";
 import type { ProviderName } from "../domain/ids.ts";
-import type { Unit } from "../domain/organisational-unit.ts";
-import { type CredentialKind, isCardValid, type SetterRights, type User } from "../domain/user.ts";
+import type { Unit } from "../domain/people/organisational-unit.ts";
+import { type CredentialKind, isCardValid, type SetterRights, type User } from "../domain/people/user.ts";
 import { groupsOf } from "./groups.ts";
 import { keys } from "./keys.ts";
 import { readRightsOf } from "./rights.ts";

@@ -1,10 +1,10 @@
 // The sites, groups, departments and activities (the "units") that people belong to, indexed by unit. People
 // with the same units share one label, so a unit's members are counted without a walk through all people.
-import { expandGroups, type Membership, type Nesting } from "../domain/group-nesting.ts";
-import { everyActivity, type UnitKind } from "../domain/organisational-unit.ts";
-import { isWithinReach, type Reach } from "../domain/role-permissions.ts";
+import { expandGroups, type Membership, type Nesting } from "../domain/people/group-nesting.ts";
+import { everyActivity, type UnitKind } from "../domain/people/organisational-unit.ts";
+import { isWithinReach, type Reach } from "../domain/access/role-permissions.ts";
 import { foldForSearch } from "../domain/search-text.ts";
-import type { User } from "../domain/user.ts";
+import type { User } from "../domain/people/user.ts";
 
 export interface UnitName {
   readonly kind: UnitKind;

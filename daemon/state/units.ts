@@ -1,6 +1,6 @@
 // Lists and finds sites, groups, departments and activities, with indexes that last until a unit changes.
 import type { UserId } from "../domain/ids.ts";
-import type { Unit, UnitKind, UnitView } from "../domain/organisational-unit.ts";
+import type { Unit, UnitKind, UnitView } from "../domain/people/organisational-unit.ts";
 import { foldForSearch } from "../domain/search-text.ts";
 import { readNesting } from "./groups.ts";
 import { deriveFrom } from "./kept-records.ts";

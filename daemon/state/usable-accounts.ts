@@ -1,11 +1,11 @@
 // What a release at this box could take from an account. The box recalls what is lent to other boxes, and sets
 // bounds of its own while it is cut off (`daemon/offline/`), so an explanation has to allow for both.
-import { type Account, availableCredit } from "../domain/account.ts";
+import { type Account, availableCredit } from "../domain/money/account.ts";
 import { type AccountId, type BoxId, userAccount } from "../domain/ids.ts";
-import { money } from "../domain/money.ts";
-import { outstandingAllowance } from "../domain/offline-allowance.ts";
+import { money } from "../domain/money/money.ts";
+import { outstandingAllowance } from "../domain/boxes/offline-allowance.ts";
 import { lacksMoney, type Refusal, refuse } from "../domain/refusal.ts";
-import type { PricedJob } from "./decide/payer-and-print-checks.ts";
+import type { PricedJob } from "./decide/jobs/payer-and-print-checks.ts";
 import { keys } from "./keys.ts";
 import type { StateReader } from "./reader.ts";
 

@@ -1,6 +1,6 @@
 // State transitions for a visitor who buys a card at a terminal: they insert coins, confirm with one key
 // press, and the dispensed card becomes theirs. Pure.
-import { money } from "../domain/money.ts";
+import { money } from "../domain/money/money.ts";
 import type { SignedInState, State, StateNamed } from "./states-and-timeouts.ts";
 import type { Transition, TransitionTable } from "./transition.ts";
 

@@ -1,7 +1,7 @@
 // State transitions for giving change to visitors, whose credit expires soon. Money that a visitor paid at
 // this terminal and did not spend is returned in coins. What cannot be paid in coins becomes a voucher code,
 // for use at the cash desk or for a later print. Pure.
-import { money } from "../domain/money.ts";
+import { money } from "../domain/money/money.ts";
 import { spendableCreditOf, type UserSession } from "./job-selection.ts";
 import type { SignedInState, State } from "./states-and-timeouts.ts";
 import type { Transition, TransitionTable } from "./transition.ts";

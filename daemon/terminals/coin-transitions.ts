@@ -1,7 +1,7 @@
 // State transitions for a signed-in user who inserts coins, gets coins back, or makes copies at the copier
 // beside the terminal. All of these count as user activity, like a key press. Pure.
 import { defined } from "../domain/defined.ts";
-import { money } from "../domain/money.ts";
+import { money } from "../domain/money/money.ts";
 import type { UserSession } from "./job-selection.ts";
 import { toReviewState } from "./list-keys.ts";
 import {

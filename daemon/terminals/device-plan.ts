@@ -2,9 +2,9 @@
 import type { Config } from "../../config/index.ts";
 import { listDrivers, type NamedDevice, type Plan, planDevices } from "../../devices/index.ts";
 import { defined } from "../domain/defined.ts";
-import { buildDeviceNames } from "../domain/device-name.ts";
+import { buildDeviceNames } from "../domain/printers/device-name.ts";
 import type { TerminalName } from "../domain/ids.ts";
-import type { ReaderProfiles } from "../domain/reader-profile.ts";
+import type { ReaderProfiles } from "../domain/printers/reader-profile.ts";
 
 export type DeviceConfig = Pick<Config, "terminals" | "devices" | "currency">;
 

@@ -4,11 +4,11 @@
 import { unreachable } from "../domain/bug.ts";
 import { defined } from "../domain/defined.ts";
 import type { JobId, UserId } from "../domain/ids.ts";
-import type { Actor } from "../domain/ledger.ts";
+import type { Actor } from "../domain/money/ledger.ts";
 import { finishAtOnce, type LongWork, mapInSteps } from "../domain/long-work.ts";
-import type { Terminal } from "../domain/printing.ts";
+import type { Terminal } from "../domain/printers/printing.ts";
 import { isRefusal, refuse } from "../domain/refusal.ts";
-import type { User } from "../domain/user.ts";
+import type { User } from "../domain/people/user.ts";
 import { ReservationClosed } from "../printing/jobs/settlements.ts";
 import { finishUrgently } from "../runtime/event-loop.ts";
 import { isFault } from "../runtime/faults.ts";

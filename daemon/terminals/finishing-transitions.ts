@@ -6,7 +6,7 @@ import {
   type OptionName,
   unsetValue,
   withOptionValues,
-} from "../domain/option-choices.ts";
+} from "../domain/jobs/option-choices.ts";
 import { type Row, rowOf, withTicket } from "./job-selection.ts";
 import { toListState } from "./list-keys.ts";
 import { payerKeyInOptions } from "./payer-choice.ts";

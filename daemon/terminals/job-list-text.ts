@@ -1,5 +1,5 @@
 // Draws the job list, a single job and the basket as lines of a text screen. Pure.
-import type { ColorMode } from "../domain/document.ts";
+import type { ColorMode } from "../domain/jobs/document.ts";
 import { say } from "../words/index.ts";
 import { alignLeft, alignRight, cellWidth, textColumns, wrapToCells } from "./cell-text.ts";
 import { summarizeOptions } from "./option-text.ts";

@@ -1,11 +1,11 @@
 // Builds what screens show of a user's jobs: the list, a single job and the basket. Pure.
 import { defined } from "../domain/defined.ts";
-import { layoutOf } from "../domain/document.ts";
-import { isSentTwice } from "../domain/duplicate-job.ts";
-import { toRestView } from "../domain/job-rest.ts";
-import { lockOf } from "../domain/job.ts";
-import { money } from "../domain/money.ts";
-import { formatPageRanges } from "../domain/page-ranges.ts";
+import { layoutOf } from "../domain/jobs/document.ts";
+import { isSentTwice } from "../domain/jobs/duplicate-job.ts";
+import { toRestView } from "../domain/jobs/job-rest.ts";
+import { lockOf } from "../domain/jobs/job.ts";
+import { money } from "../domain/money/money.ts";
+import { formatPageRanges } from "../domain/jobs/page-ranges.ts";
 import { lacksOnlyColorRight } from "../domain/refusal.ts";
 import { sanitizeText } from "./cell-text.ts";
 import { chosenOptions, listOptionChoices } from "./finishing-transitions.ts";

@@ -1,6 +1,6 @@
 // Builds the last line of a text screen, which says what the keypad keys do on that screen. Pure.
 import { unreachable } from "../domain/bug.ts";
-import type { Money } from "../domain/money.ts";
+import type { Money } from "../domain/money/money.ts";
 import { say } from "../words/index.ts";
 import type { Screen, ScreenOf } from "./screen.ts";
 import { choicesOnPage } from "./states-and-timeouts.ts";

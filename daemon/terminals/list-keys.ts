@@ -1,6 +1,6 @@
 // Handles keypad keys on the job list. The screens for messages, refusals and price changes handle keys the
 // same way, so that pressing 1 and then # means the first document whatever the screen shows. Pure.
-import { isSentTwice } from "../domain/duplicate-job.ts";
+import { isSentTwice } from "../domain/jobs/duplicate-job.ts";
 import { signOutWithChange } from "./coin-change-transitions.ts";
 import {
   chosenRows,

@@ -1,7 +1,7 @@
 // State transitions for the user's messages, which are shown before the job list. Digit keys and # work there
 // as they do on the job list. A message that was read here also counts as read in the web portal; if it asks
 // for confirmation, it must be confirmed first. Pure.
-import type { Message } from "../domain/user-notification.ts";
+import type { Message } from "../domain/reports/user-notification.ts";
 import { askActivityOrList } from "./copier-transitions.ts";
 import { selectableRows, type UserSession } from "./job-selection.ts";
 import { handleListKeyAfresh } from "./list-keys.ts";

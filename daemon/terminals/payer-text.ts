@@ -1,6 +1,6 @@
 // Draws who pays, and the question about it, for text screens and two-line displays. Pure.
-import { money } from "../domain/money.ts";
-import type { PurseStanding } from "../domain/purse.ts";
+import { money } from "../domain/money/money.ts";
+import type { PurseStanding } from "../domain/limits/purse.ts";
 import { say } from "../words/index.ts";
 import { payerLabel } from "../words/purses.ts";
 import { alignLeft, sanitizeText, padColumns, textColumns, wrapToCells } from "./cell-text.ts";

@@ -1,6 +1,6 @@
 // State transitions and views for choosing who pays: for one job, for the selected jobs, or for copies. Pure.
 import { defined } from "../domain/defined.ts";
-import type { Purse, PurseStanding } from "../domain/purse.ts";
+import type { Purse, PurseStanding } from "../domain/limits/purse.ts";
 import { priceOf, type Row, rowOf, type UserSession } from "./job-selection.ts";
 import { toListState, toReviewState } from "./list-keys.ts";
 import { payerKey, payersOnPage, type PayerView } from "./payer-choice.ts";

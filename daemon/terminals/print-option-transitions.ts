@@ -7,9 +7,9 @@ import {
   type Sides,
   type Ticket,
   withLayout,
-} from "../domain/document.ts";
-import { type Finishing, finishings } from "../domain/finishings.ts";
-import { lockOf } from "../domain/job.ts";
+} from "../domain/jobs/document.ts";
+import { type Finishing, finishings } from "../domain/jobs/finishings.ts";
+import { lockOf } from "../domain/jobs/job.ts";
 import { listOptionChoices } from "./finishing-transitions.ts";
 import { acceptSelection, toDeletingState, toSecretState } from "./job-list-transitions.ts";
 import {

@@ -1,15 +1,15 @@
 // State transitions while jobs print one after another: progress, a stopped printer, a changed price and the
 // result, as well as prints that continue after their user has left. Pure.
 import { unreachable } from "../domain/bug.ts";
-import { firstPartOf } from "../domain/job-parts.ts";
+import { firstPartOf } from "../domain/jobs/job-parts.ts";
 import { isRefusal } from "../domain/refusal.ts";
-import { isShortage } from "../domain/release-step.ts";
+import { isShortage } from "../domain/jobs/release-step.ts";
 import { defined } from "../domain/defined.ts";
-import { isSentTwice } from "../domain/duplicate-job.ts";
+import { isSentTwice } from "../domain/jobs/duplicate-job.ts";
 import type { QueueName } from "../domain/ids.ts";
-import { hasStrength } from "../domain/job.ts";
-import { money, zero } from "../domain/money.ts";
-import { encodeRuleEffect } from "../domain/rule-effect.ts";
+import { hasStrength } from "../domain/jobs/job.ts";
+import { money, zero } from "../domain/money/money.ts";
+import { encodeRuleEffect } from "../domain/limits/rule-effect.ts";
 import { signOutWithChange } from "./coin-change-transitions.ts";
 import { withFoundActivities } from "./found-activities.ts";
 import {

@@ -1,6 +1,6 @@
 // Asks at a terminal where the rest of a stopped print begins: in which copy, if there are several, and at which
 // page. Pure.
-import { chooseResumePoint, toRestView } from "../domain/job-rest.ts";
+import { chooseResumePoint, toRestView } from "../domain/jobs/job-rest.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import { type Row, type UserSession, withTicket } from "./job-selection.ts";
 import type { ScreenOf } from "./screen.ts";

@@ -1,20 +1,20 @@
 // Describes what a terminal shows, as plain JSON. Text screens, two-line displays and the browser are all
 // drawn from it. It never contains a secret, nor any digit of a sign-in code.
-import type { CopierSessionTotals } from "../domain/copier.ts";
-import type { ColorMode, PageLayout, Sides } from "../domain/document.ts";
-import type { Finishing } from "../domain/finishings.ts";
+import type { CopierSessionTotals } from "../domain/printers/copier.ts";
+import type { ColorMode, PageLayout, Sides } from "../domain/jobs/document.ts";
+import type { Finishing } from "../domain/jobs/finishings.ts";
 import type { JobId, PrinterName, QueueName, TerminalName } from "../domain/ids.ts";
-import type { RestView } from "../domain/job-rest.ts";
-import type { Lock } from "../domain/job.ts";
-import type { Offer } from "../domain/offer.ts";
-import type { Money } from "../domain/money.ts";
-import type { OptionName } from "../domain/option-choices.ts";
-import type { RuledChange } from "../domain/price.ts";
-import type { Purse, PurseStanding } from "../domain/purse.ts";
+import type { RestView } from "../domain/jobs/job-rest.ts";
+import type { Lock } from "../domain/jobs/job.ts";
+import type { Offer } from "../domain/limits/offer.ts";
+import type { Money } from "../domain/money/money.ts";
+import type { OptionName } from "../domain/jobs/option-choices.ts";
+import type { RuledChange } from "../domain/jobs/price.ts";
+import type { Purse, PurseStanding } from "../domain/limits/purse.ts";
 import type { Refusal } from "../domain/refusal.ts";
-import type { RuleEffect } from "../domain/rule-effect.ts";
-import type { OmittedOption } from "../domain/ticket-adaptation.ts";
-import type { Message } from "../domain/user-notification.ts";
+import type { RuleEffect } from "../domain/limits/rule-effect.ts";
+import type { OmittedOption } from "../domain/jobs/ticket-adaptation.ts";
+import type { Message } from "../domain/reports/user-notification.ts";
 import type { Progress } from "../printing/printers/drivers/driver-interface.ts";
 import type { AwayBox } from "../words/away.ts";
 import type { NearestPrinter } from "./job-selection.ts";

@@ -1,17 +1,17 @@
 // The states, inputs and effects of a terminal's state machine, and its time limits. Pure.
-import type { CopierSessionTotals } from "../domain/copier.ts";
-import type { Ticket } from "../domain/document.ts";
+import type { CopierSessionTotals } from "../domain/printers/copier.ts";
+import type { Ticket } from "../domain/jobs/document.ts";
 import type { FaultCode } from "../domain/fault-code.ts";
 import type { JobId, PrinterName, QueueName, TerminalName, UserId } from "../domain/ids.ts";
-import type { Money } from "../domain/money.ts";
-import type { OptionName } from "../domain/option-choices.ts";
-import type { ActivityChoice } from "../domain/organisational-unit.ts";
-import type { Purse } from "../domain/purse.ts";
+import type { Money } from "../domain/money/money.ts";
+import type { OptionName } from "../domain/jobs/option-choices.ts";
+import type { ActivityChoice } from "../domain/people/organisational-unit.ts";
+import type { Purse } from "../domain/limits/purse.ts";
 import type { Refusal } from "../domain/refusal.ts";
-import type { Message } from "../domain/user-notification.ts";
+import type { Message } from "../domain/reports/user-notification.ts";
 import type { Progress } from "../printing/printers/drivers/driver-interface.ts";
-import type { SettlementAnswer } from "../state/decide/settle.ts";
-import type { CreditView } from "../state/queries/credit.ts";
+import type { SettlementAnswer } from "../state/decide/jobs/settle.ts";
+import type { CreditView } from "../state/queries/money/credit.ts";
 import type { ActivityOwner, ActivitySearch } from "./activity-search.ts";
 import type {
   ListedJob,

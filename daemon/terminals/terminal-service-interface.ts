@@ -1,16 +1,16 @@
 // What a terminal needs from its box. `daemon/box.ts` provides it; tests use an in-memory fake.
-import type { CopierSessionTotals } from "../domain/copier.ts";
-import type { Ticket } from "../domain/document.ts";
+import type { CopierSessionTotals } from "../domain/printers/copier.ts";
+import type { Ticket } from "../domain/jobs/document.ts";
 import type { JobId, PrinterName, QueueName, TerminalName, UserId } from "../domain/ids.ts";
-import type { Actor } from "../domain/ledger.ts";
-import type { Money } from "../domain/money.ts";
-import type { Terminal } from "../domain/printing.ts";
-import type { Purse } from "../domain/purse.ts";
+import type { Actor } from "../domain/money/ledger.ts";
+import type { Money } from "../domain/money/money.ts";
+import type { Terminal } from "../domain/printers/printing.ts";
+import type { Purse } from "../domain/limits/purse.ts";
 import type { Refusal } from "../domain/refusal.ts";
-import type { User } from "../domain/user.ts";
-import type { Message } from "../domain/user-notification.ts";
+import type { User } from "../domain/people/user.ts";
+import type { Message } from "../domain/reports/user-notification.ts";
 import type { ReleaseRequest, RunningRelease } from "../printing/jobs/release.ts";
-import type { CreditView } from "../state/queries/credit.ts";
+import type { CreditView } from "../state/queries/money/credit.ts";
 import type { Answer } from "../state/queries.ts";
 import type { ListedJob, OtherPrinter, PriceAnswer, PriceQuery, PrinterOutlook } from "./job-selection.ts";
 import type { ActivityOwner } from "./activity-search.ts";

@@ -3,7 +3,7 @@
 
 import { defined } from "../domain/defined.ts";
 import type { QueueName } from "../domain/ids.ts";
-import type { CutOff } from "../domain/offline-status.ts";
+import type { CutOff } from "../domain/boxes/offline-status.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { EffectRunner, type EffectRunnerParts } from "./effect-runner.ts";

@@ -1,6 +1,6 @@
 // One step of a terminal's state machine: collects and numbers its effects, and signs users in and out. Pure.
 import type { JobId } from "../domain/ids.ts";
-import type { Money } from "../domain/money.ts";
+import type { Money } from "../domain/money/money.ts";
 import { listPriceQueries, newUserSession, type Person, type UserSession } from "./job-selection.ts";
 import type {
   CurrentRelease,

@@ -2,7 +2,7 @@
 // state, and line 2 what the keypad keys do. Longer text is spread over several pages, so nothing is left
 // out. Pure.
 import { unreachable } from "../domain/bug.ts";
-import { type Money, money } from "../domain/money.ts";
+import { type Money, money } from "../domain/money/money.ts";
 import { say } from "../words/index.ts";
 import { refusedPriceKey } from "../words/missing-price.ts";
 import { exceedOfferTogether, offerSentences, priceOrOfferedText } from "../words/offered-pages.ts";

@@ -1,5 +1,5 @@
 // The pages of a display of two lines: for a sentence, and for an amount.
-import type { Money } from "../domain/money.ts";
+import type { Money } from "../domain/money/money.ts";
 import { padColumns, wrapToCells } from "./cell-text.ts";
 import { priceText, type Viewer } from "./viewer.ts";
 

@@ -1,8 +1,8 @@
 // The language, currency and time zone of whoever views a screen, and the phrases that text screens and
 // two-line displays share. Pure.
-import type { PageLayout } from "../domain/document.ts";
-import { type Money, money } from "../domain/money.ts";
-import type { Message } from "../domain/user-notification.ts";
+import type { PageLayout } from "../domain/jobs/document.ts";
+import { type Money, money } from "../domain/money/money.ts";
+import type { Message } from "../domain/reports/user-notification.ts";
 import { type AwayBox, unreachableBoxText } from "../words/away.ts";
 import { faultSentence } from "../words/faults.ts";
 import { formatMoney, formatTime } from "../words/format.ts";

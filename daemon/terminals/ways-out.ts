@@ -1,8 +1,8 @@
 // What a terminal offers for a job that would be refused, and the pricing of jobs that print together. Pure.
 import { defined } from "../domain/defined.ts";
-import type { Money } from "../domain/money.ts";
-import type { Offer } from "../domain/offer.ts";
-import type { ReleaseChange, WayOut } from "../domain/release-step.ts";
+import type { Money } from "../domain/money/money.ts";
+import type { Offer } from "../domain/limits/offer.ts";
+import type { ReleaseChange, WayOut } from "../domain/jobs/release-step.ts";
 import { chosenRows, offerOf, type Row, sortBySendTime } from "./job-selection.ts";
 import type { State, TerminalKey } from "./states-and-timeouts.ts";
 import type { Transition } from "./transition.ts";

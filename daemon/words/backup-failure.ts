@@ -1,5 +1,5 @@
 // Says why a backup failed, and what to do.
-import type { BackupProblem } from "../domain/nightly-backup.ts";
+import type { BackupProblem } from "../domain/boxes/nightly-backup.ts";
 import { type Language, say } from "./say.ts";
 
 export const backupFailureFacts = (language: Language, problem: BackupProblem) => ({

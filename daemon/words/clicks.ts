@@ -1,8 +1,8 @@
 // Formats and parses numbers of clicks, their prices and the days of a lease.
 import { daysBetween } from "../domain/calendar.ts";
-import { currencyUnit, type Money, money } from "../domain/money.ts";
+import { currencyUnit, type Money, money } from "../domain/money/money.ts";
 import { dayMs } from "../domain/time-units.ts";
-import { readTypedAmount, withoutCurrency } from "../domain/typed-amount.ts";
+import { readTypedAmount, withoutCurrency } from "../domain/money/typed-amount.ts";
 import { formatDay } from "./format.ts";
 import { type Language, locales } from "./say.ts";
 

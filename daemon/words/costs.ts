@@ -1,6 +1,6 @@
 // Formats the cost report's figures, so that the console and the PDF show them the same way.
 import { daysBetween } from "../domain/calendar.ts";
-import { money } from "../domain/money.ts";
+import { money } from "../domain/money/money.ts";
 import { dayMs } from "../domain/time-units.ts";
 import { dateFormat, formatMoney } from "./format.ts";
 import { type Language, say } from "./index.ts";

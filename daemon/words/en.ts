@@ -4,11 +4,13 @@ import { words as backup } from "../features/backup/words.en.ts";
 import { words as cluster } from "../features/cluster/words.en.ts";
 import { copiers } from "../features/copiers/words.en.ts";
 import { words as credit } from "../features/credit/words.en.ts";
+import { words as diagnosis } from "../features/diagnosis/words.en.ts";
 import { words as directories } from "../features/directories/words.en.ts";
+import { firstRun } from "../features/first-run/words.en.ts";
 import { words as integrations } from "../features/integrations/words.en.ts";
 import { words as jobs } from "../features/jobs/words.en.ts";
 import { leases } from "../features/leases/words.en.ts";
-import { limits } from "../features/limits/words.en.ts";
+import { words as importedLists } from "../features/lists/words.en.ts";
 import { meters } from "../features/meters/words.en.ts";
 import { words as network } from "../features/network/words.en.ts";
 import { words as notifications } from "../features/notifications/words.en.ts";
@@ -20,11 +22,13 @@ import { words as printers } from "../features/printers/words.en.ts";
 import { privacy } from "../features/privacy/words.en.ts";
 import { words as reports } from "../features/reports/words.en.ts";
 import { scans } from "../features/scans/words.en.ts";
+import { words as settingPages } from "../features/settings/words.en.ts";
 import { signIn } from "../features/sign-in/words.en.ts";
-import { words as system } from "../features/system/words.en.ts";
 import { words as terminals } from "../features/terminals/words.en.ts";
 import { words as tills } from "../features/tills/words.en.ts";
+import { updates } from "../features/updates/words.en.ts";
 import { vouchers } from "../features/vouchers/words.en.ts";
+import { limits } from "../features/who-may-what/words.en.ts";
 import { admin } from "./en/admin.ts";
 import { cli } from "./en/cli.ts";
 import { events } from "./en/events.ts";
@@ -38,7 +42,10 @@ import { problems } from "./en/problems.ts";
 import { reasons } from "./en/reasons.ts";
 
 export const en = {
-  ...system,
+  ...diagnosis,
+  ...firstRun,
+  ...settingPages,
+  ...updates,
   ...people,
   ...jobs,
   ...printers,
@@ -53,6 +60,7 @@ export const en = {
   ...events,
   ...help,
   ...find,
+  ...importedLists,
   ...directories,
   ...terminals,
   ...labels,

@@ -1,8 +1,8 @@
 // Formats and parses amounts, dates and counts in the reader's language.
 import { daysBetween } from "../domain/calendar.ts";
 import { dayMs } from "../domain/time-units.ts";
-import { type Money, money, showMoney } from "../domain/money.ts";
-import { readTypedAmount } from "../domain/typed-amount.ts";
+import { type Money, money, showMoney } from "../domain/money/money.ts";
+import { readTypedAmount } from "../domain/money/typed-amount.ts";
 import { type Language, locales } from "./say.ts";
 
 /**

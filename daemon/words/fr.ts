@@ -4,11 +4,13 @@ import { words as backup } from "../features/backup/words.fr.ts";
 import { words as cluster } from "../features/cluster/words.fr.ts";
 import { copiers } from "../features/copiers/words.fr.ts";
 import { words as credit } from "../features/credit/words.fr.ts";
+import { words as diagnosis } from "../features/diagnosis/words.fr.ts";
 import { words as directories } from "../features/directories/words.fr.ts";
+import { firstRun } from "../features/first-run/words.fr.ts";
 import { words as integrations } from "../features/integrations/words.fr.ts";
 import { words as jobs } from "../features/jobs/words.fr.ts";
 import { leases } from "../features/leases/words.fr.ts";
-import { limits } from "../features/limits/words.fr.ts";
+import { words as importedLists } from "../features/lists/words.fr.ts";
 import { meters } from "../features/meters/words.fr.ts";
 import { words as network } from "../features/network/words.fr.ts";
 import { words as notifications } from "../features/notifications/words.fr.ts";
@@ -20,11 +22,13 @@ import { words as printers } from "../features/printers/words.fr.ts";
 import { privacy } from "../features/privacy/words.fr.ts";
 import { words as reports } from "../features/reports/words.fr.ts";
 import { scans } from "../features/scans/words.fr.ts";
+import { words as settingPages } from "../features/settings/words.fr.ts";
 import { signIn } from "../features/sign-in/words.fr.ts";
-import { words as system } from "../features/system/words.fr.ts";
 import { words as terminals } from "../features/terminals/words.fr.ts";
 import { words as tills } from "../features/tills/words.fr.ts";
+import { updates } from "../features/updates/words.fr.ts";
 import { vouchers } from "../features/vouchers/words.fr.ts";
+import { limits } from "../features/who-may-what/words.fr.ts";
 import type { Words } from "./en.ts";
 import { admin } from "./fr/admin.ts";
 import { cli } from "./fr/cli.ts";
@@ -40,7 +44,10 @@ import { reasons } from "./fr/reasons.ts";
 import type { Translation } from "./shape.ts";
 
 export const fr: Translation<Words> = {
-  ...system,
+  ...diagnosis,
+  ...firstRun,
+  ...settingPages,
+  ...updates,
   ...people,
   ...jobs,
   ...printers,
@@ -55,6 +62,7 @@ export const fr: Translation<Words> = {
   ...events,
   ...help,
   ...find,
+  ...importedLists,
   ...directories,
   ...terminals,
   ...labels,

@@ -1,6 +1,6 @@
 // Describes a lease's terms and costs, for the console and the command line.
 import type { Period } from "../domain/calendar.ts";
-import type { LeasePrices, LeaseTerms } from "../domain/lease.ts";
+import type { LeasePrices, LeaseTerms } from "../domain/printers/lease.ts";
 import { formatClickPrice, formatIsoDay } from "./clicks.ts";
 import { formatCents } from "./costs.ts";
 import { formatCount, formatPercent } from "./format.ts";

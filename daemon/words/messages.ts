@@ -1,9 +1,9 @@
 // Builds the text of a notification to a user. Pure.
-import { driverOptions } from "../domain/driver-file.ts";
-import { money } from "../domain/money.ts";
-import type { Purse } from "../domain/purse.ts";
+import { driverOptions } from "../domain/jobs/driver-file.ts";
+import { money } from "../domain/money/money.ts";
+import type { Purse } from "../domain/limits/purse.ts";
 import { type RefusalCode, refuse } from "../domain/refusal.ts";
-import { approvalStepOf, type Message } from "../domain/user-notification.ts";
+import { approvalStepOf, type Message } from "../domain/reports/user-notification.ts";
 import { formatMoney, formatTime } from "./format.ts";
 import { type Language, say } from "./index.ts";
 import { purseLabel } from "./purses.ts";

@@ -1,5 +1,5 @@
 // Says why a SAML provider's metadata was not read.
-import type { MetadataProblem } from "../domain/identity-provider.ts";
+import type { MetadataProblem } from "../domain/access/identity-provider.ts";
 import { fill, type Language } from "./say.ts";
 
 interface Failure {

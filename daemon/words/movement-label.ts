@@ -1,6 +1,6 @@
 // Chooses the word for a line of an account statement, for the pages, the reports and the command line.
-import type { UnpaidOrigin } from "../domain/credit-origin.ts";
-import type { PaymentMeans } from "../domain/movement.ts";
+import type { UnpaidOrigin } from "../domain/money/credit-origin.ts";
+import type { PaymentMeans } from "../domain/money/movement.ts";
 
 const kinds = ["charge", "refund", "top-up", "adjustment"] as const;
 

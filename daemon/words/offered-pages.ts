@@ -1,6 +1,6 @@
 // Says what a quota offers of a job, in the same words at terminals, in the portal and in the console.
-import { money } from "../domain/money.ts";
-import type { Offer } from "../domain/offer.ts";
+import { money } from "../domain/money/money.ts";
+import type { Offer } from "../domain/limits/offer.ts";
 import { formatMoney } from "./format.ts";
 import { type Language, say } from "./say.ts";
 

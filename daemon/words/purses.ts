@@ -1,5 +1,5 @@
 // Names who pays, as a noun that fits into a sentence.
-import { budgetOwnerOf, type Purse } from "../domain/purse.ts";
+import { budgetOwnerOf, type Purse } from "../domain/limits/purse.ts";
 import { fill, type Language } from "./say.ts";
 
 /** `title` is that of a budget's department or activity, and defaults to its name. */

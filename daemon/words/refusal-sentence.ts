@@ -1,5 +1,5 @@
 // Writes the sentence of a refusal, with its facts in the reader's language.
-import { money, type Money } from "../domain/money.ts";
+import { money, type Money } from "../domain/money/money.ts";
 import type { Refusal } from "../domain/refusal.ts";
 import { formatDate, formatMoney, formatTime } from "./format.ts";
 import { reasonSentence } from "./reasons.ts";

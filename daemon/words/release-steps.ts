@@ -1,10 +1,15 @@
 // Puts the steps of a release, and the ways out of a refusal, into sentences.
-import { defaultRightsGroup } from "../domain/access-right.ts";
+import { defaultRightsGroup } from "../domain/limits/access-right.ts";
 import { defined } from "../domain/defined.ts";
-import { money } from "../domain/money.ts";
-import type { Quote } from "../domain/price.ts";
+import { money } from "../domain/money/money.ts";
+import type { Quote } from "../domain/jobs/price.ts";
 import { type Refusal, refuse } from "../domain/refusal.ts";
-import { isShortage, type ReleaseChange, type ReleaseStep, type WayOut } from "../domain/release-step.ts";
+import {
+  isShortage,
+  type ReleaseChange,
+  type ReleaseStep,
+  type WayOut,
+} from "../domain/jobs/release-step.ts";
 import { formatMoney } from "./format.ts";
 import { purseLabel } from "./purses.ts";
 import { refusalSentence } from "./refusal-sentence.ts";

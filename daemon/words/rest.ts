@@ -1,5 +1,5 @@
 // Describes the rest of a stopped print. Pure.
-import type { RestView } from "../domain/job-rest.ts";
+import type { RestView } from "../domain/jobs/job-rest.ts";
 import { fill, type Language } from "./say.ts";
 
 interface Reader {

@@ -1,5 +1,5 @@
 // Describes what the print rules will change in a job, for a user who is asked to confirm.
-import { parseEffect, type RuleEffect, purseOfEffect } from "../domain/rule-effect.ts";
+import { parseEffect, type RuleEffect, purseOfEffect } from "../domain/limits/rule-effect.ts";
 import { purseLabel } from "./purses.ts";
 import { fill, type Language } from "./say.ts";
 

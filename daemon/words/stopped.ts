@@ -1,5 +1,5 @@
 // Describes the result of stopping a job: how much was printed and charged.
-import type { StopResult } from "../state/decide/settle.ts";
+import type { StopResult } from "../state/decide/jobs/settle.ts";
 import { formatMoney } from "./format.ts";
 import { reviewSentence } from "./reasons.ts";
 import { fill, type Language } from "./say.ts";

@@ -64,12 +64,12 @@ interface PlantedImports {
 
 const planted: Readonly<Record<string, PlantedImports>> = {
   "domain-imports-only-domain": {
-    forbidden: [typeImport("daemon/domain/price.ts", "daemon/state/keys.ts")],
-    allowed: [valueImport("daemon/domain/price.ts", "daemon/domain/money.ts")],
+    forbidden: [typeImport("daemon/domain/jobs/price.ts", "daemon/state/keys.ts")],
+    allowed: [valueImport("daemon/domain/jobs/price.ts", "daemon/domain/money/money.ts")],
   },
   "state-imports-only-state-and-domain": {
     forbidden: [typeImport("daemon/state/view.ts", "daemon/runtime/clock.ts")],
-    allowed: [valueImport("daemon/state/view.ts", "daemon/domain/money.ts")],
+    allowed: [valueImport("daemon/state/view.ts", "daemon/domain/money/money.ts")],
   },
   "pure-code-uses-no-node-or-package": {
     forbidden: [
@@ -224,7 +224,7 @@ const planted: Readonly<Record<string, PlantedImports>> = {
   },
   "pages-import-only-the-api-and-words": {
     forbidden: [
-      valueImport("webui/shared/money.ts", "daemon/domain/money.ts"),
+      valueImport("webui/shared/money.ts", "daemon/domain/money/money.ts"),
       typeImport("webui/portal/jobs.ts", "daemon/features/jobs/index.ts"),
       typeImport("webui/shared/api.ts", "daemon/http/server.ts"),
     ],

@@ -7,7 +7,7 @@ import { createReadStream } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { setPriority, tmpdir } from "node:os";
 import { join } from "node:path";
-import type { ConversionSpec } from "../../daemon/domain/conversion-plan.ts";
+import type { ConversionSpec } from "../../daemon/domain/jobs/conversion-plan.ts";
 import { type Conversion, createConversion } from "../../daemon/printing/documents/convert/conversion.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../daemon/runtime/random.ts";

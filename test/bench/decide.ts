@@ -1,21 +1,21 @@
 // Benchmarks the business logic without any I/O: credit is reserved and charged for one job after another, on
 // one thread.
 
-import { plainTicket } from "../../daemon/domain/document.ts";
+import { plainTicket } from "../../daemon/domain/jobs/document.ts";
 import { type JobId, userAccount } from "../../daemon/domain/ids.ts";
-import { currencyUnit, money } from "../../daemon/domain/money.ts";
-import type { Rule } from "../../daemon/domain/print-rule.ts";
-import type { QuotaOwner } from "../../daemon/domain/quota.ts";
+import { currencyUnit, money } from "../../daemon/domain/money/money.ts";
+import type { Rule } from "../../daemon/domain/limits/print-rule.ts";
+import type { QuotaOwner } from "../../daemon/domain/limits/quota.ts";
 import { isRefusal } from "../../daemon/domain/refusal.ts";
-import type { Reservation } from "../../daemon/domain/reservation.ts";
+import type { Reservation } from "../../daemon/domain/jobs/reservation.ts";
 import { decide } from "../../daemon/state/decide/index.ts";
 import { keys } from "../../daemon/state/keys.ts";
 import { PeopleIndex } from "../../daemon/state/people-index.ts";
 import { answerQuery } from "../../daemon/state/queries.ts";
 import type { StateReader } from "../../daemon/state/reader.ts";
 import { View } from "../../daemon/state/transaction-view.ts";
-import { allocate, setBudget, setPayer } from "../daemon/state/budget-fixtures.ts";
-import { setQuota } from "../daemon/state/counted-jobs.ts";
+import { allocate, setBudget, setPayer } from "../daemon/state/limits/budget-fixtures.ts";
+import { setQuota } from "../daemon/state/limits/counted-jobs.ts";
 import {
   amelie,
   asAmelie,

@@ -1,7 +1,7 @@
 // Measures how much a box writes to its disk in a day with a thousand jobs, excluding documents, because
 // writes wear out flash memory.
 import { readFile } from "node:fs/promises";
-import { money } from "../../daemon/domain/money.ts";
+import { money } from "../../daemon/domain/money/money.ts";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import {

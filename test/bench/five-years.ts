@@ -11,11 +11,11 @@ import {
 } from "../../cluster/index.ts";
 import { BoxAccounting } from "../../daemon/accounting.ts";
 import { anonymizeActionId, Keeper, openBooks } from "../../daemon/books/index.ts";
-import { openAccount } from "../../daemon/domain/account.ts";
+import { openAccount } from "../../daemon/domain/money/account.ts";
 import { type BoxId, type UserId, userAccount } from "../../daemon/domain/ids.ts";
-import { openQuotaAccount, quotaAccount, quotaUnits } from "../../daemon/domain/quota.ts";
-import type { User } from "../../daemon/domain/user.ts";
-import { trimStore } from "../../daemon/expired-record-cleanup.ts";
+import { openQuotaAccount, quotaAccount, quotaUnits } from "../../daemon/domain/limits/quota.ts";
+import type { User } from "../../daemon/domain/people/user.ts";
+import { trimStore } from "../../daemon/upkeep/expired-record-cleanup.ts";
 import { removeLeavers } from "../../daemon/features/privacy/leaver-removal.ts";
 import { dateOf, systemClock } from "../../daemon/runtime/clock.ts";
 import { createLog } from "../../daemon/runtime/log.ts";

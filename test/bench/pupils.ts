@@ -1,10 +1,10 @@
 // Writes up to a hundred thousand users straight into a store, which is much faster than adding them by
 // commands.
 import type { StateStore } from "../../cluster/index.ts";
-import { openAccount } from "../../daemon/domain/account.ts";
+import { openAccount } from "../../daemon/domain/money/account.ts";
 import { type UserId, userAccount } from "../../daemon/domain/ids.ts";
-import { money } from "../../daemon/domain/money.ts";
-import type { User } from "../../daemon/domain/user.ts";
+import { money } from "../../daemon/domain/money/money.ts";
+import type { User } from "../../daemon/domain/people/user.ts";
 import { keys } from "../../daemon/state/keys.ts";
 
 export const maxPupils = 100_000;

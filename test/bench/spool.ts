@@ -4,7 +4,7 @@ import { randomBytes } from "node:crypto";
 import { mkdir, mkdtemp, open, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { plainTicket } from "../../daemon/domain/document.ts";
+import { plainTicket } from "../../daemon/domain/jobs/document.ts";
 import type { BoxId, JobId, QueueName, UserId } from "../../daemon/domain/ids.ts";
 import { isRefusal } from "../../daemon/domain/refusal.ts";
 import { createIntake, type Intake } from "../../daemon/printing/jobs/intake.ts";

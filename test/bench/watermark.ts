@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { createReadStream } from "node:fs";
 import { tmpdir } from "node:os";
-import type { ConversionSpec } from "../../daemon/domain/conversion-plan.ts";
+import type { ConversionSpec } from "../../daemon/domain/jobs/conversion-plan.ts";
 import { isRefusal } from "../../daemon/domain/refusal.ts";
 import { createConversion, type SourceDocument } from "../../daemon/printing/documents/convert/conversion.ts";
 import { streamHeldDocument } from "../../daemon/printing/documents/convert/convert-at-release.ts";

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { loadConfig, parseTypedValue } from "../../config/index.ts";
-import { parseStickFile } from "../../daemon/features/system/cli/stick-plan.ts";
+import { parseStickFile } from "../../daemon/features/updates/cli/stick-plan.ts";
 
 const numbered = (count: number, line: (n: number) => string): string =>
   Array.from({ length: count }, (_, n) => line(n + 1)).join("");

@@ -1,7 +1,7 @@
 // Tests the open tasks on the home page: each links to its page, or shows the command that solves it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { InboxView } from "../../daemon/features/system/routes/inbox.ts";
+import type { InboxView } from "../../daemon/features/home/routes.ts";
 import { say } from "../../daemon/words/index.ts";
 import { needs } from "../setup/tools.ts";
 import { browserTestMs as timeout } from "./browser.ts";

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { type TestContext, test } from "node:test";
-import { money } from "../../daemon/domain/money.ts";
+import { money } from "../../daemon/domain/money/money.ts";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";

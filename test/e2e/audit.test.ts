@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { strFromU8, unzipSync } from "fflate";
-import type { Role, RoleScope } from "../../daemon/domain/user.ts";
+import type { Role, RoleScope } from "../../daemon/domain/people/user.ts";
 import type { AuditEntry, AuditPage } from "../../daemon/features/reports/routes/audit.ts";
 import { dayAt } from "../../daemon/runtime/days.ts";
 import { runQuoinInProcess } from "../daemon/cli/quoin.ts";

@@ -7,8 +7,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { Client } from "../../daemon/cli/client.ts";
-import type { JobRow, Row } from "../../daemon/domain/ledger.ts";
-import { money } from "../../daemon/domain/money.ts";
+import type { JobRow, Row } from "../../daemon/domain/money/ledger.ts";
+import { money } from "../../daemon/domain/money/money.ts";
 import {
   charsetAndLanguage,
   group,

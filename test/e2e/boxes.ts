@@ -3,7 +3,7 @@
 import { AssertionError } from "node:assert";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { ClusterView } from "../../daemon/domain/cluster-view.ts";
+import type { ClusterView } from "../../daemon/domain/boxes/cluster-view.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { freePort } from "../fakes/free-port.ts";
 import { DeadlineError } from "../runner/deadline.ts";

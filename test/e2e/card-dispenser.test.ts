@@ -2,7 +2,7 @@
 // killing the box while a card is dispensed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Money, money } from "../../daemon/domain/money.ts";
+import { type Money, money } from "../../daemon/domain/money/money.ts";
 import { startDispenser } from "../fakes/card-dispenser.ts";
 import { until } from "./box-process.ts";
 import { pressKeys, restartBoxProcess, startHallInOwnProcess, waitForScreen } from "./hall.ts";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { money } from "../../daemon/domain/money.ts";
+import { money } from "../../daemon/domain/money/money.ts";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { CardOnReader, type MdbAdapter, VendingMachine } from "../fakes/mdb-adapter.ts";
 import { needs } from "../setup/tools.ts";

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { nextMonth } from "../../daemon/domain/closed-month.ts";
+import { nextMonth } from "../../daemon/domain/money/closed-month.ts";
 import type { BudgetStatementsView } from "../../daemon/features/reports/routes/budget-statements.ts";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { ClusterBoxView } from "../../daemon/domain/cluster-view.ts";
-import { money } from "../../daemon/domain/money.ts";
+import type { ClusterBoxView } from "../../daemon/domain/boxes/cluster-view.ts";
+import { money } from "../../daemon/domain/money/money.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { runQuoin, runQuoinInProcess } from "../daemon/cli/quoin.ts";
 import { requestApi } from "../daemon/http/api-fixture.ts";

@@ -2,7 +2,7 @@
 // counted contents of the coin acceptor in the console.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../daemon/domain/money.ts";
+import { money } from "../../daemon/domain/money/money.ts";
 import { fill, type Key } from "../../daemon/words/index.ts";
 import { needs } from "../setup/tools.ts";
 import { hallConfig, until } from "./box-process.ts";

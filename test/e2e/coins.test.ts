@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { money } from "../../daemon/domain/money.ts";
+import { money } from "../../daemon/domain/money/money.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { newMachine, plugInMachine } from "../fakes/cash-machine.ts";
 import { needs } from "../setup/tools.ts";

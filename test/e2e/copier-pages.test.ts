@@ -1,7 +1,7 @@
 // Tests a copier in a real browser: setting it up in the console with three trial copies, and using its
 // simulated panel below the screen.
 import { test } from "node:test";
-import { money } from "../../daemon/domain/money.ts";
+import { money } from "../../daemon/domain/money/money.ts";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { fill, type Key } from "../../daemon/words/index.ts";
 import { startCopier } from "../fakes/copier.ts";

@@ -2,7 +2,7 @@
 // in their usage chart.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../daemon/domain/money.ts";
+import { money } from "../../daemon/domain/money/money.ts";
 import { startCopier } from "../fakes/copier.ts";
 import { startModule } from "../fakes/io-module.ts";
 import { needs } from "../setup/tools.ts";

@@ -5,7 +5,7 @@
 // quarter of an hour.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { MoneyRow, Row } from "../../daemon/domain/ledger.ts";
+import type { MoneyRow, Row } from "../../daemon/domain/money/ledger.ts";
 import { operations } from "../../daemon/ipp-protocol/codes.ts";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";

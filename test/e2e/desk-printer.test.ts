@@ -7,7 +7,7 @@ import { stat, writeFile } from "node:fs/promises";
 import { type AddressInfo, createServer } from "node:net";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { money } from "../../daemon/domain/money.ts";
+import { money } from "../../daemon/domain/money/money.ts";
 import { buildLinuxCountingScript } from "../../daemon/features/print-servers/linux-script.ts";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { readSavedQueues, startPrintServer } from "../fakes/cups-server.ts";

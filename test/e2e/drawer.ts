@@ -1,7 +1,7 @@
 // Helpers for the tests in which a box is switched off for a long time and then comes back.
 import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
-import { money } from "../../daemon/domain/money.ts";
+import { money } from "../../daemon/domain/money/money.ts";
 import { addPerson, type TestBox } from "./box-process.ts";
 import { type Boxes, formCluster, startBoxes, until } from "./boxes.ts";
 import { fetchUser } from "./hall.ts";

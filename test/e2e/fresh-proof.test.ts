@@ -1,7 +1,7 @@
 // Tests the console of a browser that was left open: it asks for a proof and then repeats the request.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../daemon/domain/money.ts";
+import { money } from "../../daemon/domain/money/money.ts";
 import { fill, type Key } from "../../daemon/words/index.ts";
 import { startCasServer } from "../fakes/cas-server.ts";
 import { needs } from "../setup/tools.ts";

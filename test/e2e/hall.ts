@@ -1,7 +1,7 @@
 // The standard end-to-end fixture, a "hall": a box with a fake printer, a terminal and a user, stopped when
 // the test ends. Also has helpers that operate the terminal.
 import { after, type TestContext } from "node:test";
-import type { JobRow } from "../../daemon/domain/ledger.ts";
+import type { JobRow } from "../../daemon/domain/money/ledger.ts";
 import type { UserView } from "../../daemon/features/people/routes/users.ts";
 import { type FakePrinter, type FakePrinterOptions, startFakePrinter } from "../fakes/printer.ts";
 import {

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { request } from "node:https";
 import { readIdentity } from "../../daemon/boxes/identity-files.ts";
 import type { CommandId } from "../../daemon/domain/ids.ts";
-import { money } from "../../daemon/domain/money.ts";
+import { money } from "../../daemon/domain/money/money.ts";
 import type { Command } from "../../daemon/state/commands.ts";
 import { type ApiAnswer, requestApi } from "../daemon/http/api-fixture.ts";
 import type { BoxPlan } from "./boxes.ts";

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { money } from "../../daemon/domain/money.ts";
+import { money } from "../../daemon/domain/money/money.ts";
 import { nameValue } from "../../daemon/ipp-protocol/build.ts";
 import { operations, statuses } from "../../daemon/ipp-protocol/codes.ts";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";

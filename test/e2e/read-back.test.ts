@@ -2,7 +2,7 @@
 // not wait or retry.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../daemon/domain/money.ts";
+import { money } from "../../daemon/domain/money/money.ts";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { printJob } from "./box-process.ts";
 import { shareHall } from "./hall.ts";

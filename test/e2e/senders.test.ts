@@ -2,7 +2,7 @@
 // which jobs may print, and who pays.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { AuditRow } from "../../daemon/domain/ledger.ts";
+import type { AuditRow } from "../../daemon/domain/money/ledger.ts";
 import {
   attribute,
   boolean,

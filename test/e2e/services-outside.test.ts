@@ -7,7 +7,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
 import { startStripe, stripeKey, stripeWebhookSecret } from "../../daemon/demo/payments/stripe-server.ts";
-import type { ServiceName } from "../../daemon/features/system/routes/services.ts";
+import type { ServiceName } from "../../daemon/features/diagnosis/routes/services.ts";
 import { startCasServer } from "../fakes/cas-server.ts";
 import { startDovecot } from "../fakes/dovecot.ts";
 import { startOidcProvider } from "../fakes/oidc-provider.ts";

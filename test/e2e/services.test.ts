@@ -4,7 +4,7 @@ import { mkdtemp, readdir, rm, truncate } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { ServiceName } from "../../daemon/features/system/routes/services.ts";
+import type { ServiceName } from "../../daemon/features/diagnosis/routes/services.ts";
 import { until } from "./boxes.ts";
 import { startSmtpServer } from "../fakes/smtp-server.ts";
 import { shareHall } from "./hall.ts";

@@ -2,7 +2,7 @@
 // numbers have no gap.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../daemon/domain/money.ts";
+import { money } from "../../daemon/domain/money/money.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { addPerson, type BoxProcess, removeDirectory, startBoxProcess } from "./box-process.ts";
 

@@ -4,7 +4,7 @@ import { createChangeFilter } from "../../daemon/books/change-search.ts";
 import { readClosedMonth } from "../../daemon/books/closed-months.ts";
 import { listMeterReadings, sumMeterPeriods } from "../../daemon/books/meter-readings.ts";
 import { BooksFile } from "../../daemon/books/ledger-database.ts";
-import { noAmounts, sumAmounts } from "../../daemon/domain/till.ts";
+import { noAmounts, sumAmounts } from "../../daemon/domain/money/till.ts";
 import { BookReview } from "../../daemon/books/index.ts";
 import {
   type CommandId,
@@ -20,12 +20,12 @@ import {
   type JobRow,
   type MoneyRow,
   type Row,
-} from "../../daemon/domain/ledger.ts";
-import { noSums } from "../../daemon/domain/report.ts";
-import { tryRule } from "../../daemon/domain/rule-trial.ts";
-import { toExplainedPaper } from "../../daemon/domain/unexplained-pages.ts";
-import { listVat } from "../../daemon/domain/vat.ts";
-import { watermarkNumberOf } from "../../daemon/domain/watermark.ts";
+} from "../../daemon/domain/money/ledger.ts";
+import { noSums } from "../../daemon/domain/reports/report.ts";
+import { tryRule } from "../../daemon/domain/limits/rule-trial.ts";
+import { toExplainedPaper } from "../../daemon/domain/printers/unexplained-pages.ts";
+import { listVat } from "../../daemon/domain/money/vat.ts";
+import { watermarkNumberOf } from "../../daemon/domain/jobs/watermark.ts";
 import type { RecordParts } from "../../daemon/features/payments/payment-records.ts";
 import type { World } from "../daemon/state/world.ts";
 import type { BoxParts } from "./api-parts.ts";

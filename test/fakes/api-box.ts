@@ -1,7 +1,7 @@
 // A fake box for tests of the API and the CLI. The real code decides commands and answers queries, but keeps
 // its state in a Map. The printers, terminals and ledger are scripted.
 
-import { SignInAttempts } from "../../daemon/sign-in-rate-limit.ts";
+import { SignInAttempts } from "../../daemon/access/sign-in-rate-limit.ts";
 import assert from "node:assert/strict";
 import { createHash, createHmac } from "node:crypto";
 import { tmpdir } from "node:os";
@@ -9,11 +9,11 @@ import { join } from "node:path";
 import type { Config } from "../../config/index.ts";
 import type { Accounting, Fact } from "../../daemon/accounting.ts";
 import type { UserId } from "../../daemon/domain/ids.ts";
-import { type Job, lockOf } from "../../daemon/domain/job.ts";
-import type { JobRow } from "../../daemon/domain/ledger.ts";
-import { neverCutOff } from "../../daemon/domain/offline-status.ts";
+import { type Job, lockOf } from "../../daemon/domain/jobs/job.ts";
+import type { JobRow } from "../../daemon/domain/money/ledger.ts";
+import { neverCutOff } from "../../daemon/domain/boxes/offline-status.ts";
 import { isRefusal, refuse } from "../../daemon/domain/refusal.ts";
-import type { CountedPages } from "../../daemon/domain/unexplained-pages.ts";
+import type { CountedPages } from "../../daemon/domain/printers/unexplained-pages.ts";
 import {
   createWebhookClient,
   findReceiverProblem,
@@ -33,12 +33,12 @@ import { signInAtVoters } from "../../daemon/features/sign-in/remote-sign-in.ts"
 import { SecondFactors } from "../../daemon/features/sign-in/second-factor.ts";
 import { ProxyWatch } from "../../daemon/runtime/proxy-watch.ts";
 import { SignedInPeople } from "../../daemon/features/sign-in/signed-in-addresses.ts";
-import { openTestResults } from "../../daemon/features/system/services/test-results.ts";
-import type { BoxStatus } from "../../daemon/features/system/status.ts";
+import { openTestResults } from "../../daemon/features/diagnosis/services/test-results.ts";
+import type { BoxStatus } from "../../daemon/features/diagnosis/status.ts";
 import { Stops } from "../../daemon/printing/jobs/stop-printing.ts";
 import { PendingJobDeletions } from "../../daemon/printing/jobs/undoable-deletion.ts";
 import type { PrinterCondition } from "../../daemon/printing/printers/printer-monitor.ts";
-import { sendGuarded } from "../../daemon/request-safeguards.ts";
+import { sendGuarded } from "../../daemon/state/request-safeguards.ts";
 import { type Clock, systemClock } from "../../daemon/runtime/clock.ts";
 import { Fault } from "../../daemon/runtime/faults.ts";
 import { createLog } from "../../daemon/runtime/log.ts";

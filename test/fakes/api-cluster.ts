@@ -2,7 +2,7 @@
 import type { Accounting } from "../../daemon/accounting.ts";
 import type { Cluster } from "../../daemon/boxes/cluster.ts";
 import { buildClusterView } from "../../daemon/boxes/cluster-status-view.ts";
-import { zero } from "../../daemon/domain/money.ts";
+import { zero } from "../../daemon/domain/money/money.ts";
 import { refuse } from "../../daemon/domain/refusal.ts";
 import { box } from "../daemon/state/world.ts";
 

@@ -1,7 +1,7 @@
 // The jobs that wait in a fake box.
-import { packFacts, plainTicket } from "../../daemon/domain/document.ts";
+import { packFacts, plainTicket } from "../../daemon/domain/jobs/document.ts";
 import type { JobId, QueueName, UserId } from "../../daemon/domain/ids.ts";
-import type { Job } from "../../daemon/domain/job.ts";
+import type { Job } from "../../daemon/domain/jobs/job.ts";
 import type { Clock } from "../../daemon/runtime/clock.ts";
 import { systemRandom, uuidv7 } from "../../daemon/runtime/random.ts";
 import { box } from "../daemon/state/world.ts";

@@ -1,7 +1,7 @@
 // Scripted printers for API tests. A printer whose URI contains "silent" does not answer.
 import type { Accounting } from "../../daemon/accounting.ts";
-import type { CountedPages } from "../../daemon/domain/unexplained-pages.ts";
-import type { BoxStatus } from "../../daemon/features/system/status.ts";
+import type { CountedPages } from "../../daemon/domain/printers/unexplained-pages.ts";
+import type { BoxStatus } from "../../daemon/features/diagnosis/status.ts";
 import type { PrinterCondition } from "../../daemon/printing/printers/printer-monitor.ts";
 import type { Clock } from "../../daemon/runtime/clock.ts";
 import { Fault } from "../../daemon/runtime/faults.ts";

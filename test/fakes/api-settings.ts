@@ -1,6 +1,6 @@
 // The real settings service for API tests, without a settings file.
 import { type LayeredConfig, loadLayers } from "../../config/index.ts";
-import { BoxSettings } from "../../daemon/layered-settings.ts";
+import { BoxSettings } from "../../daemon/settings/layered-settings.ts";
 import type { BoxParts } from "./api-parts.ts";
 
 const emptyLog = { newestFirst: async function* () {}, oldest: async () => undefined };

@@ -1,5 +1,5 @@
 // A machine whose uptime follows a test's clock, and whose trust in the time the test decides.
-import type { ClockTrust } from "../../daemon/domain/clock-trust.ts";
+import type { ClockTrust } from "../../daemon/domain/boxes/clock-trust.ts";
 import type { Clock } from "../../daemon/runtime/clock.ts";
 import type { ClockWatch } from "../../daemon/runtime/clock-watch.ts";
 

@@ -1,7 +1,7 @@
 // The fake printer's print engine: it prints jobs one after another and records what really came out. The
 // count that it reports can differ; see `counterOf`.
 import { closeSync, fsyncSync, openSync, writeSync } from "node:fs";
-import type { JobState } from "../../daemon/domain/job.ts";
+import type { JobState } from "../../daemon/domain/jobs/job.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 
 /** One printed side in the output tray. */

@@ -7,7 +7,7 @@ import { mkdtemp, rename, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { SnmpAuthentication } from "../../daemon/domain/printing.ts";
+import type { SnmpAuthentication } from "../../daemon/domain/printers/printing.ts";
 import { SnmpConnection } from "../../daemon/printing/printers/snmp/connection.ts";
 import { readCounters } from "../../daemon/printing/printers/snmp/reader.ts";
 import { SnmpSession } from "../../daemon/printing/printers/snmp/session.ts";

@@ -8,7 +8,7 @@ import {
   PagedResultsControl,
   SearchRequest,
 } from "ldapts";
-import { cardNotations } from "../../daemon/domain/copier-panel.ts";
+import { cardNotations } from "../../daemon/domain/printers/copier-panel.ts";
 import { listCardSpellings } from "../../daemon/features/copiers/panel/card-numbers.ts";
 import { LdapConversation, type PanelClient } from "../../daemon/features/copiers/panel/ldap/conversation.ts";
 import {

@@ -2,7 +2,7 @@
 // response says that it was paid in full.
 
 import { paymentId } from "../../daemon/domain/ids.ts";
-import { judgePayment } from "../../daemon/domain/payment.ts";
+import { judgePayment } from "../../daemon/domain/money/payment.ts";
 import { fromMinorUnits } from "../../daemon/features/payments/minor-units.ts";
 import { ProviderRefused } from "../../daemon/features/payments/provider-interface.ts";
 import { payfip } from "../../daemon/features/payments/providers/payfip.ts";

@@ -1,7 +1,7 @@
 // Collects the final state for the audit once all faults are healed: each box's ledger, users and jobs, and
 // the printed paper.
 import { createHash } from "node:crypto";
-import type { Row } from "../../daemon/domain/ledger.ts";
+import type { Row } from "../../daemon/domain/money/ledger.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import type { PaperEntry } from "../fakes/printer.ts";
 import { type Site, until } from "./site.ts";

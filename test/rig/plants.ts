@@ -54,17 +54,17 @@ export const plants: Readonly<Record<string, Plant>> = {
     instead: "else if (revision < 0) await this.#waitForRevision(revision);",
   },
   "a price is off by a fraction of a cent": {
-    file: "daemon/state/decide/settle.ts",
+    file: "daemon/state/decide/jobs/settle.ts",
     line: "contraLeg(revenueAccount, money(-amount)),",
     instead: "contraLeg(revenueAccount, money(1 - amount)),",
   },
   "a quota is freed and not charged": {
-    file: "daemon/state/decide/quota-counts.ts",
+    file: "daemon/state/decide/limits/quota-counts.ts",
     line: "view.put(keys.account(id), used === 0 ? freed : postAmount(freed, money(-used)));",
     instead: "view.put(keys.account(id), freed);",
   },
   "a payment that was also made elsewhere is booked again": {
-    file: "daemon/state/decide/offline-entry-booking.ts",
+    file: "daemon/state/decide/boxes/offline-entry-booking.ts",
     line: "if (id === undefined || isDone(view, id, past)) return;",
     instead: "if (id === undefined) return;",
     by: cuts,
@@ -82,7 +82,7 @@ export const plants: Readonly<Record<string, Plant>> = {
     instead: "if (changes.revision < 500 || changes.revision % 20 !== 0) this.#waiting.push(changes);",
   },
   "a journal is booked from wherever it is sent": {
-    file: "daemon/state/decide/offline-journal-booking.ts",
+    file: "daemon/state/decide/boxes/offline-journal-booking.ts",
     line: "if (entry.sequence > drained + 1) break;",
     instead: "if (entry.sequence % 3 === 0) { [drained, head] = [entry.sequence, entry.hash]; continue; }",
     by: cuts,

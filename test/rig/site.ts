@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import type { ClusterView } from "../../daemon/domain/cluster-view.ts";
+import type { ClusterView } from "../../daemon/domain/boxes/cluster-view.ts";
 import { defined } from "../../daemon/domain/defined.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { type BoxProcess, newDirectory, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";

@@ -1,11 +1,11 @@
 // The simulator's auditor. It derives what is correct only from acknowledged responses and printed paper,
 // never from the box's stored state.
-import { type Account, spendableCredit } from "../../daemon/domain/account.ts";
-import { plainTicket } from "../../daemon/domain/document.ts";
+import { type Account, spendableCredit } from "../../daemon/domain/money/account.ts";
+import { plainTicket } from "../../daemon/domain/jobs/document.ts";
 import { type JobId, type ReservationId, type UserId, userAccount } from "../../daemon/domain/ids.ts";
-import type { Job } from "../../daemon/domain/job.ts";
-import { isMoneyRow, type JobRow, type Row } from "../../daemon/domain/ledger.ts";
-import { isQuotaAccount, type QuotaOwner } from "../../daemon/domain/quota.ts";
+import type { Job } from "../../daemon/domain/jobs/job.ts";
+import { isMoneyRow, type JobRow, type Row } from "../../daemon/domain/money/ledger.ts";
+import { isQuotaAccount, type QuotaOwner } from "../../daemon/domain/limits/quota.ts";
 import type { Refusal } from "../../daemon/domain/refusal.ts";
 import { findViolations } from "../../daemon/state/invariants.ts";
 import { keys } from "../../daemon/state/keys.ts";

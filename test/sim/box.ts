@@ -3,9 +3,9 @@
 // all pending steps, and a new instance starts from the durable data.
 import { createExecutor, followProjection, type StateStore } from "../../cluster/index.ts";
 import { BoxAccounting } from "../../daemon/accounting.ts";
-import { type DocumentFacts, plainTicket } from "../../daemon/domain/document.ts";
+import { type DocumentFacts, plainTicket } from "../../daemon/domain/jobs/document.ts";
 import type { BoxId, JobId } from "../../daemon/domain/ids.ts";
-import { firstPartOf } from "../../daemon/domain/job-parts.ts";
+import { firstPartOf } from "../../daemon/domain/jobs/job-parts.ts";
 import { Arrivals } from "../../daemon/printing/jobs/accepted-jobs.ts";
 import { Recovery, type RecoveryDeps } from "../../daemon/printing/jobs/crash-recovery.ts";
 import { createDelivery } from "../../daemon/printing/jobs/delivery.ts";

@@ -2,7 +2,7 @@
 // is killed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { plainTicket, type Ticket } from "../../daemon/domain/document.ts";
+import { plainTicket, type Ticket } from "../../daemon/domain/jobs/document.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { type JamPlan, simulateJams } from "./jam-simulation.ts";
 

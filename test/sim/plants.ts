@@ -5,9 +5,9 @@ import {
   StoreUnavailable,
   type Transaction,
 } from "../../cluster/index.ts";
-import { plainTicket } from "../../daemon/domain/document.ts";
+import { plainTicket } from "../../daemon/domain/jobs/document.ts";
 import type { CommandId, JobId } from "../../daemon/domain/ids.ts";
-import type { Money } from "../../daemon/domain/money.ts";
+import type { Money } from "../../daemon/domain/money/money.ts";
 import { type Refusal, refuse } from "../../daemon/domain/refusal.ts";
 import type { RecoveryDeps } from "../../daemon/printing/jobs/crash-recovery.ts";
 import type { LeftoverState } from "../../daemon/printing/jobs/intake.ts";

@@ -1,9 +1,9 @@
 // A simulated printer that keeps printing while the box is down, and logs what it really printed.
 
-import type { Ticket } from "../../daemon/domain/document.ts";
+import type { Ticket } from "../../daemon/domain/jobs/document.ts";
 import type { ReservationId } from "../../daemon/domain/ids.ts";
-import type { Evidence } from "../../daemon/domain/page-count-evidence.ts";
-import { type Capabilities, defaultCapabilities } from "../../daemon/domain/printer-capabilities.ts";
+import type { Evidence } from "../../daemon/domain/jobs/page-count-evidence.ts";
+import { type Capabilities, defaultCapabilities } from "../../daemon/domain/printers/printer-capabilities.ts";
 import type {
   PrinterDevice,
   PrintOrder,

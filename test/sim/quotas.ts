@@ -1,8 +1,8 @@
 // The simulation's three quotas: one for a single user, one for the users' department, and one for the
 // activity that all users print for.
 import type { UserId } from "../../daemon/domain/ids.ts";
-import { money } from "../../daemon/domain/money.ts";
-import { type QuotaAccount, type QuotaOwner, quotaAccount } from "../../daemon/domain/quota.ts";
+import { money } from "../../daemon/domain/money/money.ts";
+import { type QuotaAccount, type QuotaOwner, quotaAccount } from "../../daemon/domain/limits/quota.ts";
 import type { Command } from "../../daemon/state/commands.ts";
 import { keys } from "../../daemon/state/keys.ts";
 import type { DurableKeys } from "./store.ts";

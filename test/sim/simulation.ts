@@ -2,8 +2,8 @@
 // fails and its printer jams. Then everything heals, the auditor's checks must pass, and paying users must
 // get their prints.
 import type { BoxId, PriceName } from "../../daemon/domain/ids.ts";
-import type { Row } from "../../daemon/domain/ledger.ts";
-import { money } from "../../daemon/domain/money.ts";
+import type { Row } from "../../daemon/domain/money/ledger.ts";
+import { money } from "../../daemon/domain/money/money.ts";
 import { Auditor, type Evidence } from "./auditor.ts";
 import { SimBox, simBox } from "./box.ts";
 import { SimTime } from "./clock.ts";

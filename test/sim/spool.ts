@@ -1,8 +1,8 @@
 // A simulated disk that survives crashes, and the spool on it. Documents and delivery records are written
 // atomically.
-import type { DocumentFormat } from "../../daemon/domain/document.ts";
+import type { DocumentFormat } from "../../daemon/domain/jobs/document.ts";
 import type { JobId } from "../../daemon/domain/ids.ts";
-import type { Job, JobDocument } from "../../daemon/domain/job.ts";
+import type { Job, JobDocument } from "../../daemon/domain/jobs/job.ts";
 import type { DeliveryRecord } from "../../daemon/printing/jobs/batches.ts";
 import type { SpoolFile } from "../../daemon/printing/spool/spool.ts";
 import type { Step } from "./steps.ts";

@@ -1,10 +1,10 @@
 // The simulator's users: they pay, send, release, cancel and stop jobs, and record each response for the
 // auditor.
-import { plainTicket, type Ticket } from "../../daemon/domain/document.ts";
+import { plainTicket, type Ticket } from "../../daemon/domain/jobs/document.ts";
 import type { CommandId, PrinterName, UserId } from "../../daemon/domain/ids.ts";
-import type { Job } from "../../daemon/domain/job.ts";
-import { money } from "../../daemon/domain/money.ts";
-import type { QueueMode } from "../../daemon/domain/printing.ts";
+import type { Job } from "../../daemon/domain/jobs/job.ts";
+import { money } from "../../daemon/domain/money/money.ts";
+import type { QueueMode } from "../../daemon/domain/printers/printing.ts";
 import { isRefusal } from "../../daemon/domain/refusal.ts";
 import type { Auditor, PromisedPayment } from "./auditor.ts";
 import type { SimBox } from "./box.ts";

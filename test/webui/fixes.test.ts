@@ -13,10 +13,10 @@ const source = (path: string): Promise<string> => readFile(join(root, path), "ut
 
 /**
  * Collects the codes of all problems that the box can report, from the files in
- * `daemon/features/system/findings/`. There is a separate code for each reason to distrust the system clock.
+ * `daemon/features/diagnosis/findings/`. There is a separate code for each reason to distrust the system clock.
  */
 async function codes(): Promise<string[]> {
-  const folder = "daemon/features/system/findings";
+  const folder = "daemon/features/diagnosis/findings";
   const files = (await readdir(join(root, folder))).map((name) => join(folder, name));
   const texts = await Promise.all([...files, "daemon/features/terminals/device-finding.ts"].map(source));
   const text = texts.join("\n");

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { settings } from "../../config/index.ts";
 import { languages } from "../../daemon/words/index.ts";
-import { helpByStep } from "../../webui/admin/system/first-run/help.ts";
+import { helpByStep } from "../../webui/admin/first-run/help.ts";
 import { picturesFolderOf, readManual } from "../../webui/help/book.ts";
 import { chapters } from "../../webui/help/chapters.ts";
 import { findBestHeadings, toSearchWords } from "../../webui/help/find.ts";

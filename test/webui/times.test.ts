@@ -1,7 +1,7 @@
 // Tests that the example next to a price shows what the box would charge.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { applyPermille, money } from "../../daemon/domain/money.ts";
+import { applyPermille, money } from "../../daemon/domain/money/money.ts";
 import { applyFactor, formatFactor, parsePriceFactor } from "../../webui/admin/printers/price-factors.ts";
 import { fc } from "../runner/properties.ts";
 

@@ -1,7 +1,7 @@
 // Tests which classes the setup wizard suggests as the youngest.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { findYoungestClasses } from "../../webui/admin/system/first-run/youngest-classes.ts";
+import { findYoungestClasses } from "../../webui/admin/first-run/youngest-classes.ts";
 
 test("the lowest year is found in French and English names, and none in others", () => {
   assert.deepEqual(findYoungestClasses(["3e A", "6e A", "6B", "5e A", "Tle D"]), ["6e A", "6B"]);

@@ -10,15 +10,12 @@ import { useWords } from "../shared/words.tsx";
 import { Console } from "./frame/console.tsx";
 import { AddressConfirmation } from "./network/address-confirmation.tsx";
 import { catalogues } from "./sentences.ts";
-import { SetupGate, setupQuery } from "./system/first-run/set-up.tsx";
+import { SetupGate, setupQuery } from "./first-run/set-up.tsx";
 import "./frame/look.css";
 import "../shared/thumbs.css";
 
 /** Loaded lazily, because the wizard runs only once per box. */
-const SetupWizard = lazySection(
-  () => import("./system/first-run/wizard.tsx").then((file) => file.SetupWizard),
-  640,
-);
+const SetupWizard = lazySection(() => import("./first-run/wizard.tsx").then((file) => file.SetupWizard), 640);
 
 /** Requires sign-in. Joining a cluster ends all sessions, so after a join the sign-in page says why. */
 function ConsoleSignIn({ children }: { readonly children: ReactNode }) {

@@ -20,7 +20,7 @@ import { homePages } from "./home/pages.tsx";
 import { apiPages, approvalPages } from "./integrations/pages.tsx";
 import { jobPages } from "./jobs/pages.tsx";
 import { leasePages, leaseRecords } from "./leases/pages.tsx";
-import { budgetPages, budgetRecords, groupPages, limitPages } from "./limits/pages.tsx";
+import { budgetPages, budgetRecords, groupPages, limitPages } from "./who-may-what/pages.tsx";
 import { networkPages } from "./network/pages.tsx";
 import { mailPages } from "./notifications/pages.tsx";
 import type { ConsolePage, FixLink, MenuTab, MenuKey, RecordPage } from "./parts/console-page.ts";
@@ -36,7 +36,9 @@ import { privacyPages } from "./privacy/pages.tsx";
 import { closedMonthPages, movedReportPages, reportEntries } from "./reports/pages.tsx";
 import { scanPages } from "./scans/pages.tsx";
 import { signInPages } from "./sign-in/pages.tsx";
-import { aboutPages, advancedPages, establishmentPages, logPages, settingsPages } from "./system/pages.tsx";
+import { aboutPages, logPages, servicePages } from "./diagnosis/pages.tsx";
+import { advancedPages, establishmentPages } from "./settings/pages.tsx";
+import { listPages } from "./lists/pages.tsx";
 import { terminalPages } from "./terminals/pages.tsx";
 import { tillPages } from "./tills/pages.tsx";
 import { voucherPages } from "./vouchers/pages.tsx";
@@ -69,7 +71,7 @@ const menu: readonly MenuHead[] = [
     Icon: IconPrinter,
     tabs: asTabs(printerPages, copierPages, queuePages, terminalPages, printServerPages, leasePages),
   },
-  { key: "menu.people", Icon: IconUsers, tabs: asTabs(peoplePages, directoryPages) },
+  { key: "menu.people", Icon: IconUsers, tabs: asTabs(peoplePages, directoryPages, listPages) },
   { key: "menu.who-may-what", Icon: IconListCheck, tabs: asTabs(groupPages, pricePages, limitPages) },
   {
     key: "menu.money",
@@ -89,7 +91,7 @@ const menu: readonly MenuHead[] = [
     Icon: IconAdjustmentsHorizontal,
     tabs: [
       {
-        ...asOneTab("menu.services", settingsPages, mailPages, signInPages, networkPages, backupPages),
+        ...asOneTab("menu.services", servicePages, mailPages, signInPages, networkPages, backupPages),
         linksItsPages: true,
       },
       ...asTabs(establishmentPages),

@@ -3,7 +3,7 @@ import { Button, Card, Group, Skeleton, Stack, Text, TextInput, Title } from "@m
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { Link } from "wouter";
-import type { PrintToApprove } from "../../daemon/features/limits/routes/print-approvals.ts";
+import type { PrintToApprove } from "../../daemon/features/who-may-what/routes/print-approvals.ts";
 import { purseLabel } from "../../daemon/words/purses.ts";
 import { callApi } from "../shared/api.ts";
 import { sanitizeName } from "../shared/names.ts";

@@ -3,7 +3,7 @@ import { Text } from "@mantine/core";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
-import type { PursesView } from "../../daemon/features/limits/routes/payers.ts";
+import type { PursesView } from "../../daemon/features/who-may-what/routes/payers.ts";
 import { payerLabel } from "../../daemon/words/purses.ts";
 import { useAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";

@@ -1,6 +1,6 @@
 // A budget's balance, with what is reserved of it and its next refill.
 import { Group, Text } from "@mantine/core";
-import type { BudgetView } from "../../daemon/features/limits/routes/budgets.ts";
+import type { BudgetView } from "../../daemon/features/who-may-what/routes/budgets.ts";
 import { formatDay } from "../../daemon/words/format.ts";
 import { StatusBadge } from "./states.tsx";
 import { useWords } from "./words.tsx";

@@ -1,7 +1,7 @@
 // Shows what is left of a quota, in the console and in the portal alike. The bar empties as the quota is
 // used.
 import { Box, Group, Text } from "@mantine/core";
-import type { QuotaLineView } from "../../daemon/features/limits/routes/quotas.ts";
+import type { QuotaLineView } from "../../daemon/features/who-may-what/routes/quotas.ts";
 import { formatDay } from "../../daemon/words/format.ts";
 import { Bar } from "./bar.tsx";
 import { useWords } from "./words.tsx";

@@ -6,8 +6,8 @@ import { basename, extname, join } from "node:path";
 import { finished } from "node:stream/promises";
 import { errorMessage } from "../../domain/error-message.ts";
 import type { BoxId } from "../../domain/ids.ts";
-import type { BackupFile, BackupPlan, BackupProblem } from "../../domain/nightly-backup.ts";
-import { resolveScanFolder } from "../../domain/scan.ts";
+import type { BackupFile, BackupPlan, BackupProblem } from "../../domain/boxes/nightly-backup.ts";
+import { resolveScanFolder } from "../../domain/jobs/scan.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { syncDirectory } from "../../runtime/files.ts";
 import {

@@ -2,7 +2,7 @@
 
 import type { OpenLedger } from "../../books/ledger-reader.ts";
 import type { StartupCore } from "../../core.ts";
-import { sealSettingsAfterUpgrade } from "../../settings-sealing.ts";
+import { sealSettingsAfterUpgrade } from "../../settings/settings-sealing.ts";
 import { createBackups, createBackupWriter, createNightlyBackups } from "./backups.ts";
 import { sealReplacedSecrets } from "./restore/replaced-secrets.ts";
 import type { BackupService } from "./service.ts";

@@ -2,20 +2,20 @@
 
 import { resolve, sep } from "node:path";
 import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/actor.ts";
+import type { Actor } from "../../domain/access/actor.ts";
 import { defined } from "../../domain/defined.ts";
 import {
   backupDefaults,
   type BackupPlan,
   type BackupSecrets,
   type NightlyBackup,
-} from "../../domain/nightly-backup.ts";
+} from "../../domain/boxes/nightly-backup.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { normalizeFolderPath, serverOf } from "../../domain/scan.ts";
+import { normalizeFolderPath, serverOf } from "../../domain/jobs/scan.ts";
 import { createLocalBackupFolder, isOnOtherDisk } from "./backup-destinations.ts";
 import { generateRecoveryKey } from "./backup-file.ts";
 import type { BackupContext } from "./service.ts";
-import { refuseWithoutSecret } from "../../domain/secret-destination.ts";
+import { refuseWithoutSecret } from "../../domain/access/secret-destination.ts";
 
 interface PlanInput extends Partial<Pick<BackupPlan, "at" | "folder" | "user" | "keep">> {
   readonly password?: string;

@@ -1,7 +1,7 @@
 // Presents the plan of the nightly backup, and how the last one went.
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import { type BackupFailure, backupDefaults, isBackupRunning } from "../../domain/nightly-backup.ts";
+import { type BackupFailure, backupDefaults, isBackupRunning } from "../../domain/boxes/nightly-backup.ts";
 import { backupFailureFacts } from "../../words/backup-failure.ts";
 import { type Language, say } from "../../words/index.ts";
 import type { NightlyBackupView } from "./routes/nightly-backup.ts";

@@ -4,9 +4,9 @@
 import { rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { Accounting } from "../../accounting.ts";
-import type { Actor } from "../../domain/actor.ts";
+import type { Actor } from "../../domain/access/actor.ts";
 import { dateAt } from "../../domain/calendar.ts";
-import type { ClockTrust } from "../../domain/clock-trust.ts";
+import type { ClockTrust } from "../../domain/boxes/clock-trust.ts";
 import { errorMessage } from "../../domain/error-message.ts";
 import type { BoxId } from "../../domain/ids.ts";
 import {
@@ -14,8 +14,8 @@ import {
   backupDueSince,
   listExpiredBackups,
   type NightlyBackup,
-} from "../../domain/nightly-backup.ts";
-import { daysAgo } from "../../domain/personal-data-retention.ts";
+} from "../../domain/boxes/nightly-backup.ts";
+import { daysAgo } from "../../domain/people/personal-data-retention.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { isFault } from "../../runtime/faults.ts";

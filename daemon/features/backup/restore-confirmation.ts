@@ -1,10 +1,10 @@
 // Checks the administrator's password before a restore begins.
 
-import type { Actor } from "../../domain/actor.ts";
-import { asksApproval } from "../../domain/approval.ts";
+import type { Actor } from "../../domain/access/actor.ts";
+import { asksApproval } from "../../domain/access/approval.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { programActorNames } from "../../domain/role-permissions.ts";
-import type { User } from "../../domain/user.ts";
+import { programActorNames } from "../../domain/access/role-permissions.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { ActSize } from "../../http/approvals/request-size.ts";
 import { accountControlFrom } from "../../state/feature-levels.ts";
 import type { BackupContext } from "./service.ts";

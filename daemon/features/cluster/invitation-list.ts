@@ -1,7 +1,7 @@
 // Reads the names and locations of the boxes to invite from the rows of a spreadsheet.
 
 import type { Cluster } from "../../boxes/cluster.ts";
-import type { InvitedBox } from "../../domain/join-token.ts";
+import type { InvitedBox } from "../../domain/boxes/join-token.ts";
 import { defined } from "../../domain/defined.ts";
 import { isName } from "../../domain/ids.ts";
 import { suggestUnusedName } from "../../domain/unused-name.ts";

@@ -3,7 +3,7 @@ import { clusterRoutes } from "./routes/cluster.ts";
 import { heldPaymentRoutes } from "./routes/held-payments.ts";
 import { invitationRoutes } from "./routes/invitations.ts";
 
-export type { ClusterBoxView, ClusterView } from "../../domain/cluster-view.ts";
+export type { ClusterBoxView, ClusterView } from "../../domain/boxes/cluster-view.ts";
 export type { HeldPaymentView } from "./routes/held-payments.ts";
 
 export const routes = {

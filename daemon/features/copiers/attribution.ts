@@ -5,7 +5,7 @@ import {
   type CopierReview,
   largeStepsOf,
   type TrialResult,
-} from "../../domain/copier.ts";
+} from "../../domain/printers/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { CopierRecord, CounterSnapshot, UnbookedPages } from "./copier-state-file.ts";
 import type { CounterAlarm, Counts } from "./counts.ts";

@@ -2,7 +2,12 @@
 import { readFile } from "node:fs/promises";
 import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../cli/context.ts";
 import { formatTable } from "../../cli/text-columns.ts";
-import { codeResets, copierInterfaces, counterFeatures, type TrialPart } from "../../domain/copier.ts";
+import {
+  codeResets,
+  copierInterfaces,
+  counterFeatures,
+  type TrialPart,
+} from "../../domain/printers/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { BoxId } from "../../domain/ids.ts";
 import { comparedParts, describeTrial } from "../../words/copier-trial.ts";

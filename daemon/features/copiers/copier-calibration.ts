@@ -9,9 +9,9 @@ import {
   type TrialPrice,
   type TrialResult,
   trialPrices,
-} from "../../domain/copier.ts";
+} from "../../domain/printers/copier.ts";
 import { defined } from "../../domain/defined.ts";
-import { isLarge } from "../../domain/paper-size.ts";
+import { isLarge } from "../../domain/jobs/paper-size.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { type Counts, counterDelta, counterFeaturesOf } from "./counts.ts";

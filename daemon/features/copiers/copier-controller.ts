@@ -1,10 +1,15 @@
 // Controls one copier that stands next to a terminal of this box. Polls the copier's counters, unlocks the
 // copier for the signed-in user, and records the pages made in the ledger.
-import type { Purse } from "../../domain/purse.ts";
-import { type CopierFunction, type CopierTerms, type CopyObstacle, controlOf } from "../../domain/copier.ts";
+import type { Purse } from "../../domain/limits/purse.ts";
+import {
+  type CopierFunction,
+  type CopierTerms,
+  type CopyObstacle,
+  controlOf,
+} from "../../domain/printers/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
-import { money } from "../../domain/money.ts";
+import { money } from "../../domain/money/money.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import { finishInTurns } from "../../runtime/event-loop.ts";
 import type { Query } from "../../state/queries.ts";

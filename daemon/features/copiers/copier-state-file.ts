@@ -1,9 +1,9 @@
 // The on-disk state of a copier: the last processed counters, recent sessions, and pages not yet booked. The
 // file is replaced atomically, so a crash leaves either the old or the new version.
-import type { Purse } from "../../domain/purse.ts";
+import type { Purse } from "../../domain/limits/purse.ts";
 import { existsSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
-import type { CopierReview } from "../../domain/copier.ts";
+import type { CopierReview } from "../../domain/printers/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { JobId, UserId } from "../../domain/ids.ts";
 import { finishInTurns } from "../../runtime/event-loop.ts";

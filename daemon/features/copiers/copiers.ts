@@ -1,12 +1,12 @@
 // Runs a controller (`CopierPoint`) for each copier whose counters this box reads. A controller is restarted
 // when its copier's configuration changes.
 import { defined } from "../../domain/defined.ts";
-import { isBudgetAccount, type Purse, payingAccount } from "../../domain/purse.ts";
+import { isBudgetAccount, type Purse, payingAccount } from "../../domain/limits/purse.ts";
 import { join } from "node:path";
 import { type IoModule, openIoModule } from "../../../devices/index.ts";
 import type { Accounting } from "../../accounting.ts";
-import type { Copier, CopierTerms } from "../../domain/copier.ts";
-import { panelPlaceOf } from "../../domain/copier-panel.ts";
+import type { Copier, CopierTerms } from "../../domain/printers/copier.ts";
+import { panelPlaceOf } from "../../domain/printers/copier-panel.ts";
 import type {
   AccountId,
   BoxId,
@@ -16,8 +16,8 @@ import type {
   TerminalName,
   UserId,
 } from "../../domain/ids.ts";
-import type { Job } from "../../domain/job.ts";
-import { deviceOf } from "../../domain/printing.ts";
+import type { Job } from "../../domain/jobs/job.ts";
+import { deviceOf } from "../../domain/printers/printing.ts";
 import type { SnmpDeps } from "../../printing/printers/snmp/connection.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";

@@ -1,5 +1,5 @@
 // A copier's counters, and the difference between two readings of them. Pure.
-import type { CountedSize, CounterFeature } from "../../domain/copier.ts";
+import type { CountedSize, CounterFeature } from "../../domain/printers/copier.ts";
 
 /** The basic counters: black copies, colour copies, scanned pages, sent fax pages and received fax pages. */
 export const counterNames = ["copy", "copy-color", "scan", "fax", "fax-in"] as const;

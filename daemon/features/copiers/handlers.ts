@@ -1,6 +1,6 @@
 // Handlers that set up copiers, test their counters with real copies (trials) and import their counter files.
 
-import type { Copier } from "../../domain/copier.ts";
+import type { Copier } from "../../domain/printers/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { CopierName } from "../../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";

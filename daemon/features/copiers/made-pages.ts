@@ -1,7 +1,12 @@
 // Converts the change in a copier's counters into pages by function, colour and paper size. Pure.
-import { type CopierService, type CountedSize, countedSizes, type LargeSteps } from "../../domain/copier.ts";
-import { addToTally, type Tally } from "../../domain/document.ts";
-import { isLarge } from "../../domain/paper-size.ts";
+import {
+  type CopierService,
+  type CountedSize,
+  countedSizes,
+  type LargeSteps,
+} from "../../domain/printers/copier.ts";
+import { addToTally, type Tally } from "../../domain/jobs/document.ts";
+import { isLarge } from "../../domain/jobs/paper-size.ts";
 import {
   type AnyCounter,
   type CounterAlarm,

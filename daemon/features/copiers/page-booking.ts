@@ -1,10 +1,10 @@
 // Books the pages that were counted at a copier in the ledger, each of them once.
 import type { Accounting } from "../../accounting.ts";
-import type { Copier, CopierService } from "../../domain/copier.ts";
+import type { Copier, CopierService } from "../../domain/printers/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { JobId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/ledger.ts";
-import type { Money } from "../../domain/money.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import type { Money } from "../../domain/money/money.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";

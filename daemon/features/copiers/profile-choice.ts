@@ -1,7 +1,7 @@
 // Resolves the copier profile (the way to read a make of copier's counters) that an administrator chose, by
 // name or by brand.
 import type { Core } from "../../core.ts";
-import type { Copier } from "../../domain/copier.ts";
+import type { Copier } from "../../domain/printers/copier.ts";
 import type { CopierName } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { copierProfiles, findCopierProfile } from "./profiles.ts";

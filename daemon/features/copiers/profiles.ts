@@ -7,7 +7,7 @@ import {
   counterFeatures,
   largeStepsOf,
   type ProfileProof,
-} from "../../domain/copier.ts";
+} from "../../domain/printers/copier.ts";
 import { codeMakers, findCodeMaker } from "./codes/registry.ts";
 import type { CounterLayout } from "./makers/maker-interface.ts";
 import { copierMakers, findLayoutByName, findMakerByName } from "./makers/registry.ts";

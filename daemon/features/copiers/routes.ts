@@ -9,7 +9,7 @@ import {
   profileProofs,
   trialParts,
   trialPrices,
-} from "../../domain/copier.ts";
+} from "../../domain/printers/copier.ts";
 import { type BoxId, type CopierName, namePattern } from "../../domain/ids.ts";
 import { defineRoutes, note } from "../../http/route.ts";
 import { done, priceName, printerName, terminalName, time, version } from "../../http/schemas/shapes.ts";

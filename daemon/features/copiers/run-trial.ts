@@ -1,8 +1,8 @@
 // Runs one part of a copier's trial (a test of its counters with real copies) on the box that is connected to
 // it, and saves the result.
 import type { Core } from "../../core.ts";
-import type { Copier } from "../../domain/copier.ts";
-import type { Actor } from "../../domain/ledger.ts";
+import type { Copier } from "../../domain/printers/copier.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { fullCopierTrialFrom } from "../../state/feature-levels.ts";
 import { mergeTrialPart, runCopierTrial, type TrialRequest } from "./copier-calibration.ts";

@@ -1,7 +1,7 @@
 // Tells the box that counts a copier about a scan that a terminal starts there. That box would otherwise
 // charge the scan to whoever has the copier's session.
 import type { Accounting } from "../../accounting.ts";
-import type { Copier } from "../../domain/copier.ts";
+import type { Copier } from "../../domain/printers/copier.ts";
 import type { BoxId, CopierName, TerminalName } from "../../domain/ids.ts";
 import { minuteMs } from "../../domain/time-units.ts";
 import { type DocumentPeers, readBodyText } from "../../printing/jobs/remote-documents.ts";

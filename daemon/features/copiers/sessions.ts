@@ -1,5 +1,5 @@
 // Works out which user session at a copier can have made the pages counted between two readings. Pure.
-import type { Purse } from "../../domain/purse.ts";
+import type { Purse } from "../../domain/limits/purse.ts";
 import type { UserId } from "../../domain/ids.ts";
 
 export interface CopierSession {

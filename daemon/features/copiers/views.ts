@@ -1,6 +1,6 @@
 // Presents copiers, and a person's own copier code.
 import type { Core } from "../../core.ts";
-import { type Copier, controlOf } from "../../domain/copier.ts";
+import { type Copier, controlOf } from "../../domain/printers/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
 import { copierCodeOf } from "../../printing/printers/copier-codes.ts";

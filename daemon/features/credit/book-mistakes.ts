@@ -1,9 +1,13 @@
 // Lists and corrects ledger rows that were booked wrongly.
 
 import type { Core } from "../../core.ts";
-import { type BookMistake, buildBookCorrection, maxCorrectionsAtOnce } from "../../domain/book-mistakes.ts";
+import {
+  type BookMistake,
+  buildBookCorrection,
+  maxCorrectionsAtOnce,
+} from "../../domain/money/book-mistakes.ts";
 import { defined } from "../../domain/defined.ts";
-import type { Actor } from "../../domain/ledger.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { userNameOf } from "../../http/person-names.ts";
 import type { MistakeView } from "./routes/book-mistakes.ts";

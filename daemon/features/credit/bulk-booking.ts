@@ -2,7 +2,7 @@
 // debts.
 import type { Core } from "../../core.ts";
 import type { CommandId, UserId } from "../../domain/ids.ts";
-import type { Money } from "../../domain/money.ts";
+import type { Money } from "../../domain/money/money.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import { sumMoney } from "../../http/approvals/request-size.ts";
 import { noSuchUser } from "../../http/find-user.ts";

@@ -1,11 +1,11 @@
 // Books credit by its origin (taken, offered or carried over), and undoes such a booking. Lists, guests and
 // gifts all go through here, so that none of them books a gift as a payment.
 import type { Accounting } from "../../accounting.ts";
-import type { Actor } from "../../domain/actor.ts";
+import type { Actor } from "../../domain/access/actor.ts";
 import { dateAt, firstDayOfNextSpan } from "../../domain/calendar.ts";
-import { type CreditOrigin, defaultLastDay } from "../../domain/credit-origin.ts";
+import { type CreditOrigin, defaultLastDay } from "../../domain/money/credit-origin.ts";
 import { type CommandId, undoIdOf, type UserId } from "../../domain/ids.ts";
-import { type Money, money } from "../../domain/money.ts";
+import { type Money, money } from "../../domain/money/money.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 

@@ -1,8 +1,8 @@
 // Breaks a user's credit down into own money, debt and free credit, and phrases the reasons shown in their
 // account statement.
 import { firstDayOfPreviousSpan } from "../../domain/calendar.ts";
-import { type MoneyRow, movementOfRow } from "../../domain/ledger.ts";
-import type { PersonCredit } from "../../state/queries/credit.ts";
+import { type MoneyRow, movementOfRow } from "../../domain/money/ledger.ts";
+import type { PersonCredit } from "../../state/queries/money/credit.ts";
 import { type Language, say } from "../../words/index.ts";
 
 /**

@@ -2,9 +2,9 @@
 
 import type { Entry } from "../../books/index.ts";
 import type { Core } from "../../core.ts";
-import { unpaidOriginOf } from "../../domain/credit-origin.ts";
+import { unpaidOriginOf } from "../../domain/money/credit-origin.ts";
 import { defined } from "../../domain/defined.ts";
-import type { MoneyRow } from "../../domain/ledger.ts";
+import type { MoneyRow } from "../../domain/money/ledger.ts";
 import type { Call } from "../../http/handler.ts";
 import { userNameOf } from "../../http/person-names.ts";
 import { foldForSearch, type Language } from "../../words/index.ts";

@@ -1,7 +1,7 @@
 // Offers the same credit to several people at once: a selection, or all members of a group or department.
 import type { Core } from "../../core.ts";
 import type { CommandId, UserId } from "../../domain/ids.ts";
-import { money } from "../../domain/money.ts";
+import { money } from "../../domain/money/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { type ActSize, creditSize } from "../../http/approvals/request-size.ts";
 import { type ActRequest, applyToEach } from "../../http/bulk-actions.ts";

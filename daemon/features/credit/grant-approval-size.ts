@@ -1,12 +1,12 @@
 // Computes how much money a request adds to recurring grants, to decide whether the request needs approval.
 
 import type { Core } from "../../core.ts";
-import { findGrantPlan, type GrantPlan, yearlyAmount } from "../../domain/grant-plan.ts";
-import type { Membership } from "../../domain/group-nesting.ts";
+import { findGrantPlan, type GrantPlan, yearlyAmount } from "../../domain/money/grant-plan.ts";
+import type { Membership } from "../../domain/people/group-nesting.ts";
 import type { UserId } from "../../domain/ids.ts";
-import { money } from "../../domain/money.ts";
+import { money } from "../../domain/money/money.ts";
 import { foldForSearch } from "../../domain/search-text.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import { type ActSize, sumMoney } from "../../http/approvals/request-size.ts";
 
 /**

@@ -1,14 +1,14 @@
 // Gives free credit to a user, and keeps the plans that give it regularly to a group.
 import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/actor.ts";
+import type { Actor } from "../../domain/access/actor.ts";
 import { dateAt, firstDayOfNextSpan, firstDayOfSpan } from "../../domain/calendar.ts";
-import { defaultLastDay } from "../../domain/credit-origin.ts";
-import type { GrantPlan, GrantPlans } from "../../domain/grant-plan.ts";
+import { defaultLastDay } from "../../domain/money/credit-origin.ts";
+import type { GrantPlan, GrantPlans } from "../../domain/money/grant-plan.ts";
 import type { CommandId } from "../../domain/ids.ts";
-import type { Money } from "../../domain/money.ts";
+import type { Money } from "../../domain/money/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { foldForSearch } from "../../domain/search-text.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { Call } from "../../http/handler.ts";
 import type { Outcome } from "../../state/commands.ts";
 import { bookCredit } from "./credit-booking.ts";

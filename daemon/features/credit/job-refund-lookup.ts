@@ -3,9 +3,9 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { type JobId, type ReservationId, refundCommandId, rowId } from "../../domain/ids.ts";
-import type { Actor, JobRow, MoneyRow } from "../../domain/ledger.ts";
-import { money } from "../../domain/money.ts";
-import { listPriceOfCharge, movedChargeId, payerOfCharge } from "../../domain/moved-charge.ts";
+import type { Actor, JobRow, MoneyRow } from "../../domain/money/ledger.ts";
+import { money } from "../../domain/money/money.ts";
+import { listPriceOfCharge, movedChargeId, payerOfCharge } from "../../domain/money/moved-charge.ts";
 import {
   type ChargeRows,
   chargeIdOf,
@@ -14,7 +14,7 @@ import {
   type Refundable,
   refundableOf,
   refundedPages,
-} from "../../domain/refund-amount.ts";
+} from "../../domain/money/refund-amount.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { JobMoney } from "./routes/refunds.ts";
 

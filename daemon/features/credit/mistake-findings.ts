@@ -1,8 +1,8 @@
 // Reports wrongly booked ledger rows as findings of `quoin doctor`.
 
 import type { Core } from "../../core.ts";
-import { type BookMistake, buildBookCorrection } from "../../domain/book-mistakes.ts";
-import { money } from "../../domain/money.ts";
+import { type BookMistake, buildBookCorrection } from "../../domain/money/book-mistakes.ts";
+import { money } from "../../domain/money/money.ts";
 import { isFault } from "../../runtime/faults.ts";
 import { formatMoney } from "../../words/format.ts";
 import type { Language } from "../../words/say.ts";

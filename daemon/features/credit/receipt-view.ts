@@ -3,9 +3,9 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { type RowId, suspenseAccount, userAccount } from "../../domain/ids.ts";
-import { chargeIdOf } from "../../domain/refund-amount.ts";
+import { chargeIdOf } from "../../domain/money/refund-amount.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import { byNameOf } from "../../http/person-names.ts";
 import { refundRowOf } from "./job-refund-lookup.ts";
 import type { ReceiptView } from "./routes/receipts.ts";

@@ -3,10 +3,10 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { JobId, ReservationId, UserId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/ledger.ts";
-import type { Money } from "../../domain/money.ts";
-import { orderOfCharge, priceOfPages } from "../../domain/refund-amount.ts";
-import type { RefundRequest } from "../../domain/refund-request.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import type { Money } from "../../domain/money/money.ts";
+import { orderOfCharge, priceOfPages } from "../../domain/money/refund-amount.ts";
+import type { RefundRequest } from "../../domain/money/refund-request.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { chargesOfJob, withCurrentPayer } from "./job-refund-lookup.ts";
 import type { MyRefundRequestView, RefundRequestView } from "./routes/refund-requests.ts";

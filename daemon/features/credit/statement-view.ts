@@ -1,10 +1,10 @@
 // Presents rows of the ledger as the statement of one account.
 
 import type { Core } from "../../core.ts";
-import { unpaidOriginOf } from "../../domain/credit-origin.ts";
+import { unpaidOriginOf } from "../../domain/money/credit-origin.ts";
 import { defined } from "../../domain/defined.ts";
 import type { AccountId, BoxId, JobId } from "../../domain/ids.ts";
-import { type MoneyRow, movementOfRow } from "../../domain/ledger.ts";
+import { type MoneyRow, movementOfRow } from "../../domain/money/ledger.ts";
 import { byNameOf, findNameByLogin } from "../../http/person-names.ts";
 import type { Language } from "../../words/index.ts";
 import { describeMovementReason } from "./credit-breakdown-view.ts";

@@ -1,8 +1,8 @@
 // Undoes payments that an operator has just booked by mistake, so that they leave the takings and the VAT too.
 import type { Core } from "../../core.ts";
 import { type CommandId, requestCommandId, rowId, type UserId, undoIdOf } from "../../domain/ids.ts";
-import { movementOfRow } from "../../domain/ledger.ts";
-import { money } from "../../domain/money.ts";
+import { movementOfRow } from "../../domain/money/ledger.ts";
+import { money } from "../../domain/money/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { type ActRequest, applyToEach } from "../../http/bulk-actions.ts";
 import type { BulkResultView } from "../../http/schemas/bulk-actions.ts";

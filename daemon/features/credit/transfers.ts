@@ -1,10 +1,10 @@
 // Transfers credit from one user to another.
 import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/actor.ts";
+import type { Actor } from "../../domain/access/actor.ts";
 import { defined } from "../../domain/defined.ts";
 import type { CommandId } from "../../domain/ids.ts";
 import { isRefusal } from "../../domain/refusal.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import { noSuchUser } from "../../http/find-user.ts";
 import type { Call } from "../../http/handler.ts";
 import type { Outcome } from "../../state/commands.ts";

@@ -1,8 +1,8 @@
 // Sums the VAT of a year by month and rate.
 
 import type { Core } from "../../core.ts";
-import type { MoneyRow } from "../../domain/ledger.ts";
-import { addVat, listVat, type VatTotal } from "../../domain/vat.ts";
+import type { MoneyRow } from "../../domain/money/ledger.ts";
+import { addVat, listVat, type VatTotal } from "../../domain/money/vat.ts";
 import { beginningOf } from "../../runtime/days.ts";
 import type { VatMonthView } from "./routes/receipts.ts";
 

@@ -1,21 +1,13 @@
-// Brings users in from spreadsheet files and LDAP directories: one-time imports, the start of a school year,
-// and scheduled synchronisation.
+// Keeps people in step with their sources: LDAP, Microsoft, Google, SCIM, and lists that are read again.
 
 import { join } from "node:path";
-import type { OpenLedger } from "../../books/ledger-reader.ts";
 import type { StartupCore } from "../../core.ts";
-import type { CommandId } from "../../domain/ids.ts";
-import { AccountImporter } from "./import/account-importer.ts";
-import { PeopleImporter } from "./import/importer.ts";
-import { SchoolYear } from "./import/school-year.ts";
-import { ImportRecords } from "./import/undo-records.ts";
-import { ImportedPins } from "./imported-pins.ts";
+import type { StartedLists } from "../lists/index.ts";
 import { ScimUpkeep } from "./scim/scim-upkeep.ts";
 import type { DirectoriesService } from "./service.ts";
 import { SourceRuns } from "./sources/sync-runner.ts";
 
 export { handlers } from "./handlers.ts";
-export { forEachConcurrently } from "./import/concurrency.ts";
 export { createPasswordDirectories } from "./ldap-password-check.ts";
 export { listEndingSecrets } from "./cloud-findings.ts";
 export { listPushedAbout } from "./scim/scim-reader.ts";
@@ -26,24 +18,15 @@ export { describeSourceProblem } from "./source-view.ts";
 export { deriveUserId } from "./sources/person-id.ts";
 
 interface DirectoriesNeeds extends Pick<DirectoriesService, "certificates" | "addresses"> {
-  readonly ledger: OpenLedger;
+  readonly lists: StartedLists;
 }
 
-export function start(core: StartupCore, { ledger, ...network }: DirectoriesNeeds): DirectoriesService {
-  const { data, config, clock, log, shutdown } = core;
-  const pins = new ImportedPins({ ...core, log: log.child("people") });
-  shutdown.add("PINs of lists", pins.start());
-  const parts = {
-    ...core,
-    pins,
-    records: new ImportRecords(join(data, "imports")),
-    isBooked: (id: CommandId) => ledger.books.findCommand(id).length > 0,
-    hasPrintedSince: ledger.books.hasPrintedSince,
-    caughtUp: () => ledger.keeper.caughtUp(),
-  };
-  const importer = new PeopleImporter(parts);
+export function start(core: StartupCore, { lists, ...network }: DirectoriesNeeds): DirectoriesService {
+  const { data, config, log, shutdown } = core;
   const sources = new SourceRuns({
-    ...parts,
+    ...core,
+    pins: lists.pins,
+    isBooked: lists.isBooked,
     log: log.child("sources"),
     folder: join(data, "lists"),
     mayRead: core.role !== "observer",
@@ -55,10 +38,6 @@ export function start(core: StartupCore, { ledger, ...network }: DirectoriesNeed
   return {
     ...network,
     pushes,
-    importer,
-    accountImporter: new AccountImporter({ ...parts, language: config.language }),
-    schoolYear: new SchoolYear({ ...parts, importer, now: () => clock.now() }),
     sources,
-    pins,
   };
 }

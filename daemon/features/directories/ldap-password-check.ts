@@ -1,6 +1,6 @@
 // Checks a user's password against the directories that they are synchronised from.
 import type { Accounting } from "../../accounting.ts";
-import type { Source } from "../../domain/user-source.ts";
+import type { Source } from "../../domain/people/user-source.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { Secrets } from "../../runtime/secrets.ts";

@@ -1,17 +1,17 @@
 // Saves the settings of user sources, and tests those of a directory.
 import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/actor.ts";
+import type { Actor } from "../../domain/access/actor.ts";
 import { defined } from "../../domain/defined.ts";
 import type { SourceName } from "../../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Source } from "../../domain/user-source.ts";
+import type { Source } from "../../domain/people/user-source.ts";
 import type { Call } from "../../http/handler.ts";
 import { listKeysFrom } from "../../state/feature-levels.ts";
-import { choiceToStore } from "./credit-choice.ts";
+import { choiceToStore } from "../lists/index.ts";
 import type { sourceRoutes } from "./routes/sources.ts";
 import { withCertificateEnd } from "./cloud-findings.ts";
 import type { DirectoriesContext } from "./service.ts";
-import { maySendSourceSecret, refuseWithoutSecret } from "../../domain/secret-destination.ts";
+import { maySendSourceSecret, refuseWithoutSecret } from "../../domain/access/secret-destination.ts";
 import { isKeyOf } from "./sources/client-certificate.ts";
 import { listServers } from "./sources/ldap-servers.ts";
 import { type DirectoryOptions, directoryOptions } from "./sources/ldap-settings.ts";

@@ -2,7 +2,7 @@
 // problems.
 
 import { defined } from "../../domain/defined.ts";
-import type { Source, SourceRun } from "../../domain/user-source.ts";
+import type { Source, SourceRun } from "../../domain/people/user-source.ts";
 import type { HandlerAnswer } from "../../http/route.ts";
 import { type Language, say } from "../../words/index.ts";
 import type { SourceProblemView, SourceView, sourceRoutes } from "./routes/sources.ts";

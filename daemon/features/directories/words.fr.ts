@@ -1,8 +1,6 @@
 // Tous les textes français des annuaires.
 import { clouds } from "./words/clouds.fr.ts";
-import { imports } from "./words/imports.fr.ts";
-import { listReading } from "./words/list-reading.fr.ts";
 import { scim } from "./words/scim.fr.ts";
 import { sources } from "./words/sources.fr.ts";
 
-export const words = { ...clouds, ...imports, ...listReading, ...scim, ...sources };
+export const words = { ...clouds, ...scim, ...sources };

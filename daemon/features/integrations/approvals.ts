@@ -6,7 +6,7 @@ import {
   isAwaitingApproval,
   isLooserApprovalRule,
   type LargeAct,
-} from "../../domain/approval.ts";
+} from "../../domain/access/approval.ts";
 import { defined } from "../../domain/defined.ts";
 import type { ActSize } from "../../http/approvals/request-size.ts";
 import type { Call } from "../../http/handler.ts";

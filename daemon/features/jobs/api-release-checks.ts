@@ -3,15 +3,15 @@
 
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import { isShareable } from "../../domain/delegation.ts";
+import { isShareable } from "../../domain/jobs/delegation.ts";
 import type { CommandId, JobId, PrinterName } from "../../domain/ids.ts";
-import { isHeld, type Job } from "../../domain/job.ts";
-import type { Actor } from "../../domain/ledger.ts";
-import { money } from "../../domain/money.ts";
-import type { Purse } from "../../domain/purse.ts";
+import { isHeld, type Job } from "../../domain/jobs/job.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import { money } from "../../domain/money/money.ts";
+import type { Purse } from "../../domain/limits/purse.ts";
 import { type Refusal, refuse, isRefusal } from "../../domain/refusal.ts";
-import type { ReservationAnswer } from "../../domain/reservation.ts";
-import type { User } from "../../domain/user.ts";
+import type { ReservationAnswer } from "../../domain/jobs/reservation.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { Call } from "../../http/handler.ts";
 import { isOnSite } from "../../http/on-site.ts";
 import { printerDisplayName } from "../../http/printer-titles.ts";

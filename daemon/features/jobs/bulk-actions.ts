@@ -1,7 +1,7 @@
 // Applies a bulk action to jobs.
 import type { Core } from "../../core.ts";
 import type { CommandId, JobId, UserId } from "../../domain/ids.ts";
-import { defaultDeletionReason } from "../../domain/job.ts";
+import { defaultDeletionReason } from "../../domain/jobs/job.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import { type ActRequest, applyToEach } from "../../http/bulk-actions.ts";
 import { noSuchUser, withUser } from "../../http/find-user.ts";

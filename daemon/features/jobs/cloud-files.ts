@@ -1,10 +1,10 @@
 // Orders the files of a user's cloud storage, and turns one into a job.
 
-import type { CloudKind } from "../../domain/cloud.ts";
+import type { CloudKind } from "../../domain/jobs/cloud.ts";
 import type { QueueName } from "../../domain/ids.ts";
-import type { Job } from "../../domain/job.ts";
+import type { Job } from "../../domain/jobs/job.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { Language } from "../../words/index.ts";
 import type { CloudFile } from "./clouds/storage.ts";
 import type { JobsContext } from "./service.ts";

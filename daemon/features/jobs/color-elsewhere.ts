@@ -1,5 +1,5 @@
 // Tells a user who has no right to print in colour at one printer whether another printer would take the job.
-import type { Quote } from "../../domain/price.ts";
+import type { Quote } from "../../domain/jobs/price.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import { type Language, say } from "../../words/index.ts";
 

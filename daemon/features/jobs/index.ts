@@ -2,8 +2,8 @@
 // them.
 
 import type { StartupCore } from "../../core.ts";
-import type { Queue } from "../../domain/printing.ts";
-import type { ListenAddresses } from "../../listen-addresses.ts";
+import type { Queue } from "../../domain/printers/printing.ts";
+import type { ListenAddresses } from "../../settings/listen-addresses.ts";
 import type { Printing } from "../../printing/start.ts";
 import type { Addresses } from "../../runtime/addresses.ts";
 import type { Certificates } from "../network/index.ts";

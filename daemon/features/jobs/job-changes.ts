@@ -3,12 +3,12 @@
 
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import { type PageLayout, type Ticket, withLayout } from "../../domain/document.ts";
+import { type PageLayout, type Ticket, withLayout } from "../../domain/jobs/document.ts";
 import type { PrinterName, QueueName } from "../../domain/ids.ts";
-import type { Job } from "../../domain/job.ts";
-import type { Actor } from "../../domain/ledger.ts";
-import { parseRanges } from "../../domain/page-ranges.ts";
-import { type ChosenPaper, selectablePapers } from "../../domain/paper-size.ts";
+import type { Job } from "../../domain/jobs/job.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import { parseRanges } from "../../domain/jobs/page-ranges.ts";
+import { type ChosenPaper, selectablePapers } from "../../domain/jobs/paper-size.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Call } from "../../http/handler.ts";
 import { changeJobOptions } from "./print-options-view.ts";

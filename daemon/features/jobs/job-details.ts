@@ -3,7 +3,7 @@
 
 import { defined } from "../../domain/defined.ts";
 import type { PrinterName } from "../../domain/ids.ts";
-import { isHeld } from "../../domain/job.ts";
+import { isHeld } from "../../domain/jobs/job.ts";
 import type { Language } from "../../words/index.ts";
 import { summarizeJobMoney } from "../credit/index.ts";
 import { printersForJob } from "./job-printers.ts";

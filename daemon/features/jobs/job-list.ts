@@ -4,7 +4,7 @@ import type { EndedJobsQuery } from "../../books/index.ts";
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { RowId } from "../../domain/ids.ts";
-import { isHeld, isUnowned, type Job } from "../../domain/job.ts";
+import { isHeld, isUnowned, type Job } from "../../domain/jobs/job.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
 import { withUser } from "../../http/find-user.ts";
 import type { Call } from "../../http/handler.ts";

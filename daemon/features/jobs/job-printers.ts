@@ -2,19 +2,19 @@
 
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import { listOmissions } from "../../domain/driver-passthrough.ts";
+import { listOmissions } from "../../domain/jobs/driver-passthrough.ts";
 import type { PrinterName } from "../../domain/ids.ts";
-import type { Job } from "../../domain/job.ts";
-import type { Quote } from "../../domain/price.ts";
+import type { Job } from "../../domain/jobs/job.ts";
+import type { Quote } from "../../domain/jobs/price.ts";
 import { isRefusal, lacksOnlyColorRight, type Refusal } from "../../domain/refusal.ts";
 import {
   certainRefusalOf,
   computeMissingCredit,
   type Explanation,
   missingCreditOf,
-} from "../../domain/release-step.ts";
-import { toEffectField } from "../../domain/rule-effect.ts";
-import { listOmittedOptions } from "../../domain/ticket-adaptation.ts";
+} from "../../domain/jobs/release-step.ts";
+import { toEffectField } from "../../domain/limits/rule-effect.ts";
+import { listOmittedOptions } from "../../domain/jobs/ticket-adaptation.ts";
 import { printerDisplayName, printerTitleOf } from "../../http/printer-titles.ts";
 import { mayKeepColor } from "../../printing/jobs/color-exemption.ts";
 import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";

@@ -2,14 +2,14 @@
 // its own jobs, so a number refers to a job of this box unless another box is named.
 
 import type { Core } from "../../core.ts";
-import { type BoxRecord, shortenBoxId } from "../../domain/box.ts";
+import { type BoxRecord, shortenBoxId } from "../../domain/boxes/box.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
-import type { Job } from "../../domain/job.ts";
-import type { JobRow } from "../../domain/ledger.ts";
+import type { Job } from "../../domain/jobs/job.ts";
+import type { JobRow } from "../../domain/money/ledger.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 
-import type { User } from "../../domain/user.ts";
-import { jobIdPrefixOf, watermarkNumberOf } from "../../domain/watermark.ts";
+import type { User } from "../../domain/people/user.ts";
+import { jobIdPrefixOf, watermarkNumberOf } from "../../domain/jobs/watermark.ts";
 import { findLivePart } from "../../printing/jobs/live-part.ts";
 
 /**

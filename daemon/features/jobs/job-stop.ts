@@ -1,11 +1,11 @@
 // Stops and deletes jobs for operators and owners. A job that is printing is stopped before it is deleted.
 
-import { mayUndo } from "../../domain/actor.ts";
+import { mayUndo } from "../../domain/access/actor.ts";
 import { defined } from "../../domain/defined.ts";
 import type { CommandId, JobId } from "../../domain/ids.ts";
-import { restIdOf } from "../../domain/job-parts.ts";
-import { isHeld, isPendingDeletion, type Job } from "../../domain/job.ts";
-import type { Actor } from "../../domain/ledger.ts";
+import { restIdOf } from "../../domain/jobs/job-parts.ts";
+import { isHeld, isPendingDeletion, type Job } from "../../domain/jobs/job.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
 import { isRefusal, type Refusal, type RefusalCode, refuse } from "../../domain/refusal.ts";
 import { printerDisplayName } from "../../http/printer-titles.ts";
 import type { StoppedView } from "../../http/schemas/shapes.ts";

@@ -1,17 +1,17 @@
 // Jobs, live and ended, as the API shows them.
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import { copiesOf, type Tally, tallyOfCopy } from "../../domain/document.ts";
+import { copiesOf, type Tally, tallyOfCopy } from "../../domain/jobs/document.ts";
 import type { JobId, PrinterName, ReservationId } from "../../domain/ids.ts";
-import { isFirstPart, isLatePages, sentPartOf } from "../../domain/job-parts.ts";
-import { toRestView } from "../../domain/job-rest.ts";
-import { isHeld, isUnowned, type Job } from "../../domain/job.ts";
-import type { JobField } from "../../domain/job-field.ts";
-import { type JobRow, stopperOf } from "../../domain/ledger.ts";
-import { countSides, tallyFirstSides } from "../../domain/output-order.ts";
+import { isFirstPart, isLatePages, sentPartOf } from "../../domain/jobs/job-parts.ts";
+import { toRestView } from "../../domain/jobs/job-rest.ts";
+import { isHeld, isUnowned, type Job } from "../../domain/jobs/job.ts";
+import type { JobField } from "../../domain/jobs/job-field.ts";
+import { type JobRow, stopperOf } from "../../domain/money/ledger.ts";
+import { countSides, tallyFirstSides } from "../../domain/jobs/output-order.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
-import type { Savings } from "../../domain/saving.ts";
-import { watermarkNumberOf } from "../../domain/watermark.ts";
+import type { Savings } from "../../domain/reports/saving.ts";
+import { watermarkNumberOf } from "../../domain/jobs/watermark.ts";
 import { userNameOf, byNameOf } from "../../http/person-names.ts";
 import type { EndedJob } from "../../state/job-index.ts";
 import { type Language, say } from "../../words/index.ts";

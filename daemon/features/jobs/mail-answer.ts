@@ -1,11 +1,11 @@
 // Writes the answer to a mail with documents: what became of each, its price and payer, and where to print it.
 // Prices and refusals come from the same explanation that the portal and the terminals show.
 import type { JobId, PrinterName } from "../../domain/ids.ts";
-import { isHeld, type Job } from "../../domain/job.ts";
-import { money } from "../../domain/money.ts";
-import type { Purse } from "../../domain/purse.ts";
+import { isHeld, type Job } from "../../domain/jobs/job.ts";
+import { money } from "../../domain/money/money.ts";
+import type { Purse } from "../../domain/limits/purse.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import { printerDisplayName } from "../../http/printer-titles.ts";
 import type { MailContents } from "../../runtime/mail/received/mail-documents.ts";
 import type { EndedJob } from "../../state/job-index.ts";

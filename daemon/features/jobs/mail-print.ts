@@ -1,8 +1,8 @@
 // Mail-to-print: verifies the sender, submits each document of the mail as a job, and has the mail answered.
 
-import { hasStrength, type IdentityStrength } from "../../domain/job.ts";
+import { hasStrength, type IdentityStrength } from "../../domain/jobs/job.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import { isFault } from "../../runtime/faults.ts";
 import {
   type MailResolver,

@@ -3,8 +3,8 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
-import type { JobRow, Service } from "../../domain/ledger.ts";
-import { toPercentages } from "../../domain/percentages.ts";
+import type { JobRow, Service } from "../../domain/money/ledger.ts";
+import { toPercentages } from "../../domain/reports/percentages.ts";
 import { dateOf } from "../../runtime/clock.ts";
 import { chargesOfJob } from "../credit/index.ts";
 import type { MyEndedJobView } from "./routes/my-history.ts";

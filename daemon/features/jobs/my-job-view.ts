@@ -1,17 +1,17 @@
 // A job as its owner sees it in the portal.
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import { layoutOf, tallyOfCopy } from "../../domain/document.ts";
-import { isSentTwice } from "../../domain/duplicate-job.ts";
-import { finishings } from "../../domain/finishings.ts";
-import { firstPartOf } from "../../domain/job-parts.ts";
-import { hasStrength, isHeld, type Job } from "../../domain/job.ts";
-import { findMissingJobField } from "../../domain/job-field.ts";
-import { hasActivityChoice } from "../../domain/organisational-unit.ts";
-import { formatPageRanges } from "../../domain/page-ranges.ts";
-import { type ChosenPaper, mediaSize, selectablePapers } from "../../domain/paper-size.ts";
-import { listOfferedFinishings } from "../../domain/printer-capabilities.ts";
-import { toBudgetName } from "../../domain/purse.ts";
+import { layoutOf, tallyOfCopy } from "../../domain/jobs/document.ts";
+import { isSentTwice } from "../../domain/jobs/duplicate-job.ts";
+import { finishings } from "../../domain/jobs/finishings.ts";
+import { firstPartOf } from "../../domain/jobs/job-parts.ts";
+import { hasStrength, isHeld, type Job } from "../../domain/jobs/job.ts";
+import { findMissingJobField } from "../../domain/jobs/job-field.ts";
+import { hasActivityChoice } from "../../domain/people/organisational-unit.ts";
+import { formatPageRanges } from "../../domain/jobs/page-ranges.ts";
+import { type ChosenPaper, mediaSize, selectablePapers } from "../../domain/jobs/paper-size.ts";
+import { listOfferedFinishings } from "../../domain/printers/printer-capabilities.ts";
+import { toBudgetName } from "../../domain/limits/purse.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
 import type { Language } from "../../words/index.ts";

@@ -1,10 +1,10 @@
 // Decides which jobs a user sees in the portal, and which they may claim.
 import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/actor.ts";
-import { firstPartOf } from "../../domain/job-parts.ts";
-import { isHeld, isUnowned, type Job, maySenderBe } from "../../domain/job.ts";
+import type { Actor } from "../../domain/access/actor.ts";
+import { firstPartOf } from "../../domain/jobs/job-parts.ts";
+import { isHeld, isUnowned, type Job, maySenderBe } from "../../domain/jobs/job.ts";
 import type { Refusal } from "../../domain/refusal.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import { findLiveJob, type JobRef, unknownJob } from "./job-refs.ts";
 import { canUndoDeletion, isToBeDeleted } from "./job-stop.ts";
 import type { JobsContext } from "./service.ts";

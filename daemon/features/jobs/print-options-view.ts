@@ -1,15 +1,15 @@
 // Print options in the API: lists the choices for a waiting job, and applies a change.
 
 import type { Core } from "../../core.ts";
-import type { Ticket } from "../../domain/document.ts";
-import type { Job } from "../../domain/job.ts";
+import type { Ticket } from "../../domain/jobs/document.ts";
+import type { Job } from "../../domain/jobs/job.ts";
 import {
   checkOptionValues,
   listOptionChoices,
   type OptionValues,
   withOptionValues,
-} from "../../domain/option-choices.ts";
-import type { Capabilities } from "../../domain/printer-capabilities.ts";
+} from "../../domain/jobs/option-choices.ts";
+import type { Capabilities } from "../../domain/printers/printer-capabilities.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 import type { OptionChoiceView } from "../printers/routes.ts";
 

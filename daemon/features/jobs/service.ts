@@ -1,12 +1,12 @@
 // The dependencies that the job handlers need in addition to `Core`.
 
 import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/actor.ts";
-import type { LoginKeeper } from "../../domain/erasure.ts";
+import type { Actor } from "../../domain/access/actor.ts";
+import type { LoginKeeper } from "../../domain/people/erasure.ts";
 import type { JobId } from "../../domain/ids.ts";
-import type { Job, Lock } from "../../domain/job.ts";
+import type { Job, Lock } from "../../domain/jobs/job.ts";
 import type { Refusal } from "../../domain/refusal.ts";
-import type { ReservationAnswer } from "../../domain/reservation.ts";
+import type { ReservationAnswer } from "../../domain/jobs/reservation.ts";
 import type { PagePictures } from "../../printing/jobs/page-pictures.ts";
 import type { IdempotentReleaseRequest } from "../../printing/jobs/release.ts";
 import type { Stops } from "../../printing/jobs/stop-printing.ts";

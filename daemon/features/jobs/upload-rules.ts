@@ -1,11 +1,11 @@
 // Rules for the documents that users upload in the portal or pick in a cloud.
 import type { Core } from "../../core.ts";
 import type { QueueName } from "../../domain/ids.ts";
-import type { Job } from "../../domain/job.ts";
-import type { Queue } from "../../domain/printing.ts";
+import type { Job } from "../../domain/jobs/job.ts";
+import type { Queue } from "../../domain/printers/printing.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/user.ts";
-import { maxVisitDocuments } from "../../domain/visit.ts";
+import type { User } from "../../domain/people/user.ts";
+import { maxVisitDocuments } from "../../domain/people/visit.ts";
 import type { Upload } from "./listeners/uploads.ts";
 import type { JobsContext } from "./service.ts";
 

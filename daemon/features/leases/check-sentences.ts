@@ -1,14 +1,14 @@
 // Puts the check of an invoice into words, for the page, the command line and the PDF. Pure.
-import { type CheckedCounter, type InvoiceCheck, readCounter } from "../../domain/invoice-check.ts";
-import type { CheckedPrice } from "../../domain/invoice-prices.ts";
+import { type CheckedCounter, type InvoiceCheck, readCounter } from "../../domain/printers/invoice-check.ts";
+import type { CheckedPrice } from "../../domain/printers/invoice-prices.ts";
 import {
   clickKinds,
   sharesIncludedPages,
   type Invoice,
   invoiceIdOf,
   type LeaseTerms,
-} from "../../domain/lease.ts";
-import { countClicks, type MeterReading } from "../../domain/meter-reading.ts";
+} from "../../domain/printers/lease.ts";
+import { countClicks, type MeterReading } from "../../domain/printers/meter-reading.ts";
 import { formatClickPrice, formatIsoDay } from "../../words/clicks.ts";
 import { formatCents } from "../../words/costs.ts";
 import { formatWhen } from "../../words/format.ts";

@@ -1,13 +1,18 @@
 // Gathers a leased device's pages of the last twelve months, for its costs and its included pages.
 import type { Core } from "../../core.ts";
 import { addDays, addMonths, dateAt, intersectPeriods, type Period } from "../../domain/calendar.ts";
-import { readCounter } from "../../domain/invoice-check.ts";
-import { type ClickSpan, computePageCost, measureIncludedUse, toClicks } from "../../domain/lease-cost.ts";
-import { splitByIncludedPeriod } from "../../domain/lease.ts";
-import { copierOfMeter, listMeterSteps } from "../../domain/meter-reading.ts";
-import { costOf, noSums, type PeriodSums, pagesOf, type ReportSums } from "../../domain/report.ts";
+import { readCounter } from "../../domain/printers/invoice-check.ts";
+import {
+  type ClickSpan,
+  computePageCost,
+  measureIncludedUse,
+  toClicks,
+} from "../../domain/printers/lease-cost.ts";
+import { splitByIncludedPeriod } from "../../domain/printers/lease.ts";
+import { copierOfMeter, listMeterSteps } from "../../domain/printers/meter-reading.ts";
+import { costOf, noSums, type PeriodSums, pagesOf, type ReportSums } from "../../domain/reports/report.ts";
 import { beginningOf } from "../../runtime/days.ts";
-import type { LeaseOfDevice } from "../../state/queries/leases.ts";
+import type { LeaseOfDevice } from "../../state/queries/printers/leases.ts";
 import { readMeterReadings } from "../meters/index.ts";
 import type { LeaseFigures } from "./routes.ts";
 

@@ -3,7 +3,7 @@ import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Handlers } from "../../http/handler.ts";
-import type { LeaseOfDevice } from "../../state/queries/leases.ts";
+import type { LeaseOfDevice } from "../../state/queries/printers/leases.ts";
 import { describeReplaced } from "../../words/leases.ts";
 import { readInvoiceFile } from "./invoice-file.ts";
 import { buildCheckView, completeInvoice, listCheckViews, renderReply } from "./invoices.ts";

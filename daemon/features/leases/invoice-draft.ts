@@ -2,7 +2,7 @@
 // field stays empty and a sentence says why. Pure.
 import type { Period } from "../../domain/calendar.ts";
 import { defined } from "../../domain/defined.ts";
-import { type ClickKind, clickKinds } from "../../domain/lease.ts";
+import { type ClickKind, clickKinds } from "../../domain/printers/lease.ts";
 import { inferDateOrder, normalizeHeader, parseDateCell } from "../../runtime/sheets/cells.ts";
 import { type Language, say } from "../../words/index.ts";
 import { namesCurrency } from "./invoice-amounts.ts";

@@ -2,12 +2,12 @@
 import { Readable } from "node:stream";
 import type { Core } from "../../core.ts";
 import { addDays, dateAt } from "../../domain/calendar.ts";
-import { maxInvoiceDays } from "../../domain/lease.ts";
+import { maxInvoiceDays } from "../../domain/printers/lease.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { finishInTurns, mapInTurns } from "../../runtime/event-loop.ts";
 import { makeFileInThread } from "../../runtime/file-threads/runner.ts";
 import { readSheetInWorker, readUploadBytes } from "../../runtime/sheets/sheet-reader.ts";
-import type { LeaseOfDevice } from "../../state/queries/leases.ts";
+import type { LeaseOfDevice } from "../../state/queries/printers/leases.ts";
 import { type Language, say } from "../../words/index.ts";
 import { readMeterReadings } from "../meters/index.ts";
 import { scanEInvoice } from "./e-invoice-lines.ts";

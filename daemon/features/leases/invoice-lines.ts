@@ -2,9 +2,9 @@
 // is taken from under its column's head, after its label, or from two indexes that are followed by their
 // difference. Pure.
 import { defined } from "../../domain/defined.ts";
-import { type ClickKind, clickKinds } from "../../domain/lease.ts";
+import { type ClickKind, clickKinds } from "../../domain/printers/lease.ts";
 import type { LongWork } from "../../domain/long-work.ts";
-import type { Money } from "../../domain/money.ts";
+import type { Money } from "../../domain/money/money.ts";
 import { isTotalLabel, normalizeHeader } from "../../runtime/sheets/cells.ts";
 import { readClicks } from "../../words/clicks.ts";
 import { findCurrencies, type ReadPrice, readCellAmount, readCellPrice, toRent } from "./invoice-amounts.ts";

@@ -2,7 +2,7 @@
 // stored: a reading that arrives late, or a corrected lease, changes it.
 import type { Core } from "../../core.ts";
 import { addDays, addMonths, dateAt, type Period } from "../../domain/calendar.ts";
-import { checkInvoice, type InvoiceCheck } from "../../domain/invoice-check.ts";
+import { checkInvoice, type InvoiceCheck } from "../../domain/printers/invoice-check.ts";
 import {
   type BilledCounter,
   type ClickKind,
@@ -12,14 +12,14 @@ import {
   includedPeriodOn,
   sharesIncludedPages,
   type LeaseTerms,
-} from "../../domain/lease.ts";
-import type { ChainedReading } from "../../domain/meter-reading.ts";
+} from "../../domain/printers/lease.ts";
+import type { ChainedReading } from "../../domain/printers/meter-reading.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { FileAnswer } from "../../http/handler.ts";
 import { beginningOf } from "../../runtime/days.ts";
 import { inTurns } from "../../runtime/event-loop.ts";
 import { makeFileInThread } from "../../runtime/file-threads/runner.ts";
-import type { LeaseOfDevice } from "../../state/queries/leases.ts";
+import type { LeaseOfDevice } from "../../state/queries/printers/leases.ts";
 import type { Language } from "../../words/index.ts";
 import { readMeterReadings } from "../meters/index.ts";
 import { describeCheck } from "./check-sentences.ts";

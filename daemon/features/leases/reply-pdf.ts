@@ -1,9 +1,9 @@
 // Lays out the reply to a lessor's invoice: one page with the result, then the readings that prove it.
 import type { Content } from "pdfmake";
-import type { Letterhead } from "../../domain/establishment.ts";
-import { splitByRevision } from "../../domain/lease-revisions.ts";
-import { clickKinds, type LeaseTerms } from "../../domain/lease.ts";
-import { type ChainedReading, detailCounters } from "../../domain/meter-reading.ts";
+import type { Letterhead } from "../../domain/boxes/establishment.ts";
+import { splitByRevision } from "../../domain/printers/lease-revisions.ts";
+import { clickKinds, type LeaseTerms } from "../../domain/printers/lease.ts";
+import { type ChainedReading, detailCounters } from "../../domain/printers/meter-reading.ts";
 import { listLetterheadImages, renderLetterhead } from "../../runtime/pdf-letterhead.ts";
 import { faint, ink, renderPdf } from "../../runtime/pdf.ts";
 import { formatClickPrice, formatIsoDay } from "../../words/clicks.ts";

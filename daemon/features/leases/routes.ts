@@ -1,8 +1,15 @@
 // Routes for leases and their invoices.
 import { z } from "zod";
-import { invoiceDoubts, invoiceVerdicts } from "../../domain/invoice-check.ts";
-import { a3Rules, clickKinds, leasePeriods, leaseStages, maxRent, maxRevisions } from "../../domain/lease.ts";
-import { money } from "../../domain/money.ts";
+import { invoiceDoubts, invoiceVerdicts } from "../../domain/printers/invoice-check.ts";
+import {
+  a3Rules,
+  clickKinds,
+  leasePeriods,
+  leaseStages,
+  maxRent,
+  maxRevisions,
+} from "../../domain/printers/lease.ts";
+import { money } from "../../domain/money/money.ts";
 import { defineRoutes, note } from "../../http/route.ts";
 import { done, maxTextLength, moneyOut, version } from "../../http/schemas/shapes.ts";
 

@@ -2,11 +2,11 @@
 import type { Core } from "../../core.ts";
 import { dateAt, daysBetween } from "../../domain/calendar.ts";
 import { defined } from "../../domain/defined.ts";
-import { clickKinds, lastNoticeDayOf, leaseStageOn } from "../../domain/lease.ts";
-import { pricesAt } from "../../domain/price.ts";
+import { clickKinds, lastNoticeDayOf, leaseStageOn } from "../../domain/printers/lease.ts";
+import { pricesAt } from "../../domain/jobs/price.ts";
 import { hourMs } from "../../domain/time-units.ts";
 import { inTurns } from "../../runtime/event-loop.ts";
-import type { LeaseOfDevice } from "../../state/queries/leases.ts";
+import type { LeaseOfDevice } from "../../state/queries/printers/leases.ts";
 import { computeFigures } from "./figures.ts";
 import { listRecentInvoices, sumOverbilled } from "./invoices.ts";
 import type { LeaseEnd, LeaseView } from "./routes.ts";

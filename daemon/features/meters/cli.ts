@@ -2,7 +2,7 @@
 import type { Cli, Context, RunCommand } from "../../cli/context.ts";
 import { formatTable } from "../../cli/text-columns.ts";
 import { defined } from "../../domain/defined.ts";
-import { detailCounters } from "../../domain/meter-reading.ts";
+import { detailCounters } from "../../domain/printers/meter-reading.ts";
 import { formatCount } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
 import { supplyLevelText, supplyName, tonerDaysText } from "../../words/supplies.ts";

@@ -2,7 +2,7 @@
 import type { Core } from "../../core.ts";
 import { addDays, dateAt } from "../../domain/calendar.ts";
 import type { PrinterName } from "../../domain/ids.ts";
-import { ippMeterSource } from "../../domain/meter-reading.ts";
+import { ippMeterSource } from "../../domain/printers/meter-reading.ts";
 import type { PrintersService } from "../printers/index.ts";
 import type { ReadMeter } from "./snmp-meter.ts";
 

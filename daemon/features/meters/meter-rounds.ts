@@ -1,8 +1,8 @@
 // Reads each device that has no reading of today, and has the cluster record it.
 import type { Core } from "../../core.ts";
 import type { PrinterName } from "../../domain/ids.ts";
-import type { MeterReading } from "../../domain/meter-reading.ts";
-import type { MeteredDevice } from "../../domain/metered-device.ts";
+import type { MeterReading } from "../../domain/printers/meter-reading.ts";
+import type { MeteredDevice } from "../../domain/printers/metered-device.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import { minuteMs } from "../../domain/time-units.ts";
 import { dayAt } from "../../runtime/days.ts";

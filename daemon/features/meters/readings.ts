@@ -3,10 +3,14 @@ import type { MeterPeriod } from "../../books/meter-readings.ts";
 import type { Core } from "../../core.ts";
 import type { Period } from "../../domain/calendar.ts";
 import { defined } from "../../domain/defined.ts";
-import { type ChainedReading, listMeterSteps, type MeterBreakCause } from "../../domain/meter-reading.ts";
-import { listMeteredDevices, type MeteredDevice } from "../../domain/metered-device.ts";
+import {
+  type ChainedReading,
+  listMeterSteps,
+  type MeterBreakCause,
+} from "../../domain/printers/meter-reading.ts";
+import { listMeteredDevices, type MeteredDevice } from "../../domain/printers/metered-device.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { forecastToner, isToOrder } from "../../domain/toner-forecast.ts";
+import { forecastToner, isToOrder } from "../../domain/printers/toner-forecast.ts";
 import { dayAt } from "../../runtime/days.ts";
 import { flatMapInTurns } from "../../runtime/event-loop.ts";
 import type { TonerView } from "./routes.ts";

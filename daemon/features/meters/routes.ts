@@ -1,6 +1,6 @@
 // Routes for the devices' meter readings and for how long their toner lasts.
 import { z } from "zod";
-import { meterBreakCauses } from "../../domain/meter-reading.ts";
+import { meterBreakCauses } from "../../domain/printers/meter-reading.ts";
 import { defineRoutes } from "../../http/route.ts";
 import { meterReading } from "../../http/schemas/meter-reading.ts";
 

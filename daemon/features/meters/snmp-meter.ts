@@ -1,8 +1,8 @@
 // Reads a device's counters, serial number and supplies over SNMP.
 import type { StartupCore } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import type { MeterValues } from "../../domain/meter-reading.ts";
-import type { MeteredDevice } from "../../domain/metered-device.ts";
+import type { MeterValues } from "../../domain/printers/meter-reading.ts";
+import type { MeteredDevice } from "../../domain/printers/metered-device.ts";
 import { SnmpConnection, type SnmpDeps } from "../../printing/printers/snmp/connection.ts";
 import { readInventory } from "../../printing/printers/snmp/reader.ts";
 import { SnmpSession } from "../../printing/printers/snmp/session.ts";

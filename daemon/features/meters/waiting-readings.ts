@@ -2,7 +2,7 @@
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { Core } from "../../core.ts";
-import { isSoundReading, type MeterReading } from "../../domain/meter-reading.ts";
+import { isSoundReading, type MeterReading } from "../../domain/printers/meter-reading.ts";
 import { replaceFile } from "../../runtime/files.ts";
 
 /** Twenty printers for a hundred days. */

@@ -2,9 +2,9 @@
 
 import { readEnvironment } from "../../../config/index.ts";
 import type { StartupCore } from "../../core.ts";
-import { announcedEndpoint, type ListenAddresses, usesTls } from "../../listen-addresses.ts";
+import { announcedEndpoint, type ListenAddresses, usesTls } from "../../settings/listen-addresses.ts";
 import { type Addresses, isExternalHost } from "../../runtime/addresses.ts";
-import { sealSettingsAfterUpgrade } from "../../settings-sealing.ts";
+import { sealSettingsAfterUpgrade } from "../../settings/settings-sealing.ts";
 import { CertificateFiles } from "./certificates/certificate-files.ts";
 import { Certificates } from "./certificates/certificate-selection.ts";
 import { createSiteNetwork } from "./network-api-adapter.ts";

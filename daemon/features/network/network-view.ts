@@ -1,7 +1,7 @@
 // The network, the clock and the results of tests as the API shows them.
 
 import { parseCertificates } from "../../../config/index.ts";
-import type { ClockTrust } from "../../domain/clock-trust.ts";
+import type { ClockTrust } from "../../domain/boxes/clock-trust.ts";
 import { defined } from "../../domain/defined.ts";
 import type { HandlerAnswer } from "../../http/route.ts";
 import type { NetworkTestResult } from "../../runtime/network-test.ts";

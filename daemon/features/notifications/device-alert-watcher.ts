@@ -8,7 +8,7 @@ import {
   type AlertFacts,
   derivePrinterAlerts,
   isSameAlert,
-} from "../../domain/alert.ts";
+} from "../../domain/reports/alert.ts";
 import { defined } from "../../domain/defined.ts";
 import type { CommandId } from "../../domain/ids.ts";
 import { isFault } from "../../runtime/faults.ts";

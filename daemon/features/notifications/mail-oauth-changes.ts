@@ -9,7 +9,7 @@ import { WatchedMailbox } from "../../runtime/mail/received/watched-mailbox.ts";
 import { MailServers } from "../../runtime/mail/servers.ts";
 import type { Mail } from "../../runtime/mail/smtp.ts";
 import { uuidv7 } from "../../runtime/random.ts";
-import { findStrayOAuthSecret, oauthSecret } from "../../server-passwords.ts";
+import { findStrayOAuthSecret, oauthSecret } from "../../settings/server-passwords.ts";
 import { type Language, say } from "../../words/index.ts";
 import { describeMailFailure } from "./mail-failure-text.ts";
 import { withOAuth, withoutOAuth } from "./mail-oauth-setup.ts";

@@ -2,11 +2,11 @@
 // claims it.
 import type { Core } from "../../core.ts";
 import type { PrinterName } from "../../domain/ids.ts";
-import { maySeePrinter } from "../../domain/role-permissions.ts";
+import { maySeePrinter } from "../../domain/access/role-permissions.ts";
 import { hash } from "node:crypto";
-import { type MailOrder, mailWays } from "../../domain/mail-queue.ts";
-import { approvalStepOf, isAboutBudget, type Message } from "../../domain/user-notification.ts";
-import { roles } from "../../domain/user.ts";
+import { type MailOrder, mailWays } from "../../domain/reports/mail-queue.ts";
+import { approvalStepOf, isAboutBudget, type Message } from "../../domain/reports/user-notification.ts";
+import { roles } from "../../domain/people/user.ts";
 import type { Mail } from "../../runtime/mail/smtp.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import { formatWhen } from "../../words/format.ts";

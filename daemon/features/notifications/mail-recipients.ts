@@ -2,7 +2,7 @@
 // them in.
 
 import type { Core } from "../../core.ts";
-import type { Role, User } from "../../domain/user.ts";
+import type { Role, User } from "../../domain/people/user.ts";
 import { type Language, languageOf } from "../../words/index.ts";
 
 /** Language of a mail to a user: their own, else the box's. */

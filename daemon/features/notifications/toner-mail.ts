@@ -1,5 +1,5 @@
 // Writes the mail that asks to order toner, with what a supplier wants to know.
-import type { MailOrder } from "../../domain/mail-queue.ts";
+import type { MailOrder } from "../../domain/reports/mail-queue.ts";
 import { type Language, say } from "../../words/index.ts";
 import { supplyName, tonerDaysText } from "../../words/supplies.ts";
 

@@ -1,7 +1,7 @@
 // Lists a user's messages as sentences, and works out how the user is notified of each event.
 import type { Core } from "../../core.ts";
-import type { User } from "../../domain/user.ts";
-import { isMessageCurrent, type Message, noticeEvents } from "../../domain/user-notification.ts";
+import type { User } from "../../domain/people/user.ts";
+import { isMessageCurrent, type Message, noticeEvents } from "../../domain/reports/user-notification.ts";
 import { type Language, say } from "../../words/index.ts";
 import { messageSentence } from "../../words/messages.ts";
 

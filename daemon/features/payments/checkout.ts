@@ -1,8 +1,8 @@
 // Begins a user's online payment.
 
 import { refuse } from "../../domain/refusal.ts";
-import { hasPermission } from "../../domain/role-permissions.ts";
-import type { User } from "../../domain/user.ts";
+import { hasPermission } from "../../domain/access/role-permissions.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { Browser } from "../../http/cookies-and-csrf.ts";
 import type { Call } from "../../http/handler.ts";
 import { type Language, say } from "../../words/index.ts";

@@ -1,5 +1,5 @@
 // Tests a payment contract against its provider, and translates the results into the caller's language.
-import { resultsOfTrialNotes, trialResults } from "../../domain/contract-trial.ts";
+import { resultsOfTrialNotes, trialResults } from "../../domain/money/contract-trial.ts";
 import { defined } from "../../domain/defined.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { type Language, say } from "../../words/index.ts";

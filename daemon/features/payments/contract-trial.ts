@@ -1,8 +1,8 @@
 // Tests a payment contract by going through a payment as far as possible without paying, and notes what
 // remains untested. The checkout page is never shown or recorded.
 import type { ContractName, PaymentId } from "../../domain/ids.ts";
-import { money } from "../../domain/money.ts";
-import type { PaymentReport } from "../../domain/payment.ts";
+import { money } from "../../domain/money/money.ts";
+import type { PaymentReport } from "../../domain/money/payment.ts";
 import { type Language, say } from "../../words/index.ts";
 import type {
   CheckoutRequest,

@@ -2,8 +2,8 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { ContractName } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/ledger.ts";
-import type { PaymentContract } from "../../domain/payment.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import type { PaymentContract } from "../../domain/money/payment.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { HandlerInput } from "../../http/route.ts";
 import type { Outcome } from "../../state/commands.ts";

@@ -1,8 +1,8 @@
 // Settles a payment finding, with or without credit for a user.
 import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/actor.ts";
+import type { Actor } from "../../domain/access/actor.ts";
 import { defined } from "../../domain/defined.ts";
-import type { Money } from "../../domain/money.ts";
+import type { Money } from "../../domain/money/money.ts";
 import { noSuchUser } from "../../http/find-user.ts";
 import type { Call } from "../../http/handler.ts";
 import type { Outcome } from "../../state/commands.ts";

@@ -1,9 +1,9 @@
 // Takes back the credit of a payment whose refund or chargeback an operator enters by hand.
 import type { Core } from "../../core.ts";
 import { reversalCommandId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/ledger.ts";
-import type { Money } from "../../domain/money.ts";
-import type { Payment } from "../../domain/payment.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import type { Money } from "../../domain/money/money.ts";
+import type { Payment } from "../../domain/money/payment.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 
 /**

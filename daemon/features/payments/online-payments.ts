@@ -5,17 +5,17 @@ import { join } from "node:path";
 import type { Accounting } from "../../accounting.ts";
 import { errorMessage } from "../../domain/error-message.ts";
 import { type BoxId, type ContractName, type PaymentId, paymentId, type UserId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/ledger.ts";
-import type { Money } from "../../domain/money.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import type { Money } from "../../domain/money/money.ts";
 import {
   isPaymentOver,
   type Payment,
   type PaymentContract,
   paymentPollIntervalMs,
-} from "../../domain/payment.ts";
+} from "../../domain/money/payment.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { dayMs, hourMs } from "../../domain/time-units.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { HttpClient } from "../../runtime/outgoing/http-client.ts";

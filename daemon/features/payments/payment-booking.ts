@@ -3,7 +3,7 @@
 // even if several boxes run it.
 import { hash } from "node:crypto";
 import type { Accounting } from "../../accounting.ts";
-import { reversalRound } from "../../domain/booked-payment.ts";
+import { reversalRound } from "../../domain/money/booked-payment.ts";
 import { defined } from "../../domain/defined.ts";
 import {
   type BoxId,
@@ -14,8 +14,8 @@ import {
   paymentTime,
   reversalCommandId,
 } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/ledger.ts";
-import { currencyUnit, type Money, money } from "../../domain/money.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import { currencyUnit, type Money, money } from "../../domain/money/money.ts";
 import {
   isPaymentOver,
   isPaymentUndone,
@@ -23,8 +23,12 @@ import {
   type Payment,
   type PaymentDoubt,
   type PaymentReport,
-} from "../../domain/payment.ts";
-import { findingId, type NewPaymentFinding, type PaymentFindingKind } from "../../domain/payment-finding.ts";
+} from "../../domain/money/payment.ts";
+import {
+  findingId,
+  type NewPaymentFinding,
+  type PaymentFindingKind,
+} from "../../domain/money/payment-finding.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";

@@ -1,11 +1,11 @@
 // Collects the payments that a provider's statement is compared with. They come from the ledger, so the
 // statement can be of any age.
 
-import { noContract } from "../../domain/booked-payment.ts";
+import { noContract } from "../../domain/money/booked-payment.ts";
 import { dateAt } from "../../domain/calendar.ts";
 import { type ContractName, type PaymentId, paymentPrefixAt } from "../../domain/ids.ts";
-import { money } from "../../domain/money.ts";
-import type { Payment } from "../../domain/payment.ts";
+import { money } from "../../domain/money/money.ts";
+import type { Payment } from "../../domain/money/payment.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { userNameOf } from "../../http/person-names.ts";
 import { describeRefusedRows } from "../../http/refused-rows.ts";

@@ -2,7 +2,7 @@
 // ledger.
 import type { Accounting } from "../../accounting.ts";
 import type { Books } from "../../books/index.ts";
-import { completePayment, noContract, readBookedPayment } from "../../domain/booked-payment.ts";
+import { completePayment, noContract, readBookedPayment } from "../../domain/money/booked-payment.ts";
 import { defined } from "../../domain/defined.ts";
 import {
   type CommandId,
@@ -11,8 +11,8 @@ import {
   paymentCreditCommandId,
   type UserId,
 } from "../../domain/ids.ts";
-import { isMoneyRow, type Row } from "../../domain/ledger.ts";
-import type { Payment, PaymentState } from "../../domain/payment.ts";
+import { isMoneyRow, type Row } from "../../domain/money/ledger.ts";
+import type { Payment, PaymentState } from "../../domain/money/payment.ts";
 import { findPaymentProvider } from "./registry.ts";
 
 export interface RecordParts {

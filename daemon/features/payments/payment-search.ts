@@ -1,7 +1,7 @@
 // Finds and lists online payments for operators.
 
 import { defined } from "../../domain/defined.ts";
-import type { Payment } from "../../domain/payment.ts";
+import type { Payment } from "../../domain/money/payment.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Call } from "../../http/handler.ts";
 import type { paymentRoutes } from "./routes/payments.ts";

@@ -1,9 +1,9 @@
 // The interface of a payment provider: creating a checkout page and reporting a payment's status. Each
 // provider is one file in `providers/` plus one line in `registry.ts`.
-import type { TrialNoteName } from "../../domain/contract-trial.ts";
+import type { TrialNoteName } from "../../domain/money/contract-trial.ts";
 import type { PaymentId } from "../../domain/ids.ts";
-import { type Money, zero } from "../../domain/money.ts";
-import type { PaymentMode, PaymentReport } from "../../domain/payment.ts";
+import { type Money, zero } from "../../domain/money/money.ts";
+import type { PaymentMode, PaymentReport } from "../../domain/money/payment.ts";
 import type { HttpRequest, HttpResponse } from "../../runtime/outgoing/http-client.ts";
 import type { Language } from "../../words/index.ts";
 

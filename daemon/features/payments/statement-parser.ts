@@ -2,7 +2,7 @@
 // provider includes. Headers and values follow Stripe's payments export, Lyra's "Description of reporting"
 // and PayFiP's field names. Pure.
 import { defined } from "../../domain/defined.ts";
-import { type Money, money } from "../../domain/money.ts";
+import { type Money, money } from "../../domain/money/money.ts";
 import {
   normalizeAmountHeader,
   normalizeHeader,

@@ -3,10 +3,10 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { paymentCreditCommandId, rowId } from "../../domain/ids.ts";
-import type { Payment, PaymentContract } from "../../domain/payment.ts";
-import type { PaymentFinding } from "../../domain/payment-finding.ts";
-import { hasPermission } from "../../domain/role-permissions.ts";
-import type { User } from "../../domain/user.ts";
+import type { Payment, PaymentContract } from "../../domain/money/payment.ts";
+import type { PaymentFinding } from "../../domain/money/payment-finding.ts";
+import { hasPermission } from "../../domain/access/role-permissions.ts";
+import type { User } from "../../domain/people/user.ts";
 import { userNameOf } from "../../http/person-names.ts";
 import type { HandlerAnswer } from "../../http/route.ts";
 import type { Language } from "../../words/index.ts";

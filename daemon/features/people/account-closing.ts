@@ -1,10 +1,10 @@
 // Closes users' accounts, on an administrator's request or when the user has left or expired.
 import type { Accounting } from "../../accounting.ts";
 import type { BoxId } from "../../domain/ids.ts";
-import { isHeld } from "../../domain/job.ts";
-import type { Actor } from "../../domain/ledger.ts";
+import { isHeld } from "../../domain/jobs/job.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";

@@ -1,12 +1,12 @@
 // Says what an action on many people would change for each of them, without changing anything.
 import type { Core } from "../../core.ts";
-import { includesGroup, subtractGroups } from "../../domain/group-nesting.ts";
+import { includesGroup, subtractGroups } from "../../domain/people/group-nesting.ts";
 import type { UserId } from "../../domain/ids.ts";
-import { money } from "../../domain/money.ts";
-import type { UnitKind } from "../../domain/organisational-unit.ts";
+import { money } from "../../domain/money/money.ts";
+import type { UnitKind } from "../../domain/people/organisational-unit.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { checkFieldsNotSynced } from "../../domain/synced-fields.ts";
-import type { User } from "../../domain/user.ts";
+import { checkFieldsNotSynced } from "../../domain/people/synced-fields.ts";
+import type { User } from "../../domain/people/user.ts";
 import { noSuchUser } from "../../http/find-user.ts";
 import { formatMoney } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";

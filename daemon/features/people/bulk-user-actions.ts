@@ -1,12 +1,12 @@
 // Applies a bulk action to users.
 
 import type { Core } from "../../core.ts";
-import { includesGroup, subtractGroups } from "../../domain/group-nesting.ts";
+import { includesGroup, subtractGroups } from "../../domain/people/group-nesting.ts";
 import type { CommandId, UserId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/ledger.ts";
-import type { UnitKind } from "../../domain/organisational-unit.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import type { UnitKind } from "../../domain/people/organisational-unit.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import { type ActSize, creditSize } from "../../http/approvals/request-size.ts";
 import { type ActRequest, applyToEach } from "../../http/bulk-actions.ts";
 import { noSuchUser } from "../../http/find-user.ts";

@@ -2,8 +2,8 @@
 // Once that user confirms, the card is theirs on all boxes.
 import type { Accounting } from "../../accounting.ts";
 import type { TerminalName, UserId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/ledger.ts";
-import type { Message } from "../../domain/user-notification.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import type { Message } from "../../domain/reports/user-notification.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import type { CardClaims } from "./card-conflicts.ts";

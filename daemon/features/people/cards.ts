@@ -1,7 +1,7 @@
 // Adds a card to a user.
 import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/ledger.ts";
-import type { User } from "../../domain/user.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { Outcome } from "../../state/commands.ts";
 import type { PeopleContext } from "./service.ts";
 

@@ -3,15 +3,15 @@
 import type { Browser } from "../../http/cookies-and-csrf.ts";
 import { hashChosenPassword } from "../../runtime/chosen-password.ts";
 import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/actor.ts";
+import type { Actor } from "../../domain/access/actor.ts";
 import type { QueueName } from "../../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/user.ts";
-import type { Source } from "../../domain/user-source.ts";
+import type { User } from "../../domain/people/user.ts";
+import type { Source } from "../../domain/people/user-source.ts";
 import type { Outcome } from "../../state/commands.ts";
 import { endSessions, isFirstPassword, rememberSignedInBrowser } from "../sign-in/index.ts";
 import type { PeopleContext } from "./service.ts";
-import { type BrowserSession, mustChoosePassword } from "../../domain/session-lifetime.ts";
+import { type BrowserSession, mustChoosePassword } from "../../domain/access/session-lifetime.ts";
 
 /** Sets a user's password. `keptSession` is the one session that stays signed in, if any. */
 export async function setPassword(

@@ -1,13 +1,13 @@
 // Creates guest accounts with a random login, an expiry date, credit, and one code that works both at
 // printers and as the password.
 import type { Accounting } from "../../accounting.ts";
-import { defaultLastDay, type NewCreditOrigin } from "../../domain/credit-origin.ts";
-import { findGrantPlan, yearlyAmount } from "../../domain/grant-plan.ts";
+import { defaultLastDay, type NewCreditOrigin } from "../../domain/money/credit-origin.ts";
+import { findGrantPlan, yearlyAmount } from "../../domain/money/grant-plan.ts";
 import type { CommandId, UserId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/ledger.ts";
-import { type Money, money } from "../../domain/money.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import { type Money, money } from "../../domain/money/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import { type ActSize, creditSize } from "../../http/approvals/request-size.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { type Random, uuidv7 } from "../../runtime/random.ts";

@@ -1,7 +1,7 @@
 // The people feature: users, their cards, groups, departments, guests, and visitors who print without an
 // account.
 
-import { SignInAttempts } from "../../sign-in-rate-limit.ts";
+import { SignInAttempts } from "../../access/sign-in-rate-limit.ts";
 import type { StartupCore } from "../../core.ts";
 import type { SignInService } from "../sign-in/index.ts";
 import { startClosingEndedUsers } from "./account-closing.ts";

@@ -1,10 +1,10 @@
 // A user's own account and printers as the portal shows them.
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import { ownFields, pickFields } from "../../domain/person-fields.ts";
-import { pricesFor, sidePrices } from "../../domain/price.ts";
-import type { Printer, Queue } from "../../domain/printing.ts";
-import type { User } from "../../domain/user.ts";
+import { ownFields, pickFields } from "../../domain/people/person-fields.ts";
+import { pricesFor, sidePrices } from "../../domain/jobs/price.ts";
+import type { Printer, Queue } from "../../domain/printers/printing.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
 import { buildCreditBreakdown } from "../credit/index.ts";
 import type { MeView, MyPrinterView } from "./routes/me.ts";

@@ -1,9 +1,9 @@
 // Adds a card to a user's account at their own request.
-import type { Actor } from "../../domain/actor.ts";
+import type { Actor } from "../../domain/access/actor.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { countOf } from "../../domain/sign-in-lockout.ts";
-import type { User } from "../../domain/user.ts";
-import { markOf } from "../../sign-in-rate-limit.ts";
+import { countOf } from "../../domain/access/sign-in-lockout.ts";
+import type { User } from "../../domain/people/user.ts";
+import { markOf } from "../../access/sign-in-rate-limit.ts";
 import { addCard } from "./cards.ts";
 import type { PeopleContext } from "./service.ts";
 

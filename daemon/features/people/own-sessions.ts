@@ -1,8 +1,8 @@
 // Lets a user sign out their other browsers.
 import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/actor.ts";
+import type { Actor } from "../../domain/access/actor.ts";
 import { refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { Outcome } from "../../state/commands.ts";
 
 /** Signs out one of the user's browsers. Another user's session is reported as unknown. */

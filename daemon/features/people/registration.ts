@@ -5,14 +5,14 @@ import { hashChosenPassword } from "../../runtime/chosen-password.ts";
 import { addressGroupOf } from "../../runtime/address-group.ts";
 import type { Config } from "../../../config/index.ts";
 import type { UserId } from "../../domain/ids.ts";
-import { isLogin, normalizeEmail, normalizeLogin } from "../../domain/login.ts";
+import { isLogin, normalizeEmail, normalizeLogin } from "../../domain/people/login.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { countOf } from "../../domain/sign-in-lockout.ts";
-import type { User } from "../../domain/user.ts";
+import { countOf } from "../../domain/access/sign-in-lockout.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { Mailer } from "../../runtime/mail/outgoing-mail-queue.ts";
 import { type Random, uuidv7 } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
-import { type AttemptParts, countOfUnknown, SignInAttempts } from "../../sign-in-rate-limit.ts";
+import { type AttemptParts, countOfUnknown, SignInAttempts } from "../../access/sign-in-rate-limit.ts";
 import { type Language, say } from "../../words/index.ts";
 import { randomDigits } from "./sign-in-code-generator.ts";
 

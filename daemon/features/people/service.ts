@@ -1,6 +1,6 @@
 // The dependencies that the handlers for users, cards and groups need in addition to `Core`.
 
-import type { SignInAttempts } from "../../sign-in-rate-limit.ts";
+import type { SignInAttempts } from "../../access/sign-in-rate-limit.ts";
 import type { Core } from "../../core.ts";
 import type { PrintersService } from "../printers/index.ts";
 import type { SessionService, SignInService } from "../sign-in/index.ts";

@@ -1,9 +1,9 @@
 // Generates random sign-in codes for users, so that knowing one code reveals nothing about another.
 import type { Accounting } from "../../accounting.ts";
 import type { UserId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/ledger.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { newCodeDigits } from "../../domain/sign-in-code-length.ts";
+import { newCodeDigits } from "../../domain/access/sign-in-code-length.ts";
 import { Fault } from "../../runtime/faults.ts";
 import type { Random } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";

@@ -1,11 +1,11 @@
 // Lists, changes and removes sites, groups, departments and activities.
 
 import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/actor.ts";
+import type { Actor } from "../../domain/access/actor.ts";
 import { defined } from "../../domain/defined.ts";
 import type { BoxId, SourceName } from "../../domain/ids.ts";
-import type { Unit, UnitKind, UnitView } from "../../domain/organisational-unit.ts";
-import { displayName } from "../../domain/printing.ts";
+import type { Unit, UnitKind, UnitView } from "../../domain/people/organisational-unit.ts";
+import { displayName } from "../../domain/printers/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { foldForSearch } from "../../domain/search-text.ts";
 import { withUser } from "../../http/find-user.ts";

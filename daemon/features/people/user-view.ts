@@ -1,9 +1,9 @@
 // A user as the API shows them to an operator.
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import { subtractGroups } from "../../domain/group-nesting.ts";
-import { personFieldNames, pickFields } from "../../domain/person-fields.ts";
-import type { PersonSource, RoleScope, User } from "../../domain/user.ts";
+import { subtractGroups } from "../../domain/people/group-nesting.ts";
+import { personFieldNames, pickFields } from "../../domain/people/person-fields.ts";
+import type { PersonSource, RoleScope, User } from "../../domain/people/user.ts";
 import { buildCreditBreakdown } from "../credit/index.ts";
 import type { UserView } from "./routes/users.ts";
 import type { PeopleContext } from "./service.ts";

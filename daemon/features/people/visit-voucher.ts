@@ -1,13 +1,13 @@
 // Turns the credit that a visitor (someone who prints without an account) has left at the end into a voucher.
 
-import { visitBatchPrefix } from "../../domain/voucher.ts";
+import { visitBatchPrefix } from "../../domain/money/voucher.ts";
 import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/actor.ts";
+import type { Actor } from "../../domain/access/actor.ts";
 import { dateAt } from "../../domain/calendar.ts";
 import type { CommandId, UserId } from "../../domain/ids.ts";
-import type { Money } from "../../domain/money.ts";
+import type { Money } from "../../domain/money/money.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { formatVoucherCode } from "../../domain/voucher-code.ts";
+import { formatVoucherCode } from "../../domain/money/voucher-code.ts";
 import { say } from "../../words/index.ts";
 import { deriveLeftoverVoucherCode, voucherIndex } from "../vouchers/index.ts";
 

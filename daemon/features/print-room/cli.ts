@@ -4,7 +4,7 @@ import { parseAmountArgument } from "../../cli/amounts.ts";
 import { type Cli, type Context, type RunCommand, UsageError } from "../../cli/context.ts";
 import { formatTable } from "../../cli/text-columns.ts";
 import { defined } from "../../domain/defined.ts";
-import type { OrderState } from "../../domain/print-room-order.ts";
+import type { OrderState } from "../../domain/jobs/print-room-order.ts";
 import { type Language, say } from "../../words/index.ts";
 
 export const orderCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>

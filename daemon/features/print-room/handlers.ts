@@ -3,7 +3,7 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { OrderId } from "../../domain/ids.ts";
-import { noPrintRoom, type PrintRoomOrder } from "../../domain/print-room-order.ts";
+import { noPrintRoom, type PrintRoomOrder } from "../../domain/jobs/print-room-order.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { Handlers } from "../../http/handler.ts";
 import { findOrder, listOrders, placeOrder, tryOrder } from "./orders.ts";

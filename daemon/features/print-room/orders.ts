@@ -1,10 +1,10 @@
 // Lists, finds and places the print room's orders.
 import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/actor.ts";
+import type { Actor } from "../../domain/access/actor.ts";
 import type { OrderId } from "../../domain/ids.ts";
-import { isOpenOrder, type PrintRoomOrder } from "../../domain/print-room-order.ts";
+import { isOpenOrder, type PrintRoomOrder } from "../../domain/jobs/print-room-order.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { Call } from "../../http/handler.ts";
 import { uuidv7 } from "../../runtime/random.ts";
 import type { Language } from "../../words/index.ts";

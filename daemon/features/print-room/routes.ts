@@ -1,7 +1,7 @@
 // Orders of the print room: placed and accepted by people, quoted and printed by operators.
 import { z } from "zod";
 import type { OrderId } from "../../domain/ids.ts";
-import { orderStates } from "../../domain/print-room-order.ts";
+import { orderStates } from "../../domain/jobs/print-room-order.ts";
 import { offeredUse, offerView } from "../../http/schemas/offered-pages.ts";
 import { defineRoutes } from "../../http/route.ts";
 import { amount, jobRef, moneyOut, text, time, version, purse } from "../../http/schemas/shapes.ts";

@@ -3,15 +3,15 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
-import { isHeld } from "../../domain/job.ts";
-import { countUnfinishedCopies } from "../../domain/job-rest.ts";
+import { isHeld } from "../../domain/jobs/job.ts";
+import { countUnfinishedCopies } from "../../domain/jobs/job-rest.ts";
 import {
   estimateOrderPrice,
   isOpenOrder,
   noPrintRoom,
   type PrintRoomOrder,
-} from "../../domain/print-room-order.ts";
-import { toPurseField } from "../../domain/purse.ts";
+} from "../../domain/jobs/print-room-order.ts";
+import { toPurseField } from "../../domain/limits/purse.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { Language } from "../../words/index.ts";
 import { refusalSentence } from "../../words/refusal-sentence.ts";

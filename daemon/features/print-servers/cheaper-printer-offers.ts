@@ -2,15 +2,15 @@
 // owner accepts by releasing the job at the cheaper printer. The computer waits for that decision.
 
 import type { Core } from "../../core.ts";
-import { plainTicket, type Ticket } from "../../domain/document.ts";
+import { plainTicket, type Ticket } from "../../domain/jobs/document.ts";
 import type { JobId, PrinterName } from "../../domain/ids.ts";
-import { isHeld, type Job } from "../../domain/job.ts";
-import { type Money, money } from "../../domain/money.ts";
-import { listPriceOf } from "../../domain/offered-pages.ts";
-import { pricesFor, quoteDocument } from "../../domain/price.ts";
-import { displayName, type Printer } from "../../domain/printing.ts";
+import { isHeld, type Job } from "../../domain/jobs/job.ts";
+import { type Money, money } from "../../domain/money/money.ts";
+import { listPriceOf } from "../../domain/limits/offered-pages.ts";
+import { pricesFor, quoteDocument } from "../../domain/jobs/price.ts";
+import { displayName, type Printer } from "../../domain/printers/printing.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { Call } from "../../http/handler.ts";
 import { withCupsOptions } from "./cups-options.ts";
 import { countedUri } from "./print-log-import.ts";

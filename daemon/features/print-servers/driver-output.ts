@@ -5,8 +5,8 @@ import { createHash } from "node:crypto";
 import { chown, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { DocumentFormat } from "../../domain/document.ts";
-import type { QueueDriver } from "../../domain/queue-driver.ts";
+import type { DocumentFormat } from "../../domain/jobs/document.ts";
+import type { QueueDriver } from "../../domain/printers/queue-driver.ts";
 import { sniffFormat } from "../../printing/documents/format-detection.ts";
 import { buildCalibrationPdf } from "../../printing/printers/calibration.ts";
 

@@ -8,9 +8,9 @@ import {
   maxCountedPerCommand,
   type SkipReason,
   skipReasons,
-} from "../../domain/counted-print.ts";
+} from "../../domain/jobs/counted-print.ts";
 import type { JobId, PrinterName } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/ledger.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { suggestUnusedName } from "../../domain/unused-name.ts";
 import { inTurns } from "../../runtime/event-loop.ts";

@@ -1,10 +1,10 @@
 // The addresses at which computers reach the print queues: the shared ones, and each user's personal ones.
 
 import type { QueueName } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/ledger.ts";
-import { personalQueueName } from "../../domain/printing.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import { personalQueueName } from "../../domain/printers/printing.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import { printAddress } from "../../runtime/addresses.ts";
 import type { PrintersContext } from "./service.ts";
 

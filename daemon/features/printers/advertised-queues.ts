@@ -9,7 +9,7 @@ import {
   formatZoneLines,
 } from "../../ipp/server/dns-sd-records.ts";
 import { getQueueOffer } from "../../ipp/server/queue-capabilities.ts";
-import type { BoxSettings } from "../../layered-settings.ts";
+import type { BoxSettings } from "../../settings/layered-settings.ts";
 import type { Printing } from "../../printing/start.ts";
 import { type Addresses, isExternalHost, portOf } from "../../runtime/addresses.ts";
 import { checkDiscoveryZone, type ExpectedService, type ZoneFinding } from "../network/index.ts";

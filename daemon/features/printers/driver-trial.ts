@@ -1,13 +1,13 @@
 // Inspects a test page from a manufacturer's driver, to show how the box would count it.
-import { toBilledFacts } from "../../domain/blank-backs.ts";
+import { toBilledFacts } from "../../domain/jobs/blank-backs.ts";
 import {
   copiesOf,
   impressionsInCopy,
   mergeDocumentSettings,
   packFacts,
   plainTicket,
-} from "../../domain/document.ts";
-import { mayPassAsOriginal } from "../../domain/driver-passthrough.ts";
+} from "../../domain/jobs/document.ts";
+import { mayPassAsOriginal } from "../../domain/jobs/driver-passthrough.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
 import { streamHeldDocument } from "../../printing/documents/convert/convert-at-release.ts";
 import { recognizeDocument } from "../../printing/documents/format-detection.ts";

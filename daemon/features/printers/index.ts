@@ -1,7 +1,7 @@
 // Printers, queues and prices, and the ways in which computers find a queue.
 
 import type { StartupCore } from "../../core.ts";
-import { announcedEndpoint, type ListenAddresses } from "../../listen-addresses.ts";
+import { announcedEndpoint, type ListenAddresses } from "../../settings/listen-addresses.ts";
 import { createDiscovery } from "../../printing/printers/discovery/index.ts";
 import type { Printing } from "../../printing/start.ts";
 import { type Addresses, portOf } from "../../runtime/addresses.ts";

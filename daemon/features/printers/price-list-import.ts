@@ -1,7 +1,7 @@
 // Parses a price list from another product or a spreadsheet: one price profile per row, with columns
 // recognised by their headers. Pure.
 import { defined } from "../../domain/defined.ts";
-import { type Money, money } from "../../domain/money.ts";
+import { type Money, money } from "../../domain/money/money.ts";
 import {
   isTotalLabel,
   normalizeAmountHeader,

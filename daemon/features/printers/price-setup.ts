@@ -1,6 +1,6 @@
 // Adds, changes and removes price profiles.
 import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/actor.ts";
+import type { Actor } from "../../domain/access/actor.ts";
 import type { PriceName } from "../../domain/ids.ts";
 import type { Call } from "../../http/handler.ts";
 import { beginningOf } from "../../runtime/days.ts";

@@ -5,11 +5,11 @@ import {
   type CodeSecret,
   isValidCodeForMake,
   type PrinterAccounting,
-} from "../../domain/accounting-code.ts";
+} from "../../domain/printers/accounting-code.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { unsealCode } from "../../printing/printers/accounting-codes.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
-import { refuseWithoutSecret } from "../../domain/secret-destination.ts";
+import { refuseWithoutSecret } from "../../domain/access/secret-destination.ts";
 
 interface AccountingInput {
   readonly make: CodeMake | "none";

@@ -3,11 +3,11 @@
 import type { Config } from "../../../config/index.ts";
 import type { Core } from "../../core.ts";
 import type { PrinterName } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/ledger.ts";
-import type { Capabilities } from "../../domain/printer-capabilities.ts";
-import type { Printer } from "../../domain/printing.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import type { Capabilities } from "../../domain/printers/printer-capabilities.ts";
+import type { Printer } from "../../domain/printers/printing.ts";
 import type { Refusal } from "../../domain/refusal.ts";
-import { isReachable, type ListenAddresses } from "../../listen-addresses.ts";
+import { isReachable, type ListenAddresses } from "../../settings/listen-addresses.ts";
 import { printTestPage } from "../../printing/documents/test-page.ts";
 import {
   allInterfaces,

@@ -2,8 +2,8 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { PrinterName } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/ledger.ts";
-import type { Printer, SnmpReader } from "../../domain/printing.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import type { Printer, SnmpReader } from "../../domain/printers/printing.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
 import type { Call } from "../../http/handler.ts";
 import { toClusterUri } from "../../printing/printers/drivers/registry.ts";
@@ -17,7 +17,7 @@ import { parsePrinterAccounting } from "./printer-accounting.ts";
 import { findPrinterGroup } from "./printer-groups.ts";
 import type { printerRoutes } from "./routes/printers.ts";
 import type { PrintersContext } from "./service.ts";
-import { maySendAccountingCode } from "../../domain/secret-destination.ts";
+import { maySendAccountingCode } from "../../domain/access/secret-destination.ts";
 
 type PrinterSettings = Call<(typeof printerRoutes)["PUT /api/v1/printers/{printer}"]>["body"];
 

@@ -2,11 +2,11 @@
 // box, and prints from a USB stick.
 
 import type { Core } from "../../core.ts";
-import { maxCounterLagMs } from "../../domain/lifetime-counter.ts";
-import { type Money, money } from "../../domain/money.ts";
-import { pricesAt } from "../../domain/price.ts";
-import { deviceOf, type Printer } from "../../domain/printing.ts";
-import { findUnexplainedPagesByDay } from "../../domain/unexplained-pages.ts";
+import { maxCounterLagMs } from "../../domain/printers/lifetime-counter.ts";
+import { type Money, money } from "../../domain/money/money.ts";
+import { pricesAt } from "../../domain/jobs/price.ts";
+import { deviceOf, type Printer } from "../../domain/printers/printing.ts";
+import { findUnexplainedPagesByDay } from "../../domain/printers/unexplained-pages.ts";
 import { lastDays } from "../../runtime/days.ts";
 import type { PrintersContext } from "./service.ts";
 import { yieldToEventLoop } from "../../runtime/event-loop.ts";

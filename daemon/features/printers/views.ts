@@ -2,12 +2,12 @@
 
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import { trustedCapabilities } from "../../domain/format-support.ts";
-import { zero } from "../../domain/money.ts";
-import { listOfferedValues, optionNames } from "../../domain/option-choices.ts";
-import { type PriceProfile, type Prices, pricesAt } from "../../domain/price.ts";
-import type { Capabilities } from "../../domain/printer-capabilities.ts";
-import type { Printer, Queue, SnmpReader } from "../../domain/printing.ts";
+import { trustedCapabilities } from "../../domain/printers/format-support.ts";
+import { zero } from "../../domain/money/money.ts";
+import { listOfferedValues, optionNames } from "../../domain/jobs/option-choices.ts";
+import { type PriceProfile, type Prices, pricesAt } from "../../domain/jobs/price.ts";
+import type { Capabilities } from "../../domain/printers/printer-capabilities.ts";
+import type { Printer, Queue, SnmpReader } from "../../domain/printers/printing.ts";
 import { type Addresses, printAddress } from "../../runtime/addresses.ts";
 import { dayAt } from "../../runtime/days.ts";
 import { fill, type Language } from "../../words/index.ts";

@@ -2,7 +2,7 @@
 // delete old ones.
 import { readFile, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
-import { recoveryKeyPath } from "../../domain/backup.ts";
+import { recoveryKeyPath } from "../../domain/boxes/backup.ts";
 import { replaceFile } from "../../runtime/files.ts";
 import { type ErasedList, saveErasedList } from "./erasing.ts";
 

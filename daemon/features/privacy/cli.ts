@@ -3,7 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { withLogin } from "../../cli/arguments.ts";
 import { type Cli, type Context, type RunCommand, UsageError } from "../../cli/context.ts";
 import { formatPairs } from "../../cli/text-columns.ts";
-import { retentionKinds } from "../../domain/personal-data-retention.ts";
+import { retentionKinds } from "../../domain/people/personal-data-retention.ts";
 import { type Language, say } from "../../words/index.ts";
 import type { PrivacyView } from "./routes/privacy.ts";
 

@@ -8,7 +8,7 @@ import { finishInTurns } from "../../runtime/event-loop.ts";
 import { parseLongJson } from "../../runtime/long-json.ts";
 import { replaceLongJsonFile } from "../../runtime/long-json-file.ts";
 import type { StartupCore } from "../../core.ts";
-import { editRefusedSettings } from "../../settings-file.ts";
+import { editRefusedSettings } from "../../settings/settings-file.ts";
 
 /** Removes the array entries that refer to erased users from a parsed JSON object, and counts them. */
 function* removeErased(record: object, isErased: (user: UserId) => boolean): LongWork<number> {

@@ -2,13 +2,13 @@
 // vouchers that they made, the receipts that they gave, notes that mention them.
 import type { AmendedPrefix, BoxAccounting } from "../../accounting.ts";
 import { ErasedPeople, plainWord, shortNumber } from "../../books/index.ts";
-import type { LargeAct } from "../../domain/approval.ts";
+import type { LargeAct } from "../../domain/access/approval.ts";
 import { defined } from "../../domain/defined.ts";
-import type { Erasure } from "../../domain/erasure.ts";
+import type { Erasure } from "../../domain/people/erasure.ts";
 import type { UserId } from "../../domain/ids.ts";
-import { mailWays } from "../../domain/mail-queue.ts";
-import type { Unit } from "../../domain/organisational-unit.ts";
-import type { Rule, RuleBook } from "../../domain/print-rule.ts";
+import { mailWays } from "../../domain/reports/mail-queue.ts";
+import type { Unit } from "../../domain/people/organisational-unit.ts";
+import type { Rule, RuleBook } from "../../domain/limits/print-rule.ts";
 import type { IdempotencyRecord } from "../../state/keys.ts";
 
 /** The records that need no more than {@link withoutNames}. */

@@ -1,7 +1,7 @@
 // Checks a request to erase a person before anything is deleted.
-import type { Actor } from "../../domain/actor.ts";
+import type { Actor } from "../../domain/access/actor.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import { noSuchUser } from "../../http/find-user.ts";
 
 /**

@@ -6,7 +6,7 @@ import type { OpenLedger } from "../../books/ledger-reader.ts";
 import type { Engine } from "../../boxes/engine.ts";
 import type { EngineAccess } from "../../boxes/offline-adapter.ts";
 import type { StartupCore } from "../../core.ts";
-import type { LoginKeeper } from "../../domain/erasure.ts";
+import type { LoginKeeper } from "../../domain/people/erasure.ts";
 import { listPushedAbout } from "../directories/index.ts";
 import type { ScansService } from "../scans/index.ts";
 import { eraseFromHeldRequests, eraseFromMails } from "./erased-in-queues.ts";

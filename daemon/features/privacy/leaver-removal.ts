@@ -4,18 +4,19 @@ import type { BoxAccounting } from "../../accounting.ts";
 import type { Books } from "../../books/index.ts";
 import { defined } from "../../domain/defined.ts";
 import { type BoxId, ownerOf, type UserId, userAccount, isUserAccount } from "../../domain/ids.ts";
-import { type Allowance, outstandingAllowance } from "../../domain/offline-allowance.ts";
+import { type Allowance, outstandingAllowance } from "../../domain/boxes/offline-allowance.ts";
 import {
   closedUserRetentionDays,
   daysAfter,
   daysAgo,
   minClosedUserRetentionDays,
-} from "../../domain/personal-data-retention.ts";
-import { isOpenOrder } from "../../domain/print-room-order.ts";
+} from "../../domain/people/personal-data-retention.ts";
+import { isOpenOrder } from "../../domain/jobs/print-room-order.ts";
 import { isRefusal } from "../../domain/refusal.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
-import { deriveUserId, forEachConcurrently } from "../directories/index.ts";
+import { deriveUserId } from "../directories/index.ts";
+import { forEachConcurrently } from "../lists/index.ts";
 
 interface LeaverParts {
   readonly accounting: Pick<BoxAccounting, "query" | "execute" | "outbox" | "trim">;

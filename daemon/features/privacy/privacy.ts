@@ -2,11 +2,11 @@
 import type { Accounting } from "../../accounting.ts";
 import type { LedgerReader } from "../../books/index.ts";
 import type { UserId } from "../../domain/ids.ts";
-import type { Actor, Row } from "../../domain/ledger.ts";
-import { daysAfter } from "../../domain/personal-data-retention.ts";
+import type { Actor, Row } from "../../domain/money/ledger.ts";
+import { daysAfter } from "../../domain/people/personal-data-retention.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import type { Permission } from "../../domain/role-permissions.ts";
-import type { User } from "../../domain/user.ts";
+import type { Permission } from "../../domain/access/role-permissions.ts";
+import type { User } from "../../domain/people/user.ts";
 import { printerTitles } from "../../http/printer-titles.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { ScheduledTask } from "../../runtime/periodic-tasks.ts";

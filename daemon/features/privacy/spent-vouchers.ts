@@ -1,7 +1,7 @@
 // Removes batches of vouchers that have been of no use for a year. The ledger keeps what was redeemed.
 import type { BoxAccounting } from "../../accounting.ts";
-import { daysAgo } from "../../domain/personal-data-retention.ts";
-import { type VoucherBatch, visitBatchPrefix } from "../../domain/voucher.ts";
+import { daysAgo } from "../../domain/people/personal-data-retention.ts";
+import { type VoucherBatch, visitBatchPrefix } from "../../domain/money/voucher.ts";
 import type { Clock } from "../../runtime/clock.ts";
 
 interface SpentVoucherParts {

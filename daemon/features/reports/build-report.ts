@@ -3,7 +3,7 @@ import type { Core } from "../../core.ts";
 import { addDays, firstDayOfSpan, type Period, previousPeriod } from "../../domain/calendar.ts";
 import { defined } from "../../domain/defined.ts";
 import { type AccountId, type PrinterName, type RowId, type UserId, userAccount } from "../../domain/ids.ts";
-import type { UnitKind } from "../../domain/organisational-unit.ts";
+import type { UnitKind } from "../../domain/people/organisational-unit.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import {
   isDeviceReport,
@@ -14,8 +14,8 @@ import {
   type ReportKey,
   type ReportName,
   type SumsQuery,
-} from "../../domain/report.ts";
-import type { User } from "../../domain/user.ts";
+} from "../../domain/reports/report.ts";
+import type { User } from "../../domain/people/user.ts";
 import { withCurrentOrFormerUser } from "../../http/find-user.ts";
 import { parseTimestamp } from "../../runtime/clock.ts";
 import { dayAt } from "../../runtime/days.ts";
@@ -32,7 +32,7 @@ import type { ReportSources } from "./report-sources.ts";
 import { listSilentBoxes } from "./silent-boxes.ts";
 import { buildJobReportTable, type ReportTable, type TableParts } from "./table.ts";
 import { finishInTurns, mapInTurns } from "../../runtime/event-loop.ts";
-import type { MoneyRow } from "../../domain/ledger.ts";
+import type { MoneyRow } from "../../domain/money/ledger.ts";
 import type { LongWork } from "../../domain/long-work.ts";
 
 /** Limit on the entries of an account statement: about forty a day for a year. */

@@ -1,5 +1,5 @@
 // Formats a report's numbers for display.
-import { money } from "../../domain/money.ts";
+import { money } from "../../domain/money/money.ts";
 import { formatCount, formatDecimal, formatMoney, formatWhen } from "../../words/format.ts";
 import { type Language, locales } from "../../words/say.ts";
 import type { ColumnKind } from "./job-report-definitions.ts";

@@ -12,8 +12,8 @@ import {
   reportFormats,
   reportKeys,
   reportNames,
-} from "../../domain/report.ts";
-import { mailSpans } from "../../domain/report-mail.ts";
+} from "../../domain/reports/report.ts";
+import { mailSpans } from "../../domain/reports/report-mail.ts";
 import { type Language, say } from "../../words/index.ts";
 import { formatReportRow } from "./cells.ts";
 import { generateReportFile } from "./files.ts";

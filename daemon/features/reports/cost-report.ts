@@ -1,6 +1,6 @@
 // Builds the cost report, which shows each row's cost, its cost a year earlier and its remaining budget.
 import type { Core } from "../../core.ts";
-import type { BudgetStanding } from "../../domain/budget.ts";
+import type { BudgetStanding } from "../../domain/limits/budget.ts";
 import {
   addDays,
   daysBetween,
@@ -17,7 +17,7 @@ import {
   type ReportKey,
   type ReportSums,
   type SumsQuery,
-} from "../../domain/report.ts";
+} from "../../domain/reports/report.ts";
 import { dayAt } from "../../runtime/days.ts";
 import { say } from "../../words/index.ts";
 import { computeCostTrend, minDaysForForecast } from "./cost-trend.ts";

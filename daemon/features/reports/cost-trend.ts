@@ -9,7 +9,13 @@ import {
   periodOneYearEarlier,
 } from "../../domain/calendar.ts";
 import { defined } from "../../domain/defined.ts";
-import { costOf, type PeriodsQuery, pagesOf, type ReportSums, totalSavingsOf } from "../../domain/report.ts";
+import {
+  costOf,
+  type PeriodsQuery,
+  pagesOf,
+  type ReportSums,
+  totalSavingsOf,
+} from "../../domain/reports/report.ts";
 import { dayAt } from "../../runtime/days.ts";
 import { toTimeRange } from "./report-period.ts";
 import type { CostTrend, Measures } from "./routes/reports.ts";

@@ -7,7 +7,7 @@ import {
   type AlertDevice,
   type AlertQuery,
   noAlerts,
-} from "../../domain/alert.ts";
+} from "../../domain/reports/alert.ts";
 import { defined } from "../../domain/defined.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { wallTimeOf } from "../../runtime/days.ts";

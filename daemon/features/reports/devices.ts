@@ -1,5 +1,11 @@
 // Reports on printers and boxes: how often and how long each was out of order, and the underlying alerts.
-import { type Alert, type AlertCause, alertCauses, type DeviceAlerts, noAlerts } from "../../domain/alert.ts";
+import {
+  type Alert,
+  type AlertCause,
+  alertCauses,
+  type DeviceAlerts,
+  noAlerts,
+} from "../../domain/reports/alert.ts";
 import { defined } from "../../domain/defined.ts";
 import { hourMs } from "../../domain/time-units.ts";
 import { type Language, say } from "../../words/index.ts";

@@ -1,7 +1,7 @@
 // Reads a report for a file, in pages, so that a long one does not hold up the box.
 import { assert } from "../../domain/bug.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { ReportName } from "../../domain/report.ts";
+import type { ReportName } from "../../domain/reports/report.ts";
 import type { Language } from "../../words/index.ts";
 import { buildReportTable, isPaged, type ReportQuery } from "./build-report.ts";
 import type { MoreRows, ReportFileRequest } from "./files.ts";

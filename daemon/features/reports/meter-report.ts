@@ -2,7 +2,7 @@
 import type { MeterPeriod } from "../../books/meter-readings.ts";
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import { detailCounters } from "../../domain/meter-reading.ts";
+import { detailCounters } from "../../domain/printers/meter-reading.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { parseTimestamp } from "../../runtime/clock.ts";
 import { dayAt } from "../../runtime/days.ts";

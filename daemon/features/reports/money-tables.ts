@@ -1,7 +1,7 @@
 // Reports about money: transactions by kind, and one user's account statement.
-import type { UnpaidOrigin } from "../../domain/credit-origin.ts";
-import { findMovement, movements, type PaymentMeans } from "../../domain/movement.ts";
-import { noSums, type ReportResult, type ReportSums } from "../../domain/report.ts";
+import type { UnpaidOrigin } from "../../domain/money/credit-origin.ts";
+import { findMovement, movements, type PaymentMeans } from "../../domain/money/movement.ts";
+import { noSums, type ReportResult, type ReportSums } from "../../domain/reports/report.ts";
 import { movementLabelOf } from "../../words/movement-label.ts";
 import { type Language, say } from "../../words/say.ts";
 import type { ReportTable, TableParts } from "./table.ts";

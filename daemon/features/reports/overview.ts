@@ -3,7 +3,7 @@
 import type { Takings } from "../../books/index.ts";
 import type { Core } from "../../core.ts";
 import { addDays, daysBetween, firstDayOfNextSpan } from "../../domain/calendar.ts";
-import { costOf, pagesOf } from "../../domain/report.ts";
+import { costOf, pagesOf } from "../../domain/reports/report.ts";
 import { hourMs, minuteMs } from "../../domain/time-units.ts";
 import { beginningOf, dayAt, lastDays } from "../../runtime/days.ts";
 import { RecentResults } from "../../runtime/recent-results.ts";

@@ -1,6 +1,6 @@
 // Renders a report as a PDF: the letterhead, a bar chart of the largest lines, and the full table.
 import type { Content } from "pdfmake";
-import type { Letterhead } from "../../domain/establishment.ts";
+import type { Letterhead } from "../../domain/boxes/establishment.ts";
 import { dateOf, parseTimestamp } from "../../runtime/clock.ts";
 import { listLetterheadImages, renderLetterhead } from "../../runtime/pdf-letterhead.ts";
 import { accent, faint, ink, renderPdf } from "../../runtime/pdf.ts";

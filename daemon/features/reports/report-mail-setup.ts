@@ -1,8 +1,8 @@
 // Sets up the regular mailing of a report.
 import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/actor.ts";
+import type { Actor } from "../../domain/access/actor.ts";
 import type { Refusal } from "../../domain/refusal.ts";
-import { mailedRoles, type ReportMail } from "../../domain/report-mail.ts";
+import { mailedRoles, type ReportMail } from "../../domain/reports/report-mail.ts";
 import type { Call } from "../../http/handler.ts";
 import { uuidv7 } from "../../runtime/random.ts";
 import type { Language } from "../../words/index.ts";

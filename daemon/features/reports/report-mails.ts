@@ -9,7 +9,7 @@ import {
   isReportMailDue,
   lastDayOfSpan,
   type ReportMail,
-} from "../../domain/report-mail.ts";
+} from "../../domain/reports/report-mail.ts";
 import type { Mail } from "../../runtime/mail/smtp.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import { type Language, languageOf } from "../../words/index.ts";
@@ -19,7 +19,7 @@ import { buildLongReport, countReportRows, maxPdfRows } from "./long-report.ts";
 import { buildReportMail } from "./mail-texts.ts";
 import type { ReportSources } from "./report-sources.ts";
 import { getReportSiteName } from "./site-name.ts";
-import { heading, opens } from "../../domain/credential-trust.ts";
+import { heading, opens } from "../../domain/access/credential-trust.ts";
 
 /** How often to check for due reports, and so how late a report can be. */
 const checkIntervalMs = 10 * 60_000;

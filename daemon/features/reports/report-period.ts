@@ -1,6 +1,6 @@
 // Converts a report's days to the times between which the ledger is read.
 import type { Period } from "../../domain/calendar.ts";
-import type { SumsQuery } from "../../domain/report.ts";
+import type { SumsQuery } from "../../domain/reports/report.ts";
 import { dayMs } from "../../domain/time-units.ts";
 import { beginningOf, dayAt } from "../../runtime/days.ts";
 

@@ -1,7 +1,7 @@
 // A report as a table of numbers, shared by web pages, files and emails.
-import type { AlertCause } from "../../domain/alert.ts";
+import type { AlertCause } from "../../domain/reports/alert.ts";
 import { defined } from "../../domain/defined.ts";
-import { carbonOfSheet, energyOfSheet, type PaperFactors } from "../../domain/paper-footprint.ts";
+import { carbonOfSheet, energyOfSheet, type PaperFactors } from "../../domain/reports/paper-footprint.ts";
 import {
   compareByPages,
   hasSharedPayer,
@@ -13,8 +13,8 @@ import {
   type ReportName,
   type ReportResult,
   type ReportSums,
-} from "../../domain/report.ts";
-import type { SavingFilter } from "../../domain/saving.ts";
+} from "../../domain/reports/report.ts";
+import type { SavingFilter } from "../../domain/reports/saving.ts";
 import { formatDecimal } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
 import {

@@ -2,10 +2,10 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { JobId, UserId } from "../../domain/ids.ts";
-import { isHeld } from "../../domain/job.ts";
-import { firstPartOf, isFirstPart, isLatePages, latePagesIdOf } from "../../domain/job-parts.ts";
-import { endOfJob, type JobRow } from "../../domain/ledger.ts";
-import { countSides } from "../../domain/output-order.ts";
+import { isHeld } from "../../domain/jobs/job.ts";
+import { firstPartOf, isFirstPart, isLatePages, latePagesIdOf } from "../../domain/jobs/job-parts.ts";
+import { endOfJob, type JobRow } from "../../domain/money/ledger.ts";
+import { countSides } from "../../domain/jobs/output-order.ts";
 import type { TimelineEntry } from "../../http/schemas/timeline.ts";
 import { type Language, say } from "../../words/index.ts";
 import { reviewSentence, stopReasonsSentence } from "../../words/reasons.ts";

@@ -2,14 +2,14 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { PrinterName } from "../../domain/ids.ts";
-import type { Job } from "../../domain/job.ts";
+import type { Job } from "../../domain/jobs/job.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 import {
   certainRefusalOf,
   missingCreditOf,
   type ReleaseStep,
   toRefusedStep,
-} from "../../domain/release-step.ts";
+} from "../../domain/jobs/release-step.ts";
 import type { Language } from "../../words/index.ts";
 import { refusalSentence } from "../../words/refusal-sentence.ts";
 import { stepSentence, waySentence } from "../../words/release-steps.ts";

@@ -3,10 +3,10 @@
 
 import type { TimelineQuery, TimelineRow } from "../../books/index.ts";
 import type { Core } from "../../core.ts";
-import { unpaidOriginOf } from "../../domain/credit-origin.ts";
+import { unpaidOriginOf } from "../../domain/money/credit-origin.ts";
 import { defined } from "../../domain/defined.ts";
 import { type JobId, userAccount } from "../../domain/ids.ts";
-import { defaultDeletionReason, isHeld, type Job } from "../../domain/job.ts";
+import { defaultDeletionReason, isHeld, type Job } from "../../domain/jobs/job.ts";
 import {
   type Actor,
   type AttemptRow,
@@ -14,11 +14,11 @@ import {
   type JobRow,
   type MoneyRow,
   stopperOf,
-} from "../../domain/ledger.ts";
-import type { User } from "../../domain/user.ts";
+} from "../../domain/money/ledger.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { TimelineEntry } from "../../http/schemas/timeline.ts";
 import { formatMoney } from "../../words/format.ts";
-import { missingCreditOf } from "../../domain/release-step.ts";
+import { missingCreditOf } from "../../domain/jobs/release-step.ts";
 import { byNameOf } from "../../http/person-names.ts";
 import { type Language, say } from "../../words/index.ts";
 import { reviewSentence, stopReasonsSentence } from "../../words/reasons.ts";

@@ -4,7 +4,7 @@ import type { Cli, RunCommand } from "../../cli/context.ts";
 import { promptLine } from "../../cli/input.ts";
 import { formatTable } from "../../cli/text-columns.ts";
 import { defined } from "../../domain/defined.ts";
-import { scanTargets } from "../../domain/scan.ts";
+import { scanTargets } from "../../domain/jobs/scan.ts";
 import { formatBytes } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
 

@@ -1,10 +1,10 @@
 // People's cloud folders: tries one before it is saved, and writes scans into it while the site allows its server.
 import type { Accounting } from "../../accounting.ts";
-import type { CloudAccess } from "../../domain/cloud.ts";
+import type { CloudAccess } from "../../domain/jobs/cloud.ts";
 import type { UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { ScanProblem } from "../../domain/scan.ts";
-import { type CloudFolder, isCloudServerAllowed } from "../../domain/scan-preferences.ts";
+import type { ScanProblem } from "../../domain/jobs/scan.ts";
+import { type CloudFolder, isCloudServerAllowed } from "../../domain/jobs/scan-preferences.ts";
 import { minuteMs } from "../../domain/time-units.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { HttpClient } from "../../runtime/outgoing/http-client.ts";

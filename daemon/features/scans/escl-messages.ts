@@ -1,7 +1,7 @@
 // Parses and builds eSCL messages (Mopria Alliance, eSCL Technical Specification): scanner capabilities,
 // scanner status and scan settings.
 import { defined } from "../../domain/defined.ts";
-import type { ScanSize } from "../../domain/scan.ts";
+import type { ScanSize } from "../../domain/jobs/scan.ts";
 import { readXml, type XmlElement } from "../../runtime/xml.ts";
 
 export type ScanColor = "color" | "grey";

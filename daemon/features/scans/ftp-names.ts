@@ -1,7 +1,7 @@
 // Handles paths in a scanner's FTP folder, and tells scans from the test and lock files that copiers write.
 // Paths are kept byte for byte (as Latin-1), so listings use the client's own charset.
 import { posix } from "node:path";
-import { decodeClientText } from "../../domain/client-text.ts";
+import { decodeClientText } from "../../domain/jobs/client-text.ts";
 
 /** Copiers' test and lock files are a few lines of text. Any larger file is kept as a scan. */
 export const maxServiceFileBytes = 16 * 1024;

@@ -6,7 +6,7 @@ import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { ScanId } from "../../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { Browser } from "../../http/cookies-and-csrf.ts";
 import type { Handlers } from "../../http/handler.ts";
 import { userNameOf } from "../../http/person-names.ts";

@@ -1,5 +1,5 @@
 // Incomplete scans: why they were cut off, and how their file names and emails say so.
-import type { CutReason } from "../../domain/scan.ts";
+import type { CutReason } from "../../domain/jobs/scan.ts";
 import { type Language, say } from "../../words/index.ts";
 import type { Scan } from "./scan-store.ts";
 

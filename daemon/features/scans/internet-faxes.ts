@@ -1,7 +1,7 @@
 // Accepts Internet faxes (ITU-T T.37): TIFF files that a scanner mails through this box to any address other
 // than the mail-to-print address.
 import { isRefusal } from "../../domain/refusal.ts";
-import type { Scanner } from "../../domain/scan.ts";
+import type { Scanner } from "../../domain/jobs/scan.ts";
 import { sniffFormat } from "../../printing/documents/format-detection.ts";
 import { parseReceivedMail } from "../../runtime/mail/received/received-mail.ts";
 import type { FaxGateway, FaxOutcome } from "../../runtime/mail/received/smtp-listener.ts";

@@ -4,7 +4,7 @@ import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { CopierName, ScannerName, TerminalName, UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { rightByScanTarget, type Scanner } from "../../domain/scan.ts";
+import { rightByScanTarget, type Scanner } from "../../domain/jobs/scan.ts";
 import type { Call } from "../../http/handler.ts";
 import type { Language } from "../../words/index.ts";
 import { refusalSentence } from "../../words/refusal-sentence.ts";

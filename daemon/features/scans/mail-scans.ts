@@ -2,7 +2,7 @@
 // from a scanner's network address, or from a scanner's mail address and the sender is verified.
 import type { ScanId } from "../../domain/ids.ts";
 import { isRefusal } from "../../domain/refusal.ts";
-import type { Scanner } from "../../domain/scan.ts";
+import type { Scanner } from "../../domain/jobs/scan.ts";
 import type { SenderProof } from "../../runtime/mail/received/dmarc-check.ts";
 import type { MailOrigin, ReceivedMail } from "../../runtime/mail/received/received-mail.ts";
 import type { MailOutcome } from "../../runtime/mail/received/smtp-listener.ts";

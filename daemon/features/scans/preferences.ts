@@ -1,9 +1,9 @@
 // Shows and changes what a person wants done with their scans.
 import { unescape as decodePercents } from "node:querystring";
 import type { UserId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/ledger.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import type { CloudFolder, ScanChoices } from "../../domain/scan-preferences.ts";
+import type { CloudFolder, ScanChoices } from "../../domain/jobs/scan-preferences.ts";
 import type { Language } from "../../words/index.ts";
 import type { ScanPreferencesView, TypedCloudFolder } from "./preference-routes.ts";
 import { scanPreferencesOf } from "./scanners.ts";

@@ -1,13 +1,13 @@
 // Has the waiting scans made searchable, one at a time and behind printing. The scans' records are the queue, so
 // it outlasts a restart. Whatever goes wrong, a scan stays as it came and is delivered so.
 import type { Accounting } from "../../accounting.ts";
-import type { DocumentFormat } from "../../domain/document.ts";
+import type { DocumentFormat } from "../../domain/jobs/document.ts";
 import type { ScanId, UserId } from "../../domain/ids.ts";
 import {
   maxRecognizedBytes,
   maxRecognizedPages,
   type RecognitionFailure,
-} from "../../domain/scan-recognition.ts";
+} from "../../domain/jobs/scan-recognition.ts";
 import { minuteMs, secondMs } from "../../domain/time-units.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";

@@ -2,9 +2,9 @@
 // terminals start scans.
 import { z } from "zod";
 import { namePattern, type ScanId, type ScannerName } from "../../domain/ids.ts";
-import { cutReasons, scanProblems, scanSizes, scanTargets } from "../../domain/scan.ts";
-import { maxAllowedDestinations } from "../../domain/scan-preferences.ts";
-import { recognitionStates } from "../../domain/scan-recognition.ts";
+import { cutReasons, scanProblems, scanSizes, scanTargets } from "../../domain/jobs/scan.ts";
+import { maxAllowedDestinations } from "../../domain/jobs/scan-preferences.ts";
+import { recognitionStates } from "../../domain/jobs/scan-recognition.ts";
 import { offerView } from "../../http/schemas/offered-pages.ts";
 import { defineRoutes, note } from "../../http/route.ts";
 import {

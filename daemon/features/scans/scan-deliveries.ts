@@ -10,10 +10,10 @@ import {
   serverOf,
   type ScanFolder,
   type ScanProblem,
-} from "../../domain/scan.ts";
-import { isRecipientAllowed } from "../../domain/scan-preferences.ts";
+} from "../../domain/jobs/scan.ts";
+import { isRecipientAllowed } from "../../domain/jobs/scan-preferences.ts";
 import { secondMs } from "../../domain/time-units.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { Mailer } from "../../runtime/mail/outgoing-mail-queue.ts";

@@ -2,8 +2,8 @@
 
 import type { ScanId } from "../../domain/ids.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
-import { rightByScanTarget } from "../../domain/scan.ts";
-import type { User } from "../../domain/user.ts";
+import { rightByScanTarget } from "../../domain/jobs/scan.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { ScansContext } from "./service.ts";
 
 /** Opens a user's scan for download, if they may receive scans from its scanner in the portal. */

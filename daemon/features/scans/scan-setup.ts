@@ -4,7 +4,7 @@ import { hashChosenPassword } from "../../runtime/chosen-password.ts";
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { ScannerName } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/ledger.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import {
   isHomePath,
@@ -12,11 +12,11 @@ import {
   normalizeFolderPath,
   type Scanner,
   type Scanning,
-} from "../../domain/scan.ts";
+} from "../../domain/jobs/scan.ts";
 import type { Call } from "../../http/handler.ts";
 import type { routes } from "./routes.ts";
 import { parseCloudServers, parseRecipients } from "./typed-destinations.ts";
-import { refuseWithoutSecret } from "../../domain/secret-destination.ts";
+import { refuseWithoutSecret } from "../../domain/access/secret-destination.ts";
 
 type ScanningSettings = Call<(typeof routes)["PUT /api/v1/scanning"]>["body"];
 type ScannerSettings = Call<(typeof routes)["PUT /api/v1/scanning/scanners/{scanner}"]>["body"];

@@ -1,7 +1,7 @@
 // Lookups for configured scanners, combined with the settings of the copier that has the same name.
 import type { Accounting } from "../../accounting.ts";
-import { type GroupedPrinter, judgeRight } from "../../domain/access-right.ts";
-import { type Copier, controlOf } from "../../domain/copier.ts";
+import { type GroupedPrinter, judgeRight } from "../../domain/limits/access-right.ts";
+import { type Copier, controlOf } from "../../domain/printers/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { BoxId, PrinterName, UserId } from "../../domain/ids.ts";
 import {
@@ -9,8 +9,8 @@ import {
   listScanTargets,
   type Scanner,
   type ScanTarget,
-} from "../../domain/scan.ts";
-import { defaultScanPreferences, type ScanPreferences } from "../../domain/scan-preferences.ts";
+} from "../../domain/jobs/scan.ts";
+import { defaultScanPreferences, type ScanPreferences } from "../../domain/jobs/scan-preferences.ts";
 import { counterSupportOf } from "../copiers/index.ts";
 
 type State = Pick<Accounting, "query">;

@@ -1,13 +1,13 @@
 // Manages this box's scans: receives them, assigns owners, counts pages, and keeps them encrypted until they
 // are delivered, downloaded or expire.
 import type { Accounting } from "../../accounting.ts";
-import { panelPlaceOf } from "../../domain/copier-panel.ts";
+import { panelPlaceOf } from "../../domain/printers/copier-panel.ts";
 import { defined } from "../../domain/defined.ts";
-import type { DocumentFacts, DocumentFormat } from "../../domain/document.ts";
+import type { DocumentFacts, DocumentFormat } from "../../domain/jobs/document.ts";
 import type { BoxId, ScanId, ScannerName, TerminalName, UserId } from "../../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { type CutReason, rightByScanTarget, type Scanner, type ScanTarget } from "../../domain/scan.ts";
-import { isRecipientAllowed, maxScanRecipients } from "../../domain/scan-preferences.ts";
+import { type CutReason, rightByScanTarget, type Scanner, type ScanTarget } from "../../domain/jobs/scan.ts";
+import { isRecipientAllowed, maxScanRecipients } from "../../domain/jobs/scan-preferences.ts";
 import { dayMs, minuteMs } from "../../domain/time-units.ts";
 import type { HoldTimes } from "../../printing/jobs/held-time-counter.ts";
 import type { Clock } from "../../runtime/clock.ts";

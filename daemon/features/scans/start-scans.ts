@@ -1,7 +1,7 @@
 // Starts the services that receive, store and deliver scans.
 import { isRefusal } from "../../domain/refusal.ts";
-import { countOf } from "../../domain/sign-in-lockout.ts";
-import { SignInAttempts } from "../../sign-in-rate-limit.ts";
+import { countOf } from "../../domain/access/sign-in-lockout.ts";
+import { SignInAttempts } from "../../access/sign-in-rate-limit.ts";
 import type { RecordSecurityEvent } from "../../runtime/security-events.ts";
 import { lookup } from "node:dns/promises";
 import { isIP } from "node:net";
@@ -10,8 +10,8 @@ import type { Config } from "../../../config/index.ts";
 import type { Accounting } from "../../accounting.ts";
 
 import type { BoxId, TerminalName, UserId } from "../../domain/ids.ts";
-import type { Scanner } from "../../domain/scan.ts";
-import { zoneOf } from "../../layered-settings.ts";
+import type { Scanner } from "../../domain/jobs/scan.ts";
+import { zoneOf } from "../../settings/layered-settings.ts";
 import { HoldTimes, type HoldTimesDeps } from "../../printing/jobs/held-time-counter.ts";
 import { openTrust } from "../../printing/printers/drivers/certificate-pinning.ts";
 import type { Printing } from "../../printing/start.ts";

@@ -5,7 +5,7 @@ import type { BlockList } from "node:net";
 import { defined } from "../../domain/defined.ts";
 import type { ScanId, ScannerName, TerminalName, UserId } from "../../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { CutReason, Scanner, ScanTarget } from "../../domain/scan.ts";
+import type { CutReason, Scanner, ScanTarget } from "../../domain/jobs/scan.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";

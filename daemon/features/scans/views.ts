@@ -1,8 +1,8 @@
 // Scans and their settings as the API shows them.
-import { hiddenTitle } from "../../domain/hidden-title.ts";
+import { hiddenTitle } from "../../domain/jobs/hidden-title.ts";
 import { listScanners } from "./scanners.ts";
 import { defined } from "../../domain/defined.ts";
-import type { Scanner, Scanning } from "../../domain/scan.ts";
+import type { Scanner, Scanning } from "../../domain/jobs/scan.ts";
 import type { ScannerView, ScanningView, ScanView } from "./routes.ts";
 import type { Scan } from "./scan-store.ts";
 import type { ScansContext } from "./service.ts";

@@ -1,7 +1,7 @@
 // Writes a file into a WebDAV folder (RFC 4918). It is uploaded under a temporary name and then moved with
 // `Overwrite: F`, because some servers, such as rclone's, ignore `If-None-Match` and keep half an upload.
 import { Readable } from "node:stream";
-import type { ScanProblem } from "../../domain/scan.ts";
+import type { ScanProblem } from "../../domain/jobs/scan.ts";
 import type { HttpClient, HttpRequest, HttpStream } from "../../runtime/outgoing/http-client.ts";
 import type { FolderFile, FolderOutcome } from "../../runtime/outgoing/smb-client.ts";
 

@@ -1,6 +1,6 @@
 // The `sign-in`, `sign-out`, `lock` and `second-factor` commands: manage external sign-in services, sign a user
 // out, list and lift locks, and remove a user's second factor.
-import { isUserLock, lockKinds } from "../../domain/sign-in-lockout.ts";
+import { isUserLock, lockKinds } from "../../domain/access/sign-in-lockout.ts";
 import { withLogin } from "../../cli/arguments.ts";
 import type { Cli, RunCommand } from "../../cli/context.ts";
 import { formatTable } from "../../cli/text-columns.ts";

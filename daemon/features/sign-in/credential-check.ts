@@ -1,11 +1,11 @@
 // Signs users in by password, card, code or PIN. A refusal never says which of the credentials was wrong. Wrong
 // tries that name a user count against that user, and those that name nobody against the reader and the box.
-import { isPanelPlace } from "../../domain/copier-panel.ts";
-import { normalizeLogin } from "../../domain/login.ts";
+import { isPanelPlace } from "../../domain/printers/copier-panel.ts";
+import { normalizeLogin } from "../../domain/people/login.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { requiredCodeDigits } from "../../domain/sign-in-code-length.ts";
-import { countOf, type TryCount } from "../../domain/sign-in-lockout.ts";
-import { isUserActive, type User } from "../../domain/user.ts";
+import { requiredCodeDigits } from "../../domain/access/sign-in-code-length.ts";
+import { countOf, type TryCount } from "../../domain/access/sign-in-lockout.ts";
+import { isUserActive, type User } from "../../domain/people/user.ts";
 import { addressGroupOf } from "../../runtime/address-group.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import {
@@ -14,12 +14,12 @@ import {
   markOf,
   SignInAttempts,
   type TryDescription,
-} from "../../sign-in-rate-limit.ts";
+} from "../../access/sign-in-rate-limit.ts";
 import type { DirectoryPasswords } from "./directory-passwords.ts";
 import { isKnownBrowser, type TryOrigin } from "./known-browsers.ts";
 import { PasswordTurns, type TurnSource } from "./password-turns.ts";
 import { isFirstPassword, isLinkOf, userOfLink } from "./slip-secrets.ts";
-import { hasValidSlip } from "../../domain/slip.ts";
+import { hasValidSlip } from "../../domain/people/slip.ts";
 
 export interface SignIn {
   /**

@@ -3,7 +3,7 @@
 // store or a backup. Passwords of users with a role are never cached.
 import type { UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { Random } from "../../runtime/random.ts";

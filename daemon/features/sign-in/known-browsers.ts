@@ -1,7 +1,7 @@
 // Recognises a browser in which a user has signed in before, by a cookie with a keyed hash for each of its last
 // users. The cookie opens nothing. It only decides which count a wrong try goes to.
 import { timingSafeEqual } from "node:crypto";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { Browser } from "../../http/cookies-and-csrf.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 

@@ -1,9 +1,9 @@
 // Lifts locks at an administrator's request, and logs who did.
 import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/actor.ts";
+import type { Actor } from "../../domain/access/actor.ts";
 import { isRefusal } from "../../domain/refusal.ts";
-import type { LockKind } from "../../domain/sign-in-lockout.ts";
-import type { User } from "../../domain/user.ts";
+import type { LockKind } from "../../domain/access/sign-in-lockout.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { SecurityEvent } from "../../runtime/security-events.ts";
 import type { Outcome } from "../../state/commands.ts";
 

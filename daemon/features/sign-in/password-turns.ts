@@ -1,7 +1,7 @@
 // Decides whose password is checked next. Each source (an address, a terminal, a user's known browsers) waits in
 // a line of its own, and the source with the fewest wrong tries goes first. A source with many wrong tries is
 // slowed but never shut out, since a whole class may share it.
-import { triesPerReader } from "../../domain/sign-in-lockout.ts";
+import { triesPerReader } from "../../domain/access/sign-in-lockout.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { Fault } from "../../runtime/faults.ts";
 

@@ -1,7 +1,7 @@
 // Sets up, replaces and removes a user's second factor.
-import type { Actor } from "../../domain/actor.ts";
+import type { Actor } from "../../domain/access/actor.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { Call } from "../../http/handler.ts";
 import type { Outcome } from "../../state/commands.ts";
 import type { secondFactorRoutes } from "./routes/second-factor.ts";

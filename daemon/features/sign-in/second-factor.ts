@@ -2,15 +2,15 @@
 // only once, even on a box that is cut off from the cluster.
 import { isKnownBrowser, type TryOrigin } from "./known-browsers.ts";
 import { defined } from "../../domain/defined.ts";
-import type { SecondFactor } from "../../domain/identity-provider.ts";
+import type { SecondFactor } from "../../domain/access/identity-provider.ts";
 import type { UserId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/ledger.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { countOf } from "../../domain/sign-in-lockout.ts";
-import type { User } from "../../domain/user.ts";
+import { countOf } from "../../domain/access/sign-in-lockout.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { Random } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
-import { type AttemptParts, SignInAttempts } from "../../sign-in-rate-limit.ts";
+import { type AttemptParts, SignInAttempts } from "../../access/sign-in-rate-limit.ts";
 import type { Command } from "../../state/commands.ts";
 import { type PasskeyAnswer, WebAuthn } from "./passkeys/webauthn.ts";
 import { buildOtpauthUri, findTotpPeriod, fromBase32, toBase32 } from "./totp.ts";

@@ -1,6 +1,6 @@
 // Fills in a SAML service's settings from metadata that an administrator pastes, or names by its address.
 import { defined } from "../../domain/defined.ts";
-import type { IdentityProvider, ProviderKind } from "../../domain/identity-provider.ts";
+import type { IdentityProvider, ProviderKind } from "../../domain/access/identity-provider.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { federationsFrom } from "../../state/feature-levels.ts";
 import { metadataDetailOf } from "../../words/metadata-problem.ts";

@@ -2,18 +2,18 @@
 import { rememberSignedInBrowser, signInPageOrigin } from "./known-browsers.ts";
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import type { Actor } from "../../domain/ledger.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { permissionsOf } from "../../domain/role-permissions.ts";
-import { isSessionExpired, mustChoosePassword } from "../../domain/session-lifetime.ts";
-import type { User } from "../../domain/user.ts";
+import { permissionsOf } from "../../domain/access/role-permissions.ts";
+import { isSessionExpired, mustChoosePassword } from "../../domain/access/session-lifetime.ts";
+import type { User } from "../../domain/people/user.ts";
 import { type Browser, deriveCsrfToken, needsSecondFactor } from "../../http/cookies-and-csrf.ts";
 import { printerTitles } from "../../http/printer-titles.ts";
 import { askForSecondFactor, readSignInAnswer } from "./passkeys/sign-in-step.ts";
 import type { Assertion } from "./routes/passkey-shapes.ts";
 import type { SessionView } from "./routes/session.ts";
 import type { SessionService } from "./service.ts";
-import { opens, rolesOf, withRolesOpenedBy } from "../../domain/credential-trust.ts";
+import { opens, rolesOf, withRolesOpenedBy } from "../../domain/access/credential-trust.ts";
 import type { SecurityProof } from "../../runtime/security-events.ts";
 import { spendSlipLink } from "./slip-secrets.ts";
 

@@ -1,9 +1,9 @@
 // Sets up and removes sign-in services.
 
 import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/actor.ts";
+import type { Actor } from "../../domain/access/actor.ts";
 import { defined } from "../../domain/defined.ts";
-import type { IdentityProvider } from "../../domain/identity-provider.ts";
+import type { IdentityProvider } from "../../domain/access/identity-provider.ts";
 import type { ProviderName } from "../../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { HandlerInput } from "../../http/route.ts";

@@ -2,8 +2,8 @@
 // that address is attributed to that user, whatever user name the job gives. The job's identity strength (how
 // reliably its owner is known) is then "bound".
 import type { UserId } from "../../domain/ids.ts";
-import { unknownAddress } from "../../domain/network-address.ts";
-import type { BrowserSession } from "../../domain/session-lifetime.ts";
+import { unknownAddress } from "../../domain/access/network-address.ts";
+import type { BrowserSession } from "../../domain/access/session-lifetime.ts";
 import type { Clock } from "../../runtime/clock.ts";
 
 /**

@@ -2,7 +2,7 @@
 // that, so the next sign-in at each service has to be a new authentication.
 import type { Core } from "../../core.ts";
 import type { ProviderName } from "../../domain/ids.ts";
-import { isSessionOfCurrentStay } from "../../domain/session-lifetime.ts";
+import { isSessionOfCurrentStay } from "../../domain/access/session-lifetime.ts";
 import type { Browser } from "../../http/cookies-and-csrf.ts";
 
 type Parts = Pick<Core, "secrets" | "clock" | "accounting">;

@@ -4,8 +4,8 @@ import { timingSafeEqual } from "node:crypto";
 import type { Accounting } from "../../accounting.ts";
 import type { UserId } from "../../domain/ids.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { firstPasswordPrefix } from "../../domain/slip.ts";
-import type { User } from "../../domain/user.ts";
+import { firstPasswordPrefix } from "../../domain/people/slip.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { Random } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 

@@ -2,7 +2,7 @@
 import type { Config } from "../../../config/index.ts";
 import type { Accounting } from "../../accounting.ts";
 import type { BoxId, PrinterName, TerminalName } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/ledger.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import type { Log } from "../../runtime/log.ts";
 

@@ -1,9 +1,9 @@
 // Adds, changes and removes the devices of a terminal, which are entries in the settings of this box.
 
 import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/actor.ts";
+import type { Actor } from "../../domain/access/actor.ts";
 import { defined } from "../../domain/defined.ts";
-import { buildDeviceNames } from "../../domain/device-name.ts";
+import { buildDeviceNames } from "../../domain/printers/device-name.ts";
 import type { TerminalName } from "../../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { changeSettings } from "../../http/change-settings.ts";

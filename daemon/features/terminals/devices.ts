@@ -15,7 +15,7 @@ import {
 import type { Accounting } from "../../accounting.ts";
 import { defined } from "../../domain/defined.ts";
 import type { TerminalName } from "../../domain/ids.ts";
-import type { CardForm } from "../../domain/reader-profile.ts";
+import type { CardForm } from "../../domain/printers/reader-profile.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";

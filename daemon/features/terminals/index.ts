@@ -2,7 +2,7 @@
 
 import type { StartupCore } from "../../core.ts";
 import type { TerminalName } from "../../domain/ids.ts";
-import type { Queue } from "../../domain/printing.ts";
+import type { Queue } from "../../domain/printers/printing.ts";
 import type { Printing } from "../../printing/start.ts";
 import type { TerminalService } from "../../terminals/terminal-service-interface.ts";
 import { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";

@@ -3,8 +3,8 @@
 import { withHiddenTitles } from "../../terminals/untitled-screen.ts";
 import type { Accounting } from "../../accounting.ts";
 import type { PrinterName, TerminalName } from "../../domain/ids.ts";
-import type { CutOff } from "../../domain/offline-status.ts";
-import { displayName, type Queue, type Terminal } from "../../domain/printing.ts";
+import type { CutOff } from "../../domain/boxes/offline-status.ts";
+import { displayName, type Queue, type Terminal } from "../../domain/printers/printing.ts";
 import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";

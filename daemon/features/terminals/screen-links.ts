@@ -1,7 +1,7 @@
 // Links touch screens to a terminal, and unlinks them.
 
 import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/actor.ts";
+import type { Actor } from "../../domain/access/actor.ts";
 import type { TerminalName } from "../../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Outcome } from "../../state/commands.ts";

@@ -2,8 +2,8 @@
 // when they sign out, so that its rest is on the list.
 import type { Accounting } from "../../accounting.ts";
 import type { UserId } from "../../domain/ids.ts";
-import type { Terminal } from "../../domain/printing.ts";
-import type { Reservation } from "../../domain/reservation.ts";
+import type { Terminal } from "../../domain/printers/printing.ts";
+import type { Reservation } from "../../domain/jobs/reservation.ts";
 import type { Printing } from "../../printing/start.ts";
 
 interface StuckPrintParts extends Pick<Printing, "stops" | "unreachableBox"> {

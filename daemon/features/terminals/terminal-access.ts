@@ -1,6 +1,6 @@
 // The running terminals of this box and their devices, as the API uses them.
 import type { TerminalName } from "../../domain/ids.ts";
-import type { CardForm } from "../../domain/reader-profile.ts";
+import type { CardForm } from "../../domain/printers/reader-profile.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 import type { Language } from "../../words/index.ts";
 

@@ -1,18 +1,18 @@
 // The service behind a terminal: signs users in, lists and prices their jobs, releases and deletes.
 import type { Accounting } from "../../accounting.ts";
-import type { Ticket } from "../../domain/document.ts";
-import { listOmissions } from "../../domain/driver-passthrough.ts";
+import type { Ticket } from "../../domain/jobs/document.ts";
+import { listOmissions } from "../../domain/jobs/driver-passthrough.ts";
 import type { JobId, PrinterName, TerminalName, UserId } from "../../domain/ids.ts";
-import { isPendingDeletion, type Job } from "../../domain/job.ts";
-import { listOfferedFinishings } from "../../domain/printer-capabilities.ts";
-import { displayName, type Terminal } from "../../domain/printing.ts";
+import { isPendingDeletion, type Job } from "../../domain/jobs/job.ts";
+import { listOfferedFinishings } from "../../domain/printers/printer-capabilities.ts";
+import { displayName, type Terminal } from "../../domain/printers/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { hasPermission } from "../../domain/role-permissions.ts";
-import { isShortage } from "../../domain/release-step.ts";
+import { hasPermission } from "../../domain/access/role-permissions.ts";
+import { isShortage } from "../../domain/jobs/release-step.ts";
 import { foldForSearch } from "../../domain/search-text.ts";
-import { listOmittedOptions } from "../../domain/ticket-adaptation.ts";
-import type { User } from "../../domain/user.ts";
-import { isMessageCurrent } from "../../domain/user-notification.ts";
+import { listOmittedOptions } from "../../domain/jobs/ticket-adaptation.ts";
+import type { User } from "../../domain/people/user.ts";
+import { isMessageCurrent } from "../../domain/reports/user-notification.ts";
 import { mayKeepColor } from "../../printing/jobs/color-exemption.ts";
 import type { Releases } from "../../printing/jobs/release.ts";
 import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";

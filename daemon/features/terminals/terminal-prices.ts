@@ -4,7 +4,7 @@ import { defined } from "../../domain/defined.ts";
 import type { JobId } from "../../domain/ids.ts";
 import type { LongWork } from "../../domain/long-work.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { certainRefusalOf, type Explanation, missingCreditOf } from "../../domain/release-step.ts";
+import { certainRefusalOf, type Explanation, missingCreditOf } from "../../domain/jobs/release-step.ts";
 import type { PriceAnswer, PriceQuery } from "../../terminals/job-selection.ts";
 
 /** `isLocked` says whether a job still needs its PIN. */

@@ -2,7 +2,7 @@
 
 import { defined } from "../../domain/defined.ts";
 import type { TerminalName } from "../../domain/ids.ts";
-import type { Terminal } from "../../domain/printing.ts";
+import type { Terminal } from "../../domain/printers/printing.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 import type { Language } from "../../words/index.ts";
 import { describeDeviceCondition } from "./device-finding.ts";

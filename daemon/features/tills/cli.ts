@@ -6,8 +6,8 @@ import { type Cli, type Context, type Output, type RunCommand, UsageError } from
 import { formatTable } from "../../cli/text-columns.ts";
 import { defined } from "../../domain/defined.ts";
 import type { TillName } from "../../domain/ids.ts";
-import { type Money, money } from "../../domain/money.ts";
-import { payForms } from "../../domain/till.ts";
+import { type Money, money } from "../../domain/money/money.ts";
+import { payForms } from "../../domain/money/till.ts";
 import { type Language, say } from "../../words/index.ts";
 import type { TillLineView, TillView } from "./routes.ts";
 

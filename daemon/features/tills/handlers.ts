@@ -3,7 +3,7 @@
 import { defined } from "../../domain/defined.ts";
 import { takeBackCommandId } from "../../domain/ids.ts";
 import { isRefusal } from "../../domain/refusal.ts";
-import { noAmounts } from "../../domain/till.ts";
+import { noAmounts } from "../../domain/money/till.ts";
 import { withActiveOrClosedUser, withUser } from "../../http/find-user.ts";
 import type { Handlers } from "../../http/handler.ts";
 import { findPayers } from "./payer-search.ts";

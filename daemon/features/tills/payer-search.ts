@@ -3,7 +3,7 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { splitSearchWords } from "../../domain/search-text.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { HandlerAnswer } from "../../http/route.ts";
 import type { routes } from "./routes.ts";
 

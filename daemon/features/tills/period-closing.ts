@@ -2,7 +2,7 @@
 
 import type { Core } from "../../core.ts";
 
-import { isPeriodOver } from "../../domain/till-bookkeeping.ts";
+import { isPeriodOver } from "../../domain/money/till-bookkeeping.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 
 /**

@@ -3,11 +3,11 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { type RowId, rowId, type TillName, takeBackCommandId } from "../../domain/ids.ts";
-import type { MoneyRow } from "../../domain/ledger.ts";
-import { money } from "../../domain/money.ts";
+import type { MoneyRow } from "../../domain/money/ledger.ts";
+import { money } from "../../domain/money/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { payForms, type TillReceipt } from "../../domain/till.ts";
-import type { User } from "../../domain/user.ts";
+import { payForms, type TillReceipt } from "../../domain/money/till.ts";
+import type { User } from "../../domain/people/user.ts";
 import { findNameByLogin } from "../../http/person-names.ts";
 import { formatDate, formatMoney } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";

@@ -1,7 +1,7 @@
 // Routes for the cash desk: tills, their payments, receipts and closings.
 import { z } from "zod";
 import { namePattern, type RowId, type TillName } from "../../domain/ids.ts";
-import { closingSpans, payForms, tillActs } from "../../domain/till.ts";
+import { closingSpans, payForms, tillActs } from "../../domain/money/till.ts";
 import { defineRoutes } from "../../http/route.ts";
 import {
   amount,

@@ -1,9 +1,9 @@
 // Finds the counts at which money was missing from a till, and records their explanations.
 import type { Core } from "../../core.ts";
 import type { TillName } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/ledger.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { addAmounts, noAmounts, sumAmounts } from "../../domain/till.ts";
+import { addAmounts, noAmounts, sumAmounts } from "../../domain/money/till.ts";
 import { dayMs } from "../../domain/time-units.ts";
 
 /** The home page stops showing a shortage after this time. The till's closings still list it. */

@@ -3,7 +3,7 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { TillName } from "../../domain/ids.ts";
-import type { MoneyRow, TillRow } from "../../domain/ledger.ts";
+import type { MoneyRow, TillRow } from "../../domain/money/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import {
   excessCashOf,
@@ -11,7 +11,7 @@ import {
   type Till,
   type TillReceipt,
   type TillState,
-} from "../../domain/till.ts";
+} from "../../domain/money/till.ts";
 import { say } from "../../words/index.ts";
 import type { TillLineView, TillReceiptView, TillView } from "./routes.ts";
 

@@ -1,7 +1,7 @@
 // Renders a batch of vouchers as a PDF of cards.
 import { defined } from "../../domain/defined.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { formatVoucherCode } from "../../domain/voucher-code.ts";
+import { formatVoucherCode } from "../../domain/money/voucher-code.ts";
 import type { FileAnswer } from "../../http/handler.ts";
 import { mapInTurns } from "../../runtime/event-loop.ts";
 import type { Language } from "../../words/index.ts";

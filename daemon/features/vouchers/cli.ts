@@ -5,9 +5,9 @@ import type { Cli, Context, Output, RunCommand } from "../../cli/context.ts";
 import { formatSkippedInput, readFileArgument } from "../../cli/list-files.ts";
 import { formatTable } from "../../cli/text-columns.ts";
 import { parseUntil } from "../../cli/until.ts";
-import { creditOrigins, newCreditOrigins } from "../../domain/credit-origin.ts";
+import { creditOrigins, newCreditOrigins } from "../../domain/money/credit-origin.ts";
 import { defined } from "../../domain/defined.ts";
-import { money } from "../../domain/money.ts";
+import { money } from "../../domain/money/money.ts";
 import { dateOrders } from "../../runtime/sheets/cells.ts";
 import { type Language, say } from "../../words/index.ts";
 

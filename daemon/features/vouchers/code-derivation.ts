@@ -1,6 +1,6 @@
 // Derives voucher codes, and the lookup keys under which vouchers are stored.
 import { createHash } from "node:crypto";
-import { createVoucherCode, normalizeVoucherCode } from "../../domain/voucher-code.ts";
+import { createVoucherCode, normalizeVoucherCode } from "../../domain/money/voucher-code.ts";
 import { mapInTurns } from "../../runtime/event-loop.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 

@@ -2,7 +2,7 @@
 import { redeemOwnVoucher, redeemVoucher } from "./redemption.ts";
 import type { Core } from "../../core.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { formatVoucherCode } from "../../domain/voucher-code.ts";
+import { formatVoucherCode } from "../../domain/money/voucher-code.ts";
 import { creditSize } from "../../http/approvals/request-size.ts";
 import { withUser } from "../../http/find-user.ts";
 import type { Call, Handlers } from "../../http/handler.ts";

@@ -1,5 +1,5 @@
 // Handlers for vouchers, which are created in batches, printed on sheets and redeemed once.
-import { type AttemptParts, SignInAttempts } from "../../sign-in-rate-limit.ts";
+import { type AttemptParts, SignInAttempts } from "../../access/sign-in-rate-limit.ts";
 import type { VouchersService } from "./service.ts";
 
 export { deriveLeftoverVoucherCode, voucherIndex } from "./code-derivation.ts";

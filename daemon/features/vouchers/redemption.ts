@@ -1,10 +1,10 @@
 // Redeems a voucher, with a limit on the unknown codes that users type themselves.
 import type { Core } from "../../core.ts";
-import type { Actor } from "../../domain/actor.ts";
+import type { Actor } from "../../domain/access/actor.ts";
 import type { CommandId, UserId } from "../../domain/ids.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
-import { countOf } from "../../domain/sign-in-lockout.ts";
-import type { User } from "../../domain/user.ts";
+import { countOf } from "../../domain/access/sign-in-lockout.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { Outcome } from "../../state/commands.ts";
 import { voucherIndex } from "./code-derivation.ts";
 import type { VouchersContext } from "./service.ts";

@@ -1,7 +1,7 @@
 // Routes for vouchers: creating batches, printing sheets of cards, and redeeming.
 import { z } from "zod";
-import { creditOrigins, newCreditOrigins } from "../../domain/credit-origin.ts";
-import { maxVouchersPerBatch } from "../../domain/voucher.ts";
+import { creditOrigins, newCreditOrigins } from "../../domain/money/credit-origin.ts";
+import { maxVouchersPerBatch } from "../../domain/money/voucher.ts";
 import { defineRoutes } from "../../http/route.ts";
 import { ignoredColumns, refusedRow } from "../../http/schemas/list-files.ts";
 import { amount, moneyOut, text, time, typedLogin } from "../../http/schemas/shapes.ts";

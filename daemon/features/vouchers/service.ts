@@ -1,6 +1,6 @@
 // The dependencies that the voucher API handlers need in addition to `Core`.
 
-import type { SignInAttempts } from "../../sign-in-rate-limit.ts";
+import type { SignInAttempts } from "../../access/sign-in-rate-limit.ts";
 import type { Core } from "../../core.ts";
 import type { NetworkService } from "../network/index.ts";
 

@@ -2,7 +2,7 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { VoucherBatch } from "../../domain/voucher.ts";
+import type { VoucherBatch } from "../../domain/money/voucher.ts";
 import { describeRefusedRows } from "../../http/refused-rows.ts";
 import type { HandlerAnswer } from "../../http/route.ts";
 import { ignoredColumns } from "../../runtime/sheets/table.ts";

@@ -1,9 +1,9 @@
 // Parses a file of vouchers and compares it with the existing ones, without changing anything.
 import type { Accounting } from "../../accounting.ts";
 import { dateAt } from "../../domain/calendar.ts";
-import { type Money, money } from "../../domain/money.ts";
+import { type Money, money } from "../../domain/money/money.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { maxVouchersPerBatch } from "../../domain/voucher.ts";
+import { maxVouchersPerBatch } from "../../domain/money/voucher.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";

@@ -1,7 +1,7 @@
 // Parses vouchers exported by another program: one per row, each with its own value and expiry date.
 import { defined } from "../../domain/defined.ts";
-import type { Money } from "../../domain/money.ts";
-import { normalizeVoucherCode } from "../../domain/voucher-code.ts";
+import type { Money } from "../../domain/money/money.ts";
+import { normalizeVoucherCode } from "../../domain/money/voucher-code.ts";
 import {
   type DateOrder,
   inferDateOrder,

@@ -1,8 +1,8 @@
 // Renders vouchers as a PDF of cut-out cards, eighteen per page.
 import type { Content } from "pdfmake";
 import { defined } from "../../domain/defined.ts";
-import type { Letterhead } from "../../domain/establishment.ts";
-import type { Money } from "../../domain/money.ts";
+import type { Letterhead } from "../../domain/boxes/establishment.ts";
+import type { Money } from "../../domain/money/money.ts";
 import { dateOf } from "../../runtime/clock.ts";
 import { listLetterheadImages, renderLetterhead } from "../../runtime/pdf-letterhead.ts";
 import { faint, ink, renderPdf } from "../../runtime/pdf.ts";

@@ -4,7 +4,7 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { Core } from "../../core.ts";
-import { isAwaitingApproval, type LargeAct } from "../../domain/approval.ts";
+import { isAwaitingApproval, type LargeAct } from "../../domain/access/approval.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import type { Browser } from "../cookies-and-csrf.ts";

@@ -2,9 +2,9 @@
 // this to decide whether a second administrator must approve the request.
 
 import type { Core } from "../../core.ts";
-import type { LargeAct } from "../../domain/approval.ts";
+import type { LargeAct } from "../../domain/access/approval.ts";
 import { defined } from "../../domain/defined.ts";
-import { type Money, money } from "../../domain/money.ts";
+import { type Money, money } from "../../domain/money/money.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 
 export interface ActSize extends Pick<LargeAct, "kind" | "people" | "amount" | "user" | "rule" | "subject"> {
@@ -14,7 +14,7 @@ export interface ActSize extends Pick<LargeAct, "kind" | "people" | "amount" | "
   readonly needsProof?: true;
 }
 
-/** Describes a request by the command that was refused for lack of approval (`daemon/domain/safeguards.ts`). */
+/** Describes a request by the command that was refused for lack of approval (`daemon/domain/access/safeguards.ts`). */
 export function sizeOfRefusedCommand(refusal: Refusal): ActSize {
   const { given, ...facts } = refusal.with as Pick<ActSize, "kind" | "user" | "subject"> & { given: number };
   return { ...facts, people: facts.user === undefined ? 0 : 1, amount: money(given) };

@@ -1,14 +1,14 @@
 // Schemas of ledger rows and kiosk screens. They are used only in the OpenAPI description, and responses are
 // not validated against them.
 import { z } from "zod";
-import { alertCauses } from "../../domain/alert.ts";
-import { layouts } from "../../domain/document.ts";
-import { finishings } from "../../domain/finishings.ts";
+import { alertCauses } from "../../domain/reports/alert.ts";
+import { layouts } from "../../domain/jobs/document.ts";
+import { finishings } from "../../domain/jobs/finishings.ts";
 import { meterReading } from "./meter-reading.ts";
-import { paymentMeans } from "../../domain/movement.ts";
-import { omittedOptions } from "../../domain/ticket-adaptation.ts";
-import { closingSpans, tillActs } from "../../domain/till.ts";
-import { noticeEvents } from "../../domain/user-notification.ts";
+import { paymentMeans } from "../../domain/money/movement.ts";
+import { omittedOptions } from "../../domain/jobs/ticket-adaptation.ts";
+import { closingSpans, tillActs } from "../../domain/money/till.ts";
+import { noticeEvents } from "../../domain/reports/user-notification.ts";
 import { offeredUse, offerView } from "./offered-pages.ts";
 import { priceLine } from "./price-line.ts";
 import { moneyOut, optionName, purse, purseStanding, time } from "./shapes.ts";

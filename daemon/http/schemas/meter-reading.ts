@@ -13,7 +13,7 @@ const supply = z.object({
   colors: z.array(z.string()).readonly(),
 });
 
-/** `daemon/domain/meter-reading.ts` explains the fields. */
+/** `daemon/domain/printers/meter-reading.ts` explains the fields. */
 export const meterReading = z.object({
   printer: z.string(),
   at: z.number(),

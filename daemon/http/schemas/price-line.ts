@@ -1,6 +1,6 @@
 // Schema of one line in the breakdown of a charge, as users and administrators see it.
 import { z } from "zod";
-import { finishKinds } from "../../domain/finishings.ts";
+import { finishKinds } from "../../domain/jobs/finishings.ts";
 import { moneyOut } from "./shapes.ts";
 
 /**

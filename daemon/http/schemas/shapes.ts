@@ -2,7 +2,7 @@
 // validates the rest.
 import { z } from "zod";
 import { defined } from "../../domain/defined.ts";
-import { maxOwnGroups } from "../../domain/group-nesting.ts";
+import { maxOwnGroups } from "../../domain/people/group-nesting.ts";
 import {
   type JobId,
   namePattern,
@@ -11,11 +11,11 @@ import {
   type QueueName,
   type TerminalName,
 } from "../../domain/ids.ts";
-import { maxLoginLength, maxLookupNameLength, normalizeLogin } from "../../domain/login.ts";
-import { type Money, money } from "../../domain/money.ts";
-import { optionNames } from "../../domain/option-choices.ts";
-import type { Purse } from "../../domain/purse.ts";
-import { normalizeWatermarkNumber, watermarkNumberPattern } from "../../domain/watermark.ts";
+import { maxLoginLength, maxLookupNameLength, normalizeLogin } from "../../domain/people/login.ts";
+import { type Money, money } from "../../domain/money/money.ts";
+import { optionNames } from "../../domain/jobs/option-choices.ts";
+import type { Purse } from "../../domain/limits/purse.ts";
+import { normalizeWatermarkNumber, watermarkNumberPattern } from "../../domain/jobs/watermark.ts";
 import { note } from "../route.ts";
 
 /**
@@ -111,7 +111,7 @@ export const email = z.union([z.literal(""), z.email().max(254)]);
 
 const laterPartId = z.string().regex(/^[0-9a-f-]{36}(-rest[1-9]\d?(-late)?|-late)$/);
 
-/** The id of a job, or of a later part of a job that stopped (`daemon/domain/job-parts.ts`). */
+/** The id of a job, or of a later part of a job that stopped (`daemon/domain/jobs/job-parts.ts`). */
 export const jobId = z.union([z.uuid(), laterPartId]).transform((id) => id as JobId);
 
 /**

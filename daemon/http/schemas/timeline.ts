@@ -1,8 +1,8 @@
 // Schema of one entry in a person's timeline.
 import { z } from "zod";
-import { unpaidOrigins } from "../../domain/credit-origin.ts";
-import { copierServices } from "../../domain/copier.ts";
-import { timelineStates } from "../../domain/ledger.ts";
+import { unpaidOrigins } from "../../domain/money/credit-origin.ts";
+import { copierServices } from "../../domain/printers/copier.ts";
+import { timelineStates } from "../../domain/money/ledger.ts";
 import { moneyOut, time } from "./shapes.ts";
 
 export const timelineState = z.enum(timelineStates);

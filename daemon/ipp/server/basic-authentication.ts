@@ -2,7 +2,7 @@
 // successful one is cached per connection for a while.
 import type { Socket } from "node:net";
 import { isRefusal } from "../../domain/refusal.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { decodeText } from "../../runtime/text.ts";
 import type { PrintService } from "./print-service-interface.ts";

@@ -1,10 +1,10 @@
 // Identifies IPP callers and decides which jobs they may see and change.
 import { isIP } from "node:net";
 import type { UserId } from "../../domain/ids.ts";
-import type { Job } from "../../domain/job.ts";
-import { unknownAddress } from "../../domain/network-address.ts";
-import type { Queue } from "../../domain/printing.ts";
-import type { User } from "../../domain/user.ts";
+import type { Job } from "../../domain/jobs/job.ts";
+import { unknownAddress } from "../../domain/access/network-address.ts";
+import type { Queue } from "../../domain/printers/printing.ts";
+import type { User } from "../../domain/people/user.ts";
 import { compileNetworks } from "../../runtime/client-address.ts";
 import type { PrintService } from "./print-service-interface.ts";
 

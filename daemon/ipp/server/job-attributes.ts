@@ -1,9 +1,9 @@
 // Builds a job's IPP attributes (RFC 8011 §5.3). Callers who may access the job get all of them; others get
 // only its number and state.
-import { impressionsInCopy } from "../../domain/document.ts";
-import { finishesOf } from "../../domain/finishings.ts";
-import { isEnded } from "../../domain/job.ts";
-import type { Queue } from "../../domain/printing.ts";
+import { impressionsInCopy } from "../../domain/jobs/document.ts";
+import { finishesOf } from "../../domain/jobs/finishings.ts";
+import { isEnded } from "../../domain/jobs/job.ts";
+import type { Queue } from "../../domain/printers/printing.ts";
 import {
   dateTime,
   enumeration,

@@ -2,7 +2,7 @@
 // hash of the PIN instead of the PIN itself. The box hashes a plain PIN too, so that both forms give the same
 // value.
 import { createHash } from "node:crypto";
-import type { Queue } from "../../domain/printing.ts";
+import type { Queue } from "../../domain/printers/printing.ts";
 import { findAttribute, outOfBand, textOf } from "../../ipp-protocol/build.ts";
 import { statuses } from "../../ipp-protocol/codes.ts";
 import { type Group, tags } from "../../ipp-protocol/message.ts";

@@ -1,9 +1,9 @@
 // Identifies the sender of a job, and decides what a caller may do with jobs. A user name in the request is
 // not authentication.
 import { defined } from "../../domain/defined.ts";
-import { hasStrength, type IdentityStrength, type Job, type Sender } from "../../domain/job.ts";
-import type { Actor } from "../../domain/ledger.ts";
-import type { Queue } from "../../domain/printing.ts";
+import { hasStrength, type IdentityStrength, type Job, type Sender } from "../../domain/jobs/job.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import type { Queue } from "../../domain/printers/printing.ts";
 import {
   type Caller,
   type CallerLookup,

@@ -1,10 +1,10 @@
 // Reads IPP job template attributes into a ticket (the job's print options). Attributes that the queue cannot
 // honour are reported to the client as unsupported, never silently dropped.
-import type { Quality, Sides, Ticket } from "../../domain/document.ts";
-import { bindsSheets, finishesOf } from "../../domain/finishings.ts";
-import { type HoldPeriod, holdPeriods } from "../../domain/hold-until.ts";
-import { withOptionValues } from "../../domain/option-choices.ts";
-import type { Queue } from "../../domain/printing.ts";
+import type { Quality, Sides, Ticket } from "../../domain/jobs/document.ts";
+import { bindsSheets, finishesOf } from "../../domain/jobs/finishings.ts";
+import { type HoldPeriod, holdPeriods } from "../../domain/jobs/hold-until.ts";
+import { withOptionValues } from "../../domain/jobs/option-choices.ts";
+import type { Queue } from "../../domain/printers/printing.ts";
 import { keyword, outOfBand } from "../../ipp-protocol/build.ts";
 import { collationKeywords } from "../../ipp-protocol/finishings.ts";
 import { mediaByName } from "../../ipp-protocol/media.ts";

@@ -1,6 +1,6 @@
 // Dispatches an IPP request to its operation. Unknown operations are refused before the rest of the request
 // is validated.
-import { isAdministrator } from "../../domain/user.ts";
+import { isAdministrator } from "../../domain/people/user.ts";
 import { numberOf } from "../../ipp-protocol/build.ts";
 import { operations, statuses } from "../../ipp-protocol/codes.ts";
 import type { Message } from "../../ipp-protocol/message.ts";

@@ -1,9 +1,9 @@
 // Reads the job attributes for trays, paper types, bins, finishes, orientation, scaling and the order of
 // copies.
-import type { Ticket } from "../../domain/document.ts";
-import { type Finish, finishByNumber, finishKinds, kindOfFinish } from "../../domain/finishings.ts";
-import type { OptionValues } from "../../domain/option-choices.ts";
-import { orientations, plainPaper } from "../../domain/print-options.ts";
+import type { Ticket } from "../../domain/jobs/document.ts";
+import { type Finish, finishByNumber, finishKinds, kindOfFinish } from "../../domain/jobs/finishings.ts";
+import type { OptionValues } from "../../domain/jobs/option-choices.ts";
+import { orientations, plainPaper } from "../../domain/jobs/print-options.ts";
 import { collectionsOf, findAttribute, numberOf, plainText, textOf } from "../../ipp-protocol/build.ts";
 import {
   collationKeywords,

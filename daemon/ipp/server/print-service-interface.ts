@@ -2,14 +2,14 @@
 // `daemon/features/jobs/listeners/ipp-print-adapter.ts` implements it on top of accounting, intake, release
 // and sign-in.
 import type { Accounting } from "../../accounting.ts";
-import type { DocumentFormat, Ticket } from "../../domain/document.ts";
-import type { HoldPeriod } from "../../domain/hold-until.ts";
+import type { DocumentFormat, Ticket } from "../../domain/jobs/document.ts";
+import type { HoldPeriod } from "../../domain/jobs/hold-until.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
-import type { Job, JobState } from "../../domain/job.ts";
-import type { Actor } from "../../domain/ledger.ts";
-import type { Queue } from "../../domain/printing.ts";
+import type { Job, JobState } from "../../domain/jobs/job.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import type { Queue } from "../../domain/printers/printing.ts";
 import type { Refusal } from "../../domain/refusal.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import type { Submission } from "../../printing/jobs/submission.ts";
 import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
 

@@ -1,6 +1,6 @@
 // Computes a queue's capabilities as the union of its printers' capabilities. An option is announced only if
 // Quoin can pass it on to at least one of those printers.
-import { type ConversionEngine, planPrint } from "../../domain/conversion-plan.ts";
+import { type ConversionEngine, planPrint } from "../../domain/jobs/conversion-plan.ts";
 import {
   type DocumentFormat,
   maxTicketCopies,
@@ -10,10 +10,10 @@ import {
   type Quality,
   type Ticket,
   toPrintFormat,
-} from "../../domain/document.ts";
-import type { Capabilities, RasterKinds } from "../../domain/printer-capabilities.ts";
-import type { Printer, Queue } from "../../domain/printing.ts";
-import { defaultTicket } from "../../domain/queue-defaults.ts";
+} from "../../domain/jobs/document.ts";
+import type { Capabilities, RasterKinds } from "../../domain/printers/printer-capabilities.ts";
+import type { Printer, Queue } from "../../domain/printers/printing.ts";
+import { defaultTicket } from "../../domain/printers/queue-defaults.ts";
 import { a4, type Media, unionOfMedia } from "../../ipp-protocol/media.ts";
 import { printOptionsFrom } from "../../state/feature-levels.ts";
 import { type OptionOffer, offerBasicOptions, offerOptions } from "./option-offer.ts";

@@ -1,8 +1,8 @@
 // Validates a decoded IPP request and turns it into a `Call`. These are the checks that all operations share
 // (RFC 8011 §4.1), in the RFC's order.
-import { isLegacyCharset } from "../../domain/client-text.ts";
-import type { Queue } from "../../domain/printing.ts";
-import type { User } from "../../domain/user.ts";
+import { isLegacyCharset } from "../../domain/jobs/client-text.ts";
+import type { Queue } from "../../domain/printers/printing.ts";
+import type { User } from "../../domain/people/user.ts";
 import { findAttribute, groupOf, groupsOf, numberOf, plainText, textOf } from "../../ipp-protocol/build.ts";
 import { decodeDeclaredCharset } from "../../ipp-protocol/charset.ts";
 import { operations, statuses } from "../../ipp-protocol/codes.ts";

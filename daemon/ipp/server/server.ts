@@ -3,7 +3,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import { defined } from "../../domain/defined.ts";
-import type { User } from "../../domain/user.ts";
+import type { User } from "../../domain/people/user.ts";
 import { textOf } from "../../ipp-protocol/build.ts";
 import { BadMessage, encode, MessageReader, maxRequestHeaderBytes } from "../../ipp-protocol/codec.ts";
 import { isSuccess } from "../../ipp-protocol/codes.ts";

@@ -1,8 +1,8 @@
 // Prints a test page for an administrator. It is free of charge and has no job, reservation or ledger row;
 // only the log records who asked for it.
 import type { PrinterName, ReservationId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/ledger.ts";
-import { type Capabilities, listUnsupportedFeatures } from "../../domain/printer-capabilities.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import { type Capabilities, listUnsupportedFeatures } from "../../domain/printers/printer-capabilities.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { type Clock, dateOf } from "../../runtime/clock.ts";
 import { isFault } from "../../runtime/faults.ts";

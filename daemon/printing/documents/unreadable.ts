@@ -2,8 +2,8 @@
 // missing.
 import type { Accounting } from "../../accounting.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
-import { firstPartOf } from "../../domain/job-parts.ts";
-import { isHeld } from "../../domain/job.ts";
+import { firstPartOf } from "../../domain/jobs/job-parts.ts";
+import { isHeld } from "../../domain/jobs/job.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { Spool } from "../spool/spool.ts";
 

@@ -1,13 +1,13 @@
 // Processes a job after its client has been answered: records it in the replicated state, has its document
 // inspected, and releases it if the queue prints without a card. Every step can be repeated after a restart.
 import type { Accounting } from "../../accounting.ts";
-import { type DocumentFacts, packFacts } from "../../domain/document.ts";
+import { type DocumentFacts, packFacts } from "../../domain/jobs/document.ts";
 import type { BoxId, JobId, PrinterName } from "../../domain/ids.ts";
-import { firstDocumentOf, type Job, type JobDocument, mayRetryInspection } from "../../domain/job.ts";
-import type { Actor } from "../../domain/ledger.ts";
-import { isPool } from "../../domain/pool.ts";
-import { approvedAt } from "../../domain/print-approval.ts";
-import { isPaused } from "../../domain/printing.ts";
+import { firstDocumentOf, type Job, type JobDocument, mayRetryInspection } from "../../domain/jobs/job.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import { isPool } from "../../domain/printers/pool.ts";
+import { approvedAt } from "../../domain/limits/print-approval.ts";
+import { isPaused } from "../../domain/printers/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { type BoundedQueue, createBoundedQueue } from "../../runtime/bounded-queue.ts";
 import { isFault } from "../../runtime/faults.ts";

@@ -2,9 +2,9 @@
 // here, so trying to print is what sends the request.
 import type { Accounting } from "../../accounting.ts";
 import { defined } from "../../domain/defined.ts";
-import type { Ticket } from "../../domain/document.ts";
+import type { Ticket } from "../../domain/jobs/document.ts";
 import type { JobId, PrinterName } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/ledger.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 
 export interface ApprovalRequest {

@@ -1,11 +1,11 @@
 // Decides whether a job prints without a card.
 import type { Accounting } from "../../accounting.ts";
-import { isSentTwice } from "../../domain/duplicate-job.ts";
-import { isInHoldPeriod } from "../../domain/hold-until.ts";
+import { isSentTwice } from "../../domain/jobs/duplicate-job.ts";
+import { isInHoldPeriod } from "../../domain/jobs/hold-until.ts";
 import type { JobId } from "../../domain/ids.ts";
-import { isHeld, type Job } from "../../domain/job.ts";
-import { approvedAt } from "../../domain/print-approval.ts";
-import type { QueueMode } from "../../domain/printing.ts";
+import { isHeld, type Job } from "../../domain/jobs/job.ts";
+import { approvedAt } from "../../domain/limits/print-approval.ts";
+import type { QueueMode } from "../../domain/printers/printing.ts";
 import { type Clock, localHourAndWeekday } from "../../runtime/clock.ts";
 
 export interface AutoPrintDeps {

@@ -1,9 +1,9 @@
-// Prints the one or two batches of a reservation (`daemon/domain/output-order.ts`). The second is sent only
+// Prints the one or two batches of a reservation (`daemon/domain/jobs/output-order.ts`). The second is sent only
 // after the printer has completed the first, whose report is then part of the delivery record.
-import { listBatches } from "../../domain/final-charge.ts";
+import { listBatches } from "../../domain/jobs/final-charge.ts";
 import type { ReservationId } from "../../domain/ids.ts";
-import type { Evidence } from "../../domain/page-count-evidence.ts";
-import type { Reservation } from "../../domain/reservation.ts";
+import type { Evidence } from "../../domain/jobs/page-count-evidence.ts";
+import type { Reservation } from "../../domain/jobs/reservation.ts";
 import type { Progress } from "../printers/drivers/driver-interface.ts";
 
 type OnProgress = (progress: Progress) => void;

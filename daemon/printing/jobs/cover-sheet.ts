@@ -3,7 +3,7 @@
 // further cover sheet until document pages have printed after the previous one.
 import type { Accounting } from "../../accounting.ts";
 import type { JobId, PrinterName, ReservationId } from "../../domain/ids.ts";
-import type { Job } from "../../domain/job.ts";
+import type { Job } from "../../domain/jobs/job.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { Fault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";

@@ -5,10 +5,10 @@
 
 import { defined } from "../../domain/defined.ts";
 import type { JobId, PrinterName } from "../../domain/ids.ts";
-import { firstPartOf } from "../../domain/job-parts.ts";
-import type { Job } from "../../domain/job.ts";
-import { type Evidence, judgeEvidence } from "../../domain/page-count-evidence.ts";
-import type { Reservation } from "../../domain/reservation.ts";
+import { firstPartOf } from "../../domain/jobs/job-parts.ts";
+import type { Job } from "../../domain/jobs/job.ts";
+import { type Evidence, judgeEvidence } from "../../domain/jobs/page-count-evidence.ts";
+import type { Reservation } from "../../domain/jobs/reservation.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { Fault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";

@@ -4,9 +4,9 @@
 // print a document.
 import type { Accounting } from "../../accounting.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
-import { firstPartOf } from "../../domain/job-parts.ts";
-import { isHeld, type Job } from "../../domain/job.ts";
-import type { Actor } from "../../domain/ledger.ts";
+import { firstPartOf } from "../../domain/jobs/job-parts.ts";
+import { isHeld, type Job } from "../../domain/jobs/job.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";

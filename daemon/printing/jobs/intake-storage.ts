@@ -1,7 +1,7 @@
 // Stores the documents of a client's request in the spool, before their jobs are accepted.
-import type { DocumentFormat } from "../../domain/document.ts";
+import type { DocumentFormat } from "../../domain/jobs/document.ts";
 import type { JobId } from "../../domain/ids.ts";
-import { firstDocumentOf, type Job, type JobDocument } from "../../domain/job.ts";
+import { firstDocumentOf, type Job, type JobDocument } from "../../domain/jobs/job.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { type Random, uuidv7 } from "../../runtime/random.ts";

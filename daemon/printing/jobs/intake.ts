@@ -2,9 +2,9 @@
 // disk. This module knows nothing of money or printers. A job is called *fresh* until it is committed to the
 // replicated state (`markRecorded`). Clients can already see a fresh job, and after a restart `recover` finds
 // it in the spool.
-import type { DocumentFormat } from "../../domain/document.ts";
+import type { DocumentFormat } from "../../domain/jobs/document.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
-import { type Job, type JobDocument, spoolLimitKeyOf, waitingReasons } from "../../domain/job.ts";
+import { type Job, type JobDocument, spoolLimitKeyOf, waitingReasons } from "../../domain/jobs/job.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { Fault } from "../../runtime/faults.ts";

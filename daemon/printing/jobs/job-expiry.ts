@@ -1,8 +1,8 @@
 // Enforces retention: cancels jobs that nobody released in time, and destroys the documents of ended jobs
 // within a minute.
-import { maxHoldMs } from "../../domain/hold-until.ts";
+import { maxHoldMs } from "../../domain/jobs/hold-until.ts";
 import type { JobId } from "../../domain/ids.ts";
-import { isHeld, type Job } from "../../domain/job.ts";
+import { isHeld, type Job } from "../../domain/jobs/job.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";

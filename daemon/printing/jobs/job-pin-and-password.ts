@@ -5,13 +5,13 @@
 import { createHash } from "node:crypto";
 import type { Accounting } from "../../accounting.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
-import { isHeld, type Job, type Lock, lockOf, pickCarriedFields } from "../../domain/job.ts";
-import type { Actor } from "../../domain/ledger.ts";
+import { isHeld, type Job, type Lock, lockOf, pickCarriedFields } from "../../domain/jobs/job.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { countOf } from "../../domain/sign-in-lockout.ts";
+import { countOf } from "../../domain/access/sign-in-lockout.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
-import type { SignInAttempts } from "../../sign-in-rate-limit.ts";
+import type { SignInAttempts } from "../../access/sign-in-rate-limit.ts";
 import { streamHeldDocument } from "../documents/convert/convert-at-release.ts";
 import type { Inspection } from "../documents/inspect/inspector-pool.ts";
 import type { Spool } from "../spool/spool.ts";

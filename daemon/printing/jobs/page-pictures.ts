@@ -1,6 +1,6 @@
 // Renders single pages of waiting PDFs, so that their owners can see which to print. Nothing is stored.
-import { firstPartOf } from "../../domain/job-parts.ts";
-import type { Job } from "../../domain/job.ts";
+import { firstPartOf } from "../../domain/jobs/job-parts.ts";
+import type { Job } from "../../domain/jobs/job.ts";
 import { createBoundedQueue } from "../../runtime/bounded-queue.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Inspection } from "../documents/inspect/inspector-pool.ts";

@@ -2,13 +2,13 @@
 // own printer commands. They are stripped, unless the job's credit reservation says to send the file with
 // them (as an "original"). Printing of an original is stopped as soon as the printer counts more pages than
 // credit was reserved for.
-import type { AccountingCode } from "../../domain/accounting-code.ts";
+import type { AccountingCode } from "../../domain/printers/accounting-code.ts";
 import { defined } from "../../domain/defined.ts";
-import type { OriginalPlan } from "../../domain/driver-passthrough.ts";
-import { expectedPagesOf, isLockedPrint } from "../../domain/final-charge.ts";
-import { maxExplainedCount, overrunReason } from "../../domain/overrun.ts";
-import { canceledByUserReason, type Evidence } from "../../domain/page-count-evidence.ts";
-import type { Reservation } from "../../domain/reservation.ts";
+import type { OriginalPlan } from "../../domain/jobs/driver-passthrough.ts";
+import { expectedPagesOf, isLockedPrint } from "../../domain/jobs/final-charge.ts";
+import { maxExplainedCount, overrunReason } from "../../domain/jobs/overrun.ts";
+import { canceledByUserReason, type Evidence } from "../../domain/jobs/page-count-evidence.ts";
+import type { Reservation } from "../../domain/jobs/reservation.ts";
 import type { Conversion } from "../documents/convert/conversion.ts";
 import { type OriginalOptions, streamOriginal } from "../documents/driver-files/passthrough-stream.ts";
 import { stripDriverCommands } from "../documents/driver-files/strip-job-commands.ts";

@@ -3,24 +3,24 @@
 // record) is on disk before the first byte is sent. The reservation made at the start is the one that is
 // settled, whatever happens in between.
 import { defined } from "../../domain/defined.ts";
-import type { DocumentFormat, Ticket } from "../../domain/document.ts";
-import { expectedPagesOf } from "../../domain/final-charge.ts";
+import type { DocumentFormat, Ticket } from "../../domain/jobs/document.ts";
+import { expectedPagesOf } from "../../domain/jobs/final-charge.ts";
 import type { BoxId, CommandId, JobId, PrinterName } from "../../domain/ids.ts";
-import { firstPartOf, isFirstPart } from "../../domain/job-parts.ts";
-import { isHeld, type Job, type JobDocument } from "../../domain/job.ts";
-import type { Actor } from "../../domain/ledger.ts";
-import type { Money } from "../../domain/money.ts";
+import { firstPartOf, isFirstPart } from "../../domain/jobs/job-parts.ts";
+import { isHeld, type Job, type JobDocument } from "../../domain/jobs/job.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import type { Money } from "../../domain/money/money.ts";
 import {
   canceledByUserReason,
   type Evidence,
   type Stop,
   withStop,
-} from "../../domain/page-count-evidence.ts";
+} from "../../domain/jobs/page-count-evidence.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Reservation, ReservationAnswer } from "../../domain/reservation.ts";
+import type { Reservation, ReservationAnswer } from "../../domain/jobs/reservation.ts";
 import { longWorkPause } from "../../runtime/event-loop.ts";
 import { isFault } from "../../runtime/faults.ts";
-import type { SettlementAnswer } from "../../state/decide/settle.ts";
+import type { SettlementAnswer } from "../../state/decide/jobs/settle.ts";
 import { withDamageReport } from "../documents/document-stream.ts";
 import type { PrintOrder, Progress } from "../printers/drivers/driver-interface.ts";
 import { withoutDomain } from "../printers/drivers/printer-text.ts";

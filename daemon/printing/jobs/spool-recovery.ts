@@ -2,7 +2,7 @@
 import type { Accounting } from "../../accounting.ts";
 import type { Books } from "../../books/index.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
-import { firstPartOf } from "../../domain/job-parts.ts";
+import { firstPartOf } from "../../domain/jobs/job-parts.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import { runEvery } from "../../runtime/periodic-tasks.ts";

@@ -2,14 +2,14 @@
 // and the rest is refunded. The result includes that final charge, unless the printer has not reported yet.
 import type { Accounting } from "../../accounting.ts";
 import type { BoxId, JobId, PrinterName } from "../../domain/ids.ts";
-import { restIdOf } from "../../domain/job-parts.ts";
-import type { Actor } from "../../domain/ledger.ts";
-import { displayName } from "../../domain/printing.ts";
+import { restIdOf } from "../../domain/jobs/job-parts.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import { displayName } from "../../domain/printers/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Reservation } from "../../domain/reservation.ts";
+import type { Reservation } from "../../domain/jobs/reservation.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
-import type { SettlementAnswer, StopResult } from "../../state/decide/settle.ts";
+import type { SettlementAnswer, StopResult } from "../../state/decide/jobs/settle.ts";
 import type { PrinterCondition } from "../printers/printer-monitor.ts";
 import type { Recovery } from "./crash-recovery.ts";
 import type { Releases } from "./release.ts";

@@ -1,9 +1,9 @@
 // Types for a client's submission, and the job that is created from it.
-import type { Ticket } from "../../domain/document.ts";
-import type { HoldPeriod } from "../../domain/hold-until.ts";
+import type { Ticket } from "../../domain/jobs/document.ts";
+import type { HoldPeriod } from "../../domain/jobs/hold-until.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
-import { type Job, type JobSource, pickCarriedFields, type Sender } from "../../domain/job.ts";
-import type { Queue } from "../../domain/printing.ts";
+import { type Job, type JobSource, pickCarriedFields, type Sender } from "../../domain/jobs/job.ts";
+import type { Queue } from "../../domain/printers/printing.ts";
 
 /** A client's request to print, without the document. */
 export interface Submission {

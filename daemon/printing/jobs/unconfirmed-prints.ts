@@ -3,13 +3,13 @@
 // by itself: a page counter would by then include other people's pages.
 import { readFile } from "node:fs/promises";
 import type { Accounting } from "../../accounting.ts";
-import type { Actor } from "../../domain/actor.ts";
+import type { Actor } from "../../domain/access/actor.ts";
 import type { BoxId, JobId, ReservationId } from "../../domain/ids.ts";
-import { firstPartOf } from "../../domain/job-parts.ts";
-import { isBreakdown } from "../../domain/job-rest.ts";
-import type { Evidence } from "../../domain/page-count-evidence.ts";
+import { firstPartOf } from "../../domain/jobs/job-parts.ts";
+import { isBreakdown } from "../../domain/jobs/job-rest.ts";
+import type { Evidence } from "../../domain/jobs/page-count-evidence.ts";
 import { isRefusal } from "../../domain/refusal.ts";
-import type { Reservation } from "../../domain/reservation.ts";
+import type { Reservation } from "../../domain/jobs/reservation.ts";
 import { dayMs } from "../../domain/time-units.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { replaceFile } from "../../runtime/files.ts";

@@ -2,13 +2,13 @@
 // per-user codes, the paying user's code is sent, otherwise the printer's own code. Test pages, calibration
 // prints and cover sheets always use the printer's own code.
 import type { Accounting } from "../../accounting.ts";
-import type { AccountingCode, CodeSecret, PrinterAccounting } from "../../domain/accounting-code.ts";
+import type { AccountingCode, CodeSecret, PrinterAccounting } from "../../domain/printers/accounting-code.ts";
 import { jobOfCharge, type PrinterName, type ReservationId } from "../../domain/ids.ts";
-import type { Job } from "../../domain/job.ts";
-import type { Capabilities } from "../../domain/printer-capabilities.ts";
-import { displayName } from "../../domain/printing.ts";
+import type { Job } from "../../domain/jobs/job.ts";
+import type { Capabilities } from "../../domain/printers/printer-capabilities.ts";
+import { displayName } from "../../domain/printers/printing.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { userOfReservation } from "../../domain/reservation.ts";
+import { userOfReservation } from "../../domain/jobs/reservation.ts";
 import { Fault } from "../../runtime/faults.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import { copierCodeOf } from "./copier-codes.ts";

@@ -4,15 +4,15 @@
 // printer's sheet count shows that both copies printed. Otherwise the box stops relying on this printer to
 // make copies, and makes them itself.
 
-import type { Ticket } from "../../domain/document.ts";
-import { capabilitiesForFormat } from "../../domain/format-support.ts";
+import type { Ticket } from "../../domain/jobs/document.ts";
+import { capabilitiesForFormat } from "../../domain/printers/format-support.ts";
 import type { ReservationId } from "../../domain/ids.ts";
-import type { Evidence, EvidenceProfile } from "../../domain/page-count-evidence.ts";
+import type { Evidence, EvidenceProfile } from "../../domain/jobs/page-count-evidence.ts";
 import {
   type Capabilities,
   type Feature,
   listUnsupportedFeatures,
-} from "../../domain/printer-capabilities.ts";
+} from "../../domain/printers/printer-capabilities.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { writeSimplePdf } from "../documents/plain-pdf.ts";
 import type { JobWatcher, PrinterDevice, PrintOrder } from "./drivers/driver-interface.ts";

@@ -3,7 +3,7 @@
 import { hash } from "node:crypto";
 import type { Accounting } from "../../accounting.ts";
 import type { UserId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/ledger.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 

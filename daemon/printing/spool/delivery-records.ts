@@ -7,7 +7,7 @@ import { readFile, truncate, unlink } from "node:fs/promises";
 import { crc32 } from "node:zlib";
 import { assert } from "../../domain/bug.ts";
 import type { BoxId, JobId, ReservationId } from "../../domain/ids.ts";
-import type { Evidence } from "../../domain/page-count-evidence.ts";
+import type { Evidence } from "../../domain/jobs/page-count-evidence.ts";
 import { Fault } from "../../runtime/faults.ts";
 import { replaceFile } from "../../runtime/files.ts";
 import { type DirectorySync, datasync, diskFault, isMissing, withFile, writeAll } from "./disk.ts";

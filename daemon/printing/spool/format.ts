@@ -16,9 +16,9 @@ import {
   type KeyObject,
 } from "node:crypto";
 import { assert } from "../../domain/bug.ts";
-import type { DocumentFormat } from "../../domain/document.ts";
+import type { DocumentFormat } from "../../domain/jobs/document.ts";
 import type { JobId } from "../../domain/ids.ts";
-import type { Job } from "../../domain/job.ts";
+import type { Job } from "../../domain/jobs/job.ts";
 import type { Random } from "../../runtime/random.ts";
 
 export const slotBytes = 128;

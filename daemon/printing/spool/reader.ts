@@ -4,7 +4,7 @@ import type { KeyObject } from "node:crypto";
 import { fstat } from "node:fs";
 import { promisify } from "node:util";
 import type { JobId } from "../../domain/ids.ts";
-import type { Job } from "../../domain/job.ts";
+import type { Job } from "../../domain/jobs/job.ts";
 import { Fault } from "../../runtime/faults.ts";
 import { close, type Descriptor, diskFault, isMissing, open, readUpTo } from "./disk.ts";
 import {

@@ -2,7 +2,7 @@
 // the write-ahead log is being synced. The next sync of the log then makes all these documents durable.
 import { closeSync, constants, openSync } from "node:fs";
 import { parentPort, workerData } from "node:worker_threads";
-import type { DocumentFormat } from "../../domain/document.ts";
+import type { DocumentFormat } from "../../domain/jobs/document.ts";
 import { systemClock } from "../../runtime/clock.ts";
 import { freeBuffer } from "../../runtime/memory.ts";
 import { systemRandom } from "../../runtime/random.ts";

@@ -2,7 +2,7 @@
 // that marks the file as complete. It does no disk I/O: the code that writes the file collects the encrypted
 // bytes from here.
 import { type CipherGCM, createHash, createSecretKey } from "node:crypto";
-import type { DocumentFormat } from "../../domain/document.ts";
+import type { DocumentFormat } from "../../domain/jobs/document.ts";
 import type { JobId } from "../../domain/ids.ts";
 import type { Random } from "../../runtime/random.ts";
 import {

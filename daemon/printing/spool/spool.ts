@@ -4,7 +4,7 @@ import { mkdir, readdir, stat, statfs } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { assert } from "../../domain/bug.ts";
 import type { JobId } from "../../domain/ids.ts";
-import { type Job, spoolLimitKeyOf } from "../../domain/job.ts";
+import { type Job, spoolLimitKeyOf } from "../../domain/jobs/job.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { Fault } from "../../runtime/faults.ts";

@@ -4,9 +4,9 @@
 // intervals, so that the sync of another file never has to wait for gigabytes to be flushed.
 import { constants } from "node:fs";
 import { assert } from "../../domain/bug.ts";
-import type { DocumentFormat } from "../../domain/document.ts";
+import type { DocumentFormat } from "../../domain/jobs/document.ts";
 import type { JobId } from "../../domain/ids.ts";
-import type { Job } from "../../domain/job.ts";
+import type { Job } from "../../domain/jobs/job.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Random } from "../../runtime/random.ts";
 import {

@@ -1,6 +1,6 @@
 // Sends mail through the configured mail servers, failing over from one to the next.
 import type { Config } from "../../../config/index.ts";
-import type { Letterhead } from "../../domain/establishment.ts";
+import type { Letterhead } from "../../domain/boxes/establishment.ts";
 import { minuteMs } from "../../domain/time-units.ts";
 import type { Clock } from "../clock.ts";
 import { AccountHealth, type AccountState } from "./account-health.ts";

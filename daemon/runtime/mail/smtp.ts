@@ -1,7 +1,7 @@
 // Delivers one mail to an SMTP server. Failures are returned as a code with the server's message, never
 // thrown.
 import type { Transporter } from "nodemailer";
-import type { Letterhead } from "../../domain/establishment.ts";
+import type { Letterhead } from "../../domain/boxes/establishment.ts";
 import { loadSiteAuthorities } from "../outgoing/site-authorities.ts";
 import { mailTextToHtml } from "./html.ts";
 import { addLetterhead, logoContentId } from "./letterhead.ts";

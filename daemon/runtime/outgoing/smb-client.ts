@@ -4,7 +4,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import type { ScanProblem } from "../../domain/scan.ts";
+import type { ScanProblem } from "../../domain/jobs/scan.ts";
 import type { Clock } from "../clock.ts";
 import { findProgram } from "../sandbox.ts";
 

@@ -2,10 +2,10 @@
 // that handles commands declares the commands' types in one interface, and their handlers and rules in one
 // such table. `command-list.ts` lists all the tables.
 import type { CommandId } from "../../domain/ids.ts";
-import type { Actor, MoneyRow } from "../../domain/ledger.ts";
+import type { Actor, MoneyRow } from "../../domain/money/ledger.ts";
 import type { Refusal } from "../../domain/refusal.ts";
-import type { Permission } from "../../domain/role-permissions.ts";
-import type { Safeguards } from "../../domain/safeguards.ts";
+import type { Permission } from "../../domain/access/role-permissions.ts";
+import type { Safeguards } from "../../domain/access/safeguards.ts";
 import type { Stamp, View } from "../transaction-view.ts";
 import type { EarlierRows } from "./repeated-commands.ts";
 

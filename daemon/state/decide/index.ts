@@ -2,27 +2,27 @@
 // only through the view that it is given.
 import type { CommandId } from "../../domain/ids.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
-import { checkSafeguards, isSafeguardRefusal, type Safeguards } from "../../domain/safeguards.ts";
+import { checkSafeguards, isSafeguardRefusal, type Safeguards } from "../../domain/access/safeguards.ts";
 import { type Command, type CommandName, isSignInCommand, type Outcome } from "../commands.ts";
 import { featureLevelOf, ownFeatureLevel } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../transaction-view.ts";
-import { recordAccountControl } from "./account-control.ts";
-import { recordFormerIdentifiers } from "./former-identifiers.ts";
+import { recordAccountControl } from "./access/account-control.ts";
+import { recordFormerIdentifiers } from "./people/former-identifiers.ts";
 import { type AnyCommandEntry, findCommandEntry } from "./command-list.ts";
-import { listEffects } from "./effect-table.ts";
-import { checkNoEscalation } from "./escalation.ts";
-import { checkObserverAuthority } from "./observer-permissions.ts";
-import { checkOperatorPermission } from "./operator-permissions.ts";
-import { checkNamedInReach, checkRowsInReach, findLimitedReach } from "./operator-reach.ts";
+import { listEffects } from "./access/effect-table.ts";
+import { checkNoEscalation } from "./access/escalation.ts";
+import { checkObserverAuthority } from "./boxes/observer-permissions.ts";
+import { checkOperatorPermission } from "./access/operator-permissions.ts";
+import { checkNamedInReach, checkRowsInReach, findLimitedReach } from "./access/operator-reach.ts";
 import {
   type EarlierRows,
   fingerprintOf,
   isRecordedAsExecuted,
   rebuildOutcome,
 } from "./repeated-commands.ts";
-import { recordCredentialSetters } from "./credential-setters.ts";
-import { endUnfitSlips } from "./slips.ts";
+import { recordCredentialSetters } from "./access/credential-setters.ts";
+import { endUnfitSlips } from "./people/slips.ts";
 
 /**
  * Returns a command's outcome and leaves the command's writes in the view. If the command is refused, the

@@ -2,8 +2,8 @@
 // answer is rebuilt from the command's ledger rows, without executing the command again.
 import { defined } from "../../domain/defined.ts";
 import { type CommandId, executedCommandId, type UserId } from "../../domain/ids.ts";
-import { isMoneyRow, type MoneyRow, type Row } from "../../domain/ledger.ts";
-import { type Money, money } from "../../domain/money.ts";
+import { isMoneyRow, type MoneyRow, type Row } from "../../domain/money/ledger.ts";
+import { type Money, money } from "../../domain/money/money.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 
 /**

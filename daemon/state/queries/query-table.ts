@@ -1,8 +1,8 @@
 // The type of an entry in a query table. Each file of this folder declares the types of its queries in one
 // interface, and their handlers in one table. `query-list.ts` lists all the tables.
-import type { Scanner } from "../../domain/scan.ts";
+import type { Scanner } from "../../domain/jobs/scan.ts";
 import type { BoxId, PrinterName, TerminalName, UserId } from "../../domain/ids.ts";
-import type { Permission, Reach } from "../../domain/role-permissions.ts";
+import type { Permission, Reach } from "../../domain/access/role-permissions.ts";
 import type { StateReader } from "../reader.ts";
 
 /** An interface that maps each query name to the query's input and its answer. */

@@ -3,12 +3,12 @@
 // transactions straight to the boxes' etcd. Both timings end when every box has copied the transactions.
 import type { DecidedOutcome, StateStore, Transaction } from "../../../cluster/index.ts";
 import type { Health } from "../../../daemon/boxes/health-polling.ts";
-import { packFacts, plainTicket } from "../../../daemon/domain/document.ts";
+import { packFacts, plainTicket } from "../../../daemon/domain/jobs/document.ts";
 import type { BoxId, JobId, PrinterName, QueueName, UserId } from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/job.ts";
-import type { Evidence } from "../../../daemon/domain/page-count-evidence.ts";
+import type { Job } from "../../../daemon/domain/jobs/job.ts";
+import type { Evidence } from "../../../daemon/domain/jobs/page-count-evidence.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import type { ReservationAnswer } from "../../../daemon/domain/reservation.ts";
+import type { ReservationAnswer } from "../../../daemon/domain/jobs/reservation.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import type { Command, Outcome } from "../../../daemon/state/commands.ts";
 import { startEtcds } from "../../fakes/etcd.ts";

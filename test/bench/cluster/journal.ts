@@ -3,7 +3,7 @@
 // cluster's accounts.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { money } from "../../../daemon/domain/money.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import type { Boxes } from "../../e2e/boxes.ts";
 import { type Figure, figureAtMost } from "../figure.ts";

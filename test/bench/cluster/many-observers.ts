@@ -2,7 +2,7 @@
 // list of join tokens. The observers are simulated in this process, each with its own certificate, listener
 // and connection; their disk and start-up time are not measured.
 import { type Feed, peerFeed, RequestRejected, type Token } from "../../../cluster/index.ts";
-import { money } from "../../../daemon/domain/money.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { type Boxes, until } from "../../e2e/boxes.ts";
 import { type Figure, figureAtMost, median, quantile } from "../figure.ts";

@@ -7,7 +7,7 @@ import { EtcdCredentials } from "../../../cluster/etcd-credentials.ts";
 import { openEtcdStore } from "../../../cluster/etcd-store.ts";
 import { openEmbeddedStore, type StateStore } from "../../../cluster/index.ts";
 import { readIdentity } from "../../../daemon/boxes/identity-files.ts";
-import { money } from "../../../daemon/domain/money.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { furnishBox } from "../../e2e/box-process.ts";
 import { type Boxes, type BoxPlan, startBoxes, until } from "../../e2e/boxes.ts";

@@ -1,10 +1,10 @@
 // Furnishes a university through the API, step by step. The history is written into the stopped box.
 import { join } from "node:path";
 import { openEmbeddedStore } from "../../../cluster/index.ts";
-import type { Account } from "../../../daemon/domain/account.ts";
+import type { Account } from "../../../daemon/domain/money/account.ts";
 import { type UserId, userAccount } from "../../../daemon/domain/ids.ts";
 import { dayMs } from "../../../daemon/domain/time-units.ts";
-import { maxVouchersPerBatch } from "../../../daemon/domain/voucher.ts";
+import { maxVouchersPerBatch } from "../../../daemon/domain/money/voucher.ts";
 import { dateOf, systemClock } from "../../../daemon/runtime/clock.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { printJob, type TestBox, until } from "../../e2e/box-process.ts";

@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { findAccountMismatch } from "../../../daemon/books/balance-check.ts";
-import { type Account, openAccount, postAmount } from "../../../daemon/domain/account.ts";
+import { type Account, openAccount, postAmount } from "../../../daemon/domain/money/account.ts";
 import { type UserId, userAccount } from "../../../daemon/domain/ids.ts";
-import { isMoneyRow, type Row } from "../../../daemon/domain/ledger.ts";
-import { money } from "../../../daemon/domain/money.ts";
+import { isMoneyRow, type Row } from "../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 import { Ledger } from "./ledger.ts";
 
 const ann = userAccount("ann" as UserId);

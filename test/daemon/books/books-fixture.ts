@@ -9,8 +9,8 @@ import {
 import { BoxAccounting } from "../../../daemon/accounting.ts";
 import { anonymizeActionId, type Books, openBooks } from "../../../daemon/books/index.ts";
 import type { BoxId, CommandId, UserId } from "../../../daemon/domain/ids.ts";
-import type { Actor } from "../../../daemon/domain/ledger.ts";
-import { money } from "../../../daemon/domain/money.ts";
+import type { Actor } from "../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { newSalt, systemRandom } from "../../../daemon/runtime/random.ts";
 import type { Command, Outcome } from "../../../daemon/state/commands.ts";

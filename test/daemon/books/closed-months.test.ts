@@ -4,8 +4,8 @@ import { test } from "node:test";
 import { readClosedMonth } from "../../../daemon/books/closed-months.ts";
 import { BooksFile } from "../../../daemon/books/ledger-database.ts";
 import { withoutPersonalFields } from "../../../daemon/books/personal-fields.ts";
-import { type BudgetStatement, divideBudgets } from "../../../daemon/domain/closed-month.ts";
-import type { Row } from "../../../daemon/domain/ledger.ts";
+import { type BudgetStatement, divideBudgets } from "../../../daemon/domain/money/closed-month.ts";
+import type { Row } from "../../../daemon/domain/money/ledger.ts";
 import { refuse } from "../../../daemon/domain/refusal.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import {
@@ -15,8 +15,8 @@ import {
   createBudgetSchool,
   letters,
   theatre,
-} from "../state/budget-fixtures.ts";
-import { beforeUpgrade, print, refund } from "../state/counted-jobs.ts";
+} from "../state/limits/budget-fixtures.ts";
+import { beforeUpgrade, print, refund } from "../state/limits/counted-jobs.ts";
 import { operator } from "../state/school.ts";
 import { mustStore } from "../state/stored-world.ts";
 import type { World } from "../state/world.ts";

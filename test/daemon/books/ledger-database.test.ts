@@ -17,7 +17,7 @@ import {
   type UserId,
   userAccount,
 } from "../../../daemon/domain/ids.ts";
-import type { Row } from "../../../daemon/domain/ledger.ts";
+import type { Row } from "../../../daemon/domain/money/ledger.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import { fc } from "../../runner/properties.ts";
 import { Ledger } from "./ledger.ts";

@@ -7,7 +7,7 @@ import { after, before, describe, test } from "node:test";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { type Books, openBooks } from "../../../daemon/books/index.ts";
-import type { MoneyRow, Row } from "../../../daemon/domain/ledger.ts";
+import type { MoneyRow, Row } from "../../../daemon/domain/money/ledger.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import { fc } from "../../runner/properties.ts";
 import { isSweep } from "../../runner/sweeps.ts";

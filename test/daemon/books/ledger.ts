@@ -11,8 +11,8 @@ import {
   type UserId,
   userAccount,
 } from "../../../daemon/domain/ids.ts";
-import type { Actor, JobRow, MoneyRow, Row } from "../../../daemon/domain/ledger.ts";
-import { money } from "../../../daemon/domain/money.ts";
+import type { Actor, JobRow, MoneyRow, Row } from "../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 
 const cash = "cash" as AccountId;
 const adjustments = "adjustments" as AccountId;

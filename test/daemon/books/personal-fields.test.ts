@@ -16,8 +16,8 @@ import {
 } from "../../../daemon/books/index.ts";
 import { type KeptRow, toHashedForm, withoutPersonalFields } from "../../../daemon/books/personal-fields.ts";
 import type { UserId } from "../../../daemon/domain/ids.ts";
-import type { JobRow, Row } from "../../../daemon/domain/ledger.ts";
-import { defaultRetention } from "../../../daemon/domain/personal-data-retention.ts";
+import type { JobRow, Row } from "../../../daemon/domain/money/ledger.ts";
+import { defaultRetention } from "../../../daemon/domain/people/personal-data-retention.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import { Ledger } from "./ledger.ts";
 

@@ -14,8 +14,8 @@ import {
   computeTransactionsReport,
   toRowRange,
 } from "../../../daemon/books/report-queries.ts";
-import type { Row } from "../../../daemon/domain/ledger.ts";
-import { reportKeys } from "../../../daemon/domain/report.ts";
+import type { Row } from "../../../daemon/domain/money/ledger.ts";
+import { reportKeys } from "../../../daemon/domain/reports/report.ts";
 
 const dayMs = 24 * 60 * 60_000;
 const startTime = Date.UTC(2025, 8, 1);

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { BooksFile } from "../../../daemon/books/ledger-database.ts";
 import { computeReport } from "../../../daemon/books/report-queries.ts";
 import { type CommandId, refundCommandId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import {
   acceptTestJob,

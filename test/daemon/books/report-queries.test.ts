@@ -8,10 +8,10 @@ import { type EndedJobsQuery, findEndedJobs } from "../../../daemon/books/querie
 import { computeReport } from "../../../daemon/books/report-queries.ts";
 import { defined } from "../../../daemon/domain/defined.ts";
 import type { UserId } from "../../../daemon/domain/ids.ts";
-import type { JobRow } from "../../../daemon/domain/ledger.ts";
-import { money } from "../../../daemon/domain/money.ts";
-import { type JobReportName, noSums, type SumsQuery } from "../../../daemon/domain/report.ts";
-import type { Savings } from "../../../daemon/domain/saving.ts";
+import type { JobRow } from "../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
+import { type JobReportName, noSums, type SumsQuery } from "../../../daemon/domain/reports/report.ts";
+import type { Savings } from "../../../daemon/domain/reports/saving.ts";
 import { reportToCsv } from "../../../daemon/features/reports/csv.ts";
 import { generateReportFile } from "../../../daemon/features/reports/files.ts";
 import { jobReportDefinitions } from "../../../daemon/features/reports/job-report-definitions.ts";

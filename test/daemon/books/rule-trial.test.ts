@@ -5,9 +5,9 @@ import { test } from "node:test";
 import { BooksFile } from "../../../daemon/books/ledger-database.ts";
 import { runRuleTrial } from "../../../daemon/books/rule-trial.ts";
 import type { PriceName, PrinterName } from "../../../daemon/domain/ids.ts";
-import type { JobReport, JobRow } from "../../../daemon/domain/ledger.ts";
-import { money } from "../../../daemon/domain/money.ts";
-import type { RuleAction, RuleCondition } from "../../../daemon/domain/print-rule.ts";
+import type { JobReport, JobRow } from "../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
+import type { RuleAction, RuleCondition } from "../../../daemon/domain/limits/print-rule.ts";
 
 const pricesOf = (name: string, mono: number, color: number) => ({
   name: name as PriceName,

@@ -8,7 +8,7 @@ import { after, test } from "node:test";
 import { type Books, openBooks } from "../../../daemon/books/index.ts";
 import { countUnsaltedRows } from "../../../daemon/books/person-rows.ts";
 import { findEndedJobs } from "../../../daemon/books/queries.ts";
-import type { Row } from "../../../daemon/domain/ledger.ts";
+import type { Row } from "../../../daemon/domain/money/ledger.ts";
 import { Ledger } from "./ledger.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-sealed-rows-"));

@@ -23,7 +23,7 @@ import {
 } from "../../../daemon/boxes/certificate-renewal.ts";
 import { readIdentity, writeCaKey, writeIdentity } from "../../../daemon/boxes/identity-files.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
-import type { Actor } from "../../../daemon/domain/ledger.ts";
+import type { Actor } from "../../../daemon/domain/money/ledger.ts";
 import { createLog } from "../../../daemon/runtime/log.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
 import { answerQuery } from "../../../daemon/state/queries.ts";

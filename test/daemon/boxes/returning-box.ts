@@ -12,7 +12,7 @@ import { RefusedBoxes } from "../../../daemon/boxes/refused-boxes.ts";
 import { serveReturns } from "../../../daemon/boxes/return-service.ts";
 import { Standing } from "../../../daemon/boxes/standing.ts";
 import type { ServingParts } from "../../../daemon/boxes/voter-service.ts";
-import type { BoxRecord } from "../../../daemon/domain/box.ts";
+import type { BoxRecord } from "../../../daemon/domain/boxes/box.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
 import { dayMs } from "../../../daemon/domain/time-units.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";

@@ -11,7 +11,7 @@ import { makeCa } from "../../../cluster/index.ts";
 import type { Accounting } from "../../../daemon/accounting.ts";
 import { clusterFiles } from "../../../daemon/boxes/box-role.ts";
 import { maintainRevocationList } from "../../../daemon/boxes/revocation-list.ts";
-import type { BoxRecord } from "../../../daemon/domain/box.ts";
+import type { BoxRecord } from "../../../daemon/domain/boxes/box.ts";
 import { makeDirectory } from "../../../daemon/runtime/files.ts";
 import { tools } from "../../fakes/nodes.ts";
 

@@ -20,7 +20,7 @@ import { readCa, readIdentity, writeCaKey, writeIdentity } from "../../../daemon
 import { createMembershipChanges, type MembershipChanges } from "../../../daemon/boxes/membership-changes.ts";
 import { completeTransition } from "../../../daemon/boxes/role-transition.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
-import type { Actor } from "../../../daemon/domain/ledger.ts";
+import type { Actor } from "../../../daemon/domain/money/ledger.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../daemon/runtime/log.ts";
 import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";

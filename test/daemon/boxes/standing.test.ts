@@ -12,7 +12,7 @@ import {
 import { readRole, writeRole } from "../../../daemon/boxes/box-role.ts";
 import { readIdentity, writeIdentity } from "../../../daemon/boxes/identity-files.ts";
 import { completeTransition } from "../../../daemon/boxes/role-transition.ts";
-import type { ShutOutReason } from "../../../daemon/domain/offline-status.ts";
+import type { ShutOutReason } from "../../../daemon/domain/boxes/offline-status.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
 import { keys } from "../../../daemon/state/keys.ts";

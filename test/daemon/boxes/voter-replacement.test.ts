@@ -5,7 +5,7 @@ import { test } from "node:test";
 import type { Accounting } from "../../../daemon/accounting.ts";
 import type { Health, NeighbourStatus } from "../../../daemon/boxes/health-polling.ts";
 import { createVoterReplacement, lostAfterMs } from "../../../daemon/boxes/voter-replacement.ts";
-import type { BoxRecord, BoxRole } from "../../../daemon/domain/box.ts";
+import type { BoxRecord, BoxRole } from "../../../daemon/domain/boxes/box.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
 import { refuse } from "../../../daemon/domain/refusal.ts";
 import type { Command } from "../../../daemon/state/commands.ts";

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import type { ReservationId } from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/job.ts";
-import type { Evidence } from "../../../daemon/domain/page-count-evidence.ts";
+import type { Job } from "../../../daemon/domain/jobs/job.ts";
+import type { Evidence } from "../../../daemon/domain/jobs/page-count-evidence.ts";
 import { jobLabel } from "../../../daemon/features/jobs/cli/labels.ts";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";

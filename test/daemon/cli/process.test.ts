@@ -8,7 +8,7 @@ import { DatabaseSync } from "node:sqlite";
 import { after, before, test } from "node:test";
 import { openBooks } from "../../../daemon/books/index.ts";
 import type { AccountId, BoxId, RowId, UserId } from "../../../daemon/domain/ids.ts";
-import type { MoneyRow } from "../../../daemon/domain/ledger.ts";
+import type { MoneyRow } from "../../../daemon/domain/money/ledger.ts";
 import { type ServedBox, startTestApi } from "../http/api-fixture.ts";
 import { runQuoin, runQuoinInProcess } from "./quoin.ts";
 

@@ -6,7 +6,7 @@ import { request } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { UserId } from "../../../daemon/domain/ids.ts";
-import type { Role, RoleScope, User } from "../../../daemon/domain/user.ts";
+import type { Role, RoleScope, User } from "../../../daemon/domain/people/user.ts";
 import { type Api, startApi } from "../../../daemon/http/api-listeners.ts";
 import type { Clock } from "../../../daemon/runtime/clock.ts";
 import { type FakeBox, fakeBox } from "../../fakes/api-box.ts";

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { Validator } from "@seriousme/openapi-schema-validator";
 import type { z } from "zod";
 import { contract, type RouteName } from "../../../daemon/contract.ts";
-import type { Row } from "../../../daemon/domain/ledger.ts";
+import type { Row } from "../../../daemon/domain/money/ledger.ts";
 import { buildOpenApiDocument } from "../../../daemon/http/openapi.ts";
 import type { ApiDocument, Method, Operation, Schema } from "../../../daemon/http/openapi-document.ts";
 import type { Route } from "../../../daemon/http/route.ts";

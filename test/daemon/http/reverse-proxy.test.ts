@@ -1,8 +1,8 @@
 // Tests the web server behind a reverse proxy: whose address and scheme count, and what `quoin doctor` notices.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { unknownAddress } from "../../../daemon/domain/network-address.ts";
-import { checkReverseProxies } from "../../../daemon/features/system/findings/machine.ts";
+import { unknownAddress } from "../../../daemon/domain/access/network-address.ts";
+import { checkReverseProxies } from "../../../daemon/features/diagnosis/findings/machine.ts";
 import { isOnSite } from "../../../daemon/http/on-site.ts";
 import { password, requestApi, signInBrowser, startTestApi } from "./api-fixture.ts";
 

@@ -2,7 +2,7 @@
 // source.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Capabilities } from "../../../daemon/domain/printer-capabilities.ts";
+import type { Capabilities } from "../../../daemon/domain/printers/printer-capabilities.ts";
 import { computeQueueState } from "../../../daemon/ipp/server/queue-state.ts";
 import {
   attribute,

@@ -1,9 +1,9 @@
 // The administrator's operations on the in-memory print service. Every call is recorded. An operation is also
 // carried out if it has a visible effect on the print queues.
 import type { QueueName } from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/job.ts";
-import type { Actor } from "../../../daemon/domain/ledger.ts";
-import type { Queue } from "../../../daemon/domain/printing.ts";
+import type { Job } from "../../../daemon/domain/jobs/job.ts";
+import type { Actor } from "../../../daemon/domain/money/ledger.ts";
+import type { Queue } from "../../../daemon/domain/printers/printing.ts";
 import { refuse } from "../../../daemon/domain/refusal.ts";
 import type {
   OperatorService,

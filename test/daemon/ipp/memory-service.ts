@@ -2,15 +2,15 @@
 // documents in plain maps.
 import { Readable } from "node:stream";
 import { defined } from "../../../daemon/domain/defined.ts";
-import type { DocumentFormat } from "../../../daemon/domain/document.ts";
+import type { DocumentFormat } from "../../../daemon/domain/jobs/document.ts";
 import type { BoxId, JobId, PriceName, PrinterName, QueueName, UserId } from "../../../daemon/domain/ids.ts";
-import { isEnded, type Job, type JobState, pickCarriedFields } from "../../../daemon/domain/job.ts";
-import type { Actor } from "../../../daemon/domain/ledger.ts";
-import { findPersonByName } from "../../../daemon/domain/login.ts";
-import type { Capabilities } from "../../../daemon/domain/printer-capabilities.ts";
-import type { Printer, Queue } from "../../../daemon/domain/printing.ts";
+import { isEnded, type Job, type JobState, pickCarriedFields } from "../../../daemon/domain/jobs/job.ts";
+import type { Actor } from "../../../daemon/domain/money/ledger.ts";
+import { findPersonByName } from "../../../daemon/domain/people/login.ts";
+import type { Capabilities } from "../../../daemon/domain/printers/printer-capabilities.ts";
+import type { Printer, Queue } from "../../../daemon/domain/printers/printing.ts";
 import { type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
-import type { User } from "../../../daemon/domain/user.ts";
+import type { User } from "../../../daemon/domain/people/user.ts";
 import type {
   IppSubmission,
   JobChange,

@@ -2,9 +2,9 @@
 // changed, and reported when unsupported.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { plainTicket } from "../../../daemon/domain/document.ts";
-import type { Capabilities } from "../../../daemon/domain/printer-capabilities.ts";
-import type { Queue } from "../../../daemon/domain/printing.ts";
+import { plainTicket } from "../../../daemon/domain/jobs/document.ts";
+import type { Capabilities } from "../../../daemon/domain/printers/printer-capabilities.ts";
+import type { Queue } from "../../../daemon/domain/printers/printing.ts";
 import {
   boolean,
   collection,

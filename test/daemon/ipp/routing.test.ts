@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { request as httpRequest } from "node:http";
 import { test } from "node:test";
 import type { PriceName, PrinterName } from "../../../daemon/domain/ids.ts";
-import type { Capabilities } from "../../../daemon/domain/printer-capabilities.ts";
+import type { Capabilities } from "../../../daemon/domain/printers/printer-capabilities.ts";
 import {
   attribute,
   booleanOf,

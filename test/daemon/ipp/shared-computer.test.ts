@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
-import { type Job, maySenderBe } from "../../../daemon/domain/job.ts";
+import { type Job, maySenderBe } from "../../../daemon/domain/jobs/job.ts";
 import { mayCallerAccessJob } from "../../../daemon/ipp/server/caller-job-access.ts";
 import {
   boolean,

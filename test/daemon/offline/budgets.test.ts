@@ -3,16 +3,16 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { defaultConfig } from "../../../config/index.ts";
-import type { Account } from "../../../daemon/domain/account.ts";
+import type { Account } from "../../../daemon/domain/money/account.ts";
 import type { CommandId, JobId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
-import { type Allowance, outstandingAllowance } from "../../../daemon/domain/offline-allowance.ts";
-import { budgetAccount } from "../../../daemon/domain/purse.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
+import { type Allowance, outstandingAllowance } from "../../../daemon/domain/boxes/offline-allowance.ts";
+import { budgetAccount } from "../../../daemon/domain/limits/purse.ts";
 import { isRefusal, type Refusal } from "../../../daemon/domain/refusal.ts";
 import { offlinePolicy } from "../../../daemon/offline/overdraft-policy.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { refusalSentence } from "../../../daemon/words/refusal-sentence.ts";
-import { letters } from "../state/budget-fixtures.ts";
+import { letters } from "../state/limits/budget-fixtures.ts";
 import { amelie, asAmelie, Cluster, OfflineBox, operator as by } from "./offline-box.ts";
 
 const id = budgetAccount(letters);

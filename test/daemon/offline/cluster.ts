@@ -1,10 +1,10 @@
 // An in-memory command executor for tests of `daemon/offline/`. Each test box has its own replica of the
 // executor's key-value state.
 import { createExecutor, type RevisionChanges } from "../../../cluster/index.ts";
-import { type Account, availableCredit } from "../../../daemon/domain/account.ts";
+import { type Account, availableCredit } from "../../../daemon/domain/money/account.ts";
 import { type BoxId, type CommandId, userAccount } from "../../../daemon/domain/ids.ts";
-import type { Row } from "../../../daemon/domain/ledger.ts";
-import { money } from "../../../daemon/domain/money.ts";
+import type { Row } from "../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Changes, Copy, ProposalAnswer } from "../../../daemon/offline/cluster-interface.ts";
 import type { Command, Outcome } from "../../../daemon/state/commands.ts";

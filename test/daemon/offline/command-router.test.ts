@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommandId, JobId, UserId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { buildDocumentFacts, jobOf } from "../state/school.ts";

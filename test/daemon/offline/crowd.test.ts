@@ -4,8 +4,8 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { JobId, UserId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
-import { type QuotaAccount, quotaAccount } from "../../../daemon/domain/quota.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
+import { type QuotaAccount, quotaAccount } from "../../../daemon/domain/limits/quota.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { hall } from "../state/school.ts";

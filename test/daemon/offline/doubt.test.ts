@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommandId } from "../../../daemon/domain/ids.ts";
-import { isMoneyRow } from "../../../daemon/domain/ledger.ts";
-import { money } from "../../../daemon/domain/money.ts";
+import { isMoneyRow } from "../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 import { amelie, Cluster, creditAccount, OfflineBox, operator } from "./offline-box.ts";
 
 const assertNoBreaches = (cluster: Cluster): void => assert.deepEqual(cluster.breaches(), []);
@@ -82,6 +82,7 @@ test("a journaled payment that the cluster had already booked cannot be spent ag
   await place.heal();
   assert.deepEqual([cluster.account.balance, place.spendable], [500, 500]);
   await place.cut();
+  await place.accept("j2");
   assert.equal(place.spendable, 0);
   assertNoBreaches(cluster);
 });

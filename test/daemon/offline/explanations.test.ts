@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId } from "../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import type { Explanation } from "../../../daemon/domain/release-step.ts";
+import type { Explanation } from "../../../daemon/domain/jobs/release-step.ts";
 import { answerQuery } from "../../../daemon/state/queries.ts";
 import type { StateReader } from "../../../daemon/state/reader.ts";
 import { createRecordReader } from "../../../daemon/state/records.ts";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommandId, UserId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
 import { refusalSentence } from "../../../daemon/words/refusal-sentence.ts";

@@ -2,10 +2,10 @@
 // what it was lent, and a cut costs money only after a yes.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { Account } from "../../../daemon/domain/account.ts";
+import type { Account } from "../../../daemon/domain/money/account.ts";
 import { type JobId, userAccount } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
-import type { BeyondQuota } from "../../../daemon/domain/quota.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
+import type { BeyondQuota } from "../../../daemon/domain/limits/quota.ts";
 import { isRefusal, refuse } from "../../../daemon/domain/refusal.ts";
 import type { Command, Outcome } from "../../../daemon/state/commands.ts";
 import { keys } from "../../../daemon/state/keys.ts";

@@ -3,13 +3,13 @@
 import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { defaultConfig } from "../../../config/index.ts";
-import { type Account, availableCredit } from "../../../daemon/domain/account.ts";
+import { type Account, availableCredit } from "../../../daemon/domain/money/account.ts";
 import type { BoxId, CommandId, JobId, UserId } from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/job.ts";
-import { type Money, money } from "../../../daemon/domain/money.ts";
-import type { Allowance } from "../../../daemon/domain/offline-allowance.ts";
+import type { Job } from "../../../daemon/domain/jobs/job.ts";
+import { type Money, money } from "../../../daemon/domain/money/money.ts";
+import type { Allowance } from "../../../daemon/domain/boxes/offline-allowance.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import type { ReservationAnswer } from "../../../daemon/domain/reservation.ts";
+import type { ReservationAnswer } from "../../../daemon/domain/jobs/reservation.ts";
 import type { Changes, ProposalAnswer } from "../../../daemon/offline/cluster-interface.ts";
 import {
   type Offline,
@@ -20,7 +20,7 @@ import {
 import { Fault } from "../../../daemon/runtime/faults.ts";
 import type { Command, CommandName, Outcome } from "../../../daemon/state/commands.ts";
 import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
-import type { SettlementAnswer } from "../../../daemon/state/decide/settle.ts";
+import type { SettlementAnswer } from "../../../daemon/state/decide/jobs/settle.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { DeadlineError } from "../../runner/deadline.ts";
 import {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId, UserId } from "../../../daemon/domain/ids.ts";
-import type { Rule } from "../../../daemon/domain/print-rule.ts";
+import type { Rule } from "../../../daemon/domain/limits/print-rule.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { hall } from "../state/school.ts";
 import { amelie, asAmelie, Cluster, OfflineBox, operator as by } from "./offline-box.ts";

@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { BoxId, CommandId } from "../../../daemon/domain/ids.ts";
-import { isPosted } from "../../../daemon/domain/ledger.ts";
-import { money } from "../../../daemon/domain/money.ts";
-import { noAmounts, type TillLine, type TillState } from "../../../daemon/domain/till.ts";
+import { isPosted } from "../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
+import { noAmounts, type TillLine, type TillState } from "../../../daemon/domain/money/till.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { desk } from "../state/school.ts";

@@ -2,11 +2,11 @@
 // simulated printer, a simulated document inspector, and a manual clock.
 import assert from "node:assert/strict";
 import type { Accounting } from "../../../daemon/accounting.ts";
-import { type DocumentFacts, plainTicket } from "../../../daemon/domain/document.ts";
+import { type DocumentFacts, plainTicket } from "../../../daemon/domain/jobs/document.ts";
 import type { CommandId, JobId, PrinterName, QueueName, UserId } from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/job.ts";
-import { money } from "../../../daemon/domain/money.ts";
-import type { Evidence } from "../../../daemon/domain/page-count-evidence.ts";
+import type { Job } from "../../../daemon/domain/jobs/job.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
+import type { Evidence } from "../../../daemon/domain/jobs/page-count-evidence.ts";
 import { isRefusal, type Refusal } from "../../../daemon/domain/refusal.ts";
 import { Arrivals } from "../../../daemon/printing/jobs/accepted-jobs.ts";
 import { Releases } from "../../../daemon/printing/jobs/release.ts";

@@ -3,10 +3,10 @@
 // out independently of the code.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { asBooklet, packFacts, plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
+import { asBooklet, packFacts, plainTicket, type Ticket } from "../../../daemon/domain/jobs/document.ts";
 import type { PriceName } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
-import { type PriceProfile, quoteDocument } from "../../../daemon/domain/price.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
+import { type PriceProfile, quoteDocument } from "../../../daemon/domain/jobs/price.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { createInspection } from "../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";

@@ -2,9 +2,9 @@
 // real spool and a manual clock, and simulated slow clients.
 import { readdir } from "node:fs/promises";
 import type { TestContext } from "node:test";
-import { plainTicket } from "../../../daemon/domain/document.ts";
+import { plainTicket } from "../../../daemon/domain/jobs/document.ts";
 import type { BoxId, QueueName, UserId } from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/job.ts";
+import type { Job } from "../../../daemon/domain/jobs/job.ts";
 import { createIntake, type Intake } from "../../../daemon/printing/jobs/intake.ts";
 import type { Submission } from "../../../daemon/printing/jobs/submission.ts";
 import type { Spool, SpoolLimits } from "../../../daemon/printing/spool/spool.ts";

@@ -4,7 +4,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { JobId } from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/job.ts";
+import type { Job } from "../../../daemon/domain/jobs/job.ts";
 import type { LeftoverState } from "../../../daemon/printing/jobs/intake.ts";
 import {
   buildSubmission,

@@ -2,9 +2,9 @@
 // for the pages that the printer counted.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { plainTicket } from "../../../daemon/domain/document.ts";
+import { plainTicket } from "../../../daemon/domain/jobs/document.ts";
 import type { CommandId, JobId, PrinterName, QueueName, UserId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { createDelivery } from "../../../daemon/printing/jobs/delivery.ts";
 import { Releases, type RunningRelease } from "../../../daemon/printing/jobs/release.ts";

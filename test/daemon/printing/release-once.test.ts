@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Accounting } from "../../../daemon/accounting.ts";
-import { plainTicket } from "../../../daemon/domain/document.ts";
+import { plainTicket } from "../../../daemon/domain/jobs/document.ts";
 import type { CommandId, PrinterName, QueueName, UserId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
-import type { Evidence } from "../../../daemon/domain/page-count-evidence.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
+import type { Evidence } from "../../../daemon/domain/jobs/page-count-evidence.ts";
 import { isRefusal, refuse } from "../../../daemon/domain/refusal.ts";
 import { Recovery } from "../../../daemon/printing/jobs/crash-recovery.ts";
 import { type Deliver, Releases } from "../../../daemon/printing/jobs/release.ts";

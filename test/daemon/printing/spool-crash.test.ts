@@ -11,7 +11,7 @@ import { createInterface } from "node:readline";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
 import type { BoxId, JobId } from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/job.ts";
+import type { Job } from "../../../daemon/domain/jobs/job.ts";
 import { createIntake } from "../../../daemon/printing/jobs/intake.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";

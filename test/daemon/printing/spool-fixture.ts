@@ -4,9 +4,9 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
-import { plainTicket } from "../../../daemon/domain/document.ts";
+import { plainTicket } from "../../../daemon/domain/jobs/document.ts";
 import type { BoxId, JobId, QueueName, UserId } from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/job.ts";
+import type { Job } from "../../../daemon/domain/jobs/job.ts";
 import { isRefusal, type Refusal } from "../../../daemon/domain/refusal.ts";
 import {
   Spool,

@@ -1,9 +1,9 @@
 // Child process that keeps submitting jobs and prints each acknowledgement, until the test kills it or breaks
 // its disk. Usage: node submitting-child.ts <spool directory>
 
-import { plainTicket } from "../../../daemon/domain/document.ts";
+import { plainTicket } from "../../../daemon/domain/jobs/document.ts";
 import type { BoxId, QueueName, UserId } from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/job.ts";
+import type { Job } from "../../../daemon/domain/jobs/job.ts";
 import { isRefusal, type Refusal } from "../../../daemon/domain/refusal.ts";
 import { createIntake } from "../../../daemon/printing/jobs/intake.ts";
 import type { Submission } from "../../../daemon/printing/jobs/submission.ts";

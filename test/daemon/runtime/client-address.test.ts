@@ -1,7 +1,7 @@
 // Tests whose address counts for a request, with and without a reverse proxy in front of the box.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { unknownAddress } from "../../../daemon/domain/network-address.ts";
+import { unknownAddress } from "../../../daemon/domain/access/network-address.ts";
 import { clientAddressOf, clientUsesTls } from "../../../daemon/runtime/client-address.ts";
 
 const proxies = ["10.0.0.2", "10.9.0.0/28", "fd00::2"];

@@ -10,7 +10,7 @@ import { type TestContext, test } from "node:test";
 import { getCACertificates, setDefaultCACertificates } from "node:tls";
 import { type Config, defaultConfig } from "../../../config/index.ts";
 import { issueCertificate, makeAuthority } from "../../../daemon/features/network/certificates/authority.ts";
-import { checkMail } from "../../../daemon/features/system/findings/mail.ts";
+import { checkMail } from "../../../daemon/features/diagnosis/findings/mail.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../daemon/runtime/log.ts";
 import { Mailer, maxQueuedMails } from "../../../daemon/runtime/mail/outgoing-mail-queue.ts";

@@ -13,7 +13,7 @@ import type {
   TerminalName,
   UserId,
 } from "../../../daemon/domain/ids.ts";
-import type { SourceRun } from "../../../daemon/domain/user-source.ts";
+import type { SourceRun } from "../../../daemon/domain/people/user-source.ts";
 import type { Command, CommandName } from "../../../daemon/state/commands.ts";
 import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
 import { keys } from "../../../daemon/state/keys.ts";

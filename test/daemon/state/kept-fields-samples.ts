@@ -1,5 +1,5 @@
 // Sample commands for `kept-fields.test.ts`. A new command without one does not compile.
-import { boxOutOfUseMs } from "../../../daemon/domain/box.ts";
+import { boxOutOfUseMs } from "../../../daemon/domain/boxes/box.ts";
 import type {
   CommandId,
   JobId,
@@ -9,10 +9,10 @@ import type {
   SourceName,
   UserId,
 } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
-import type { PrintRoomOrder } from "../../../daemon/domain/print-room-order.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
+import type { PrintRoomOrder } from "../../../daemon/domain/jobs/print-room-order.ts";
 import type { CommandName } from "../../../daemon/state/commands.ts";
-import type { ScimResource } from "../../../daemon/domain/scim.ts";
+import type { ScimResource } from "../../../daemon/domain/people/scim.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import {
   account,

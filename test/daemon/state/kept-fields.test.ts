@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { boxOutOfUseMs } from "../../../daemon/domain/box.ts";
+import { boxOutOfUseMs } from "../../../daemon/domain/boxes/box.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Command, CommandName } from "../../../daemon/state/commands.ts";
 import { decide } from "../../../daemon/state/decide/index.ts";

@@ -2,11 +2,11 @@
 // university.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { mailOrdersPerClaim, mailWays } from "../../../daemon/domain/mail-queue.ts";
+import { mailOrdersPerClaim, mailWays } from "../../../daemon/domain/reports/mail-queue.ts";
 import type { JobId, PrinterName, ScannerName } from "../../../daemon/domain/ids.ts";
-import { maxQueuePrinters } from "../../../daemon/domain/printing.ts";
+import { maxQueuePrinters } from "../../../daemon/domain/printers/printing.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import { maxScanners, noScanning } from "../../../daemon/domain/scan.ts";
+import { maxScanners, noScanning } from "../../../daemon/domain/jobs/scan.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { answerQuery } from "../../../daemon/state/queries.ts";

@@ -1,6 +1,6 @@
 // A small school for tests: a printer, a queue, prices, and the user Amélie with five euros.
 import { defined } from "../../../daemon/domain/defined.ts";
-import { type DocumentFacts, packFacts, plainTicket } from "../../../daemon/domain/document.ts";
+import { type DocumentFacts, packFacts, plainTicket } from "../../../daemon/domain/jobs/document.ts";
 import type {
   CommandId,
   JobId,
@@ -11,10 +11,10 @@ import type {
   TillName,
   UserId,
 } from "../../../daemon/domain/ids.ts";
-import type { IdentityStrength, Job } from "../../../daemon/domain/job.ts";
-import { type Money, money } from "../../../daemon/domain/money.ts";
-import type { Evidence } from "../../../daemon/domain/page-count-evidence.ts";
-import type { QueueMode } from "../../../daemon/domain/printing.ts";
+import type { IdentityStrength, Job } from "../../../daemon/domain/jobs/job.ts";
+import { type Money, money } from "../../../daemon/domain/money/money.ts";
+import type { Evidence } from "../../../daemon/domain/jobs/page-count-evidence.ts";
+import type { QueueMode } from "../../../daemon/domain/printers/printing.ts";
 import { box, World } from "./world.ts";
 
 export const operator = { kind: "operator", name: "cli" } as const;

@@ -1,6 +1,6 @@
 // Runs commands on a `World` as a box does: through JSON, and within the limits of the store.
 import assert from "node:assert/strict";
-import type { MailOrder } from "../../../daemon/domain/mail-queue.ts";
+import type { MailOrder } from "../../../daemon/domain/reports/mail-queue.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Command, Outcome } from "../../../daemon/state/commands.ts";
 import { type DecisionOnKeys, decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";

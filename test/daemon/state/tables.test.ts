@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { storeLimits } from "../../../cluster/index.ts";
-import { judgeRight, type Rights } from "../../../daemon/domain/access-right.ts";
+import { judgeRight, type Rights } from "../../../daemon/domain/limits/access-right.ts";
 import type { JobId, PrinterName } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
-import type { Rule } from "../../../daemon/domain/print-rule.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
+import type { Rule } from "../../../daemon/domain/limits/print-rule.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
 import { transactionLimits } from "../../../daemon/state/decide/store-limits.ts";

@@ -2,7 +2,7 @@
 // `decide`, the function that decides the outcome of each command.
 import { defined } from "../../../daemon/domain/defined.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
-import type { Row } from "../../../daemon/domain/ledger.ts";
+import type { Row } from "../../../daemon/domain/money/ledger.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Command, CommandName, Outcome } from "../../../daemon/state/commands.ts";
 import { decide } from "../../../daemon/state/decide/index.ts";

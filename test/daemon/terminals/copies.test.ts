@@ -1,7 +1,7 @@
 // Tests that a terminal asks for the activity to charge before it enables its copier.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../../daemon/domain/money.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 import { formatKeysLine } from "../../../daemon/terminals/keys-line.ts";
 import { buildScreen } from "../../../daemon/terminals/session-screen.ts";
 import { readingMs } from "../../../daemon/terminals/states-and-timeouts.ts";

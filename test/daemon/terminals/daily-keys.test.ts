@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 import { type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
-import type { Message } from "../../../daemon/domain/user-notification.ts";
+import type { Message } from "../../../daemon/domain/reports/user-notification.ts";
 import type { Person, PricedOffer } from "../../../daemon/terminals/job-selection.ts";
 import { buildScreen } from "../../../daemon/terminals/session-screen.ts";
 import {

@@ -1,10 +1,10 @@
 // Samples of every terminal screen with the longest texts, for tests of the code that renders screens.
-import { layouts } from "../../../daemon/domain/document.ts";
-import { finishings } from "../../../daemon/domain/finishings.ts";
+import { layouts } from "../../../daemon/domain/jobs/document.ts";
+import { finishings } from "../../../daemon/domain/jobs/finishings.ts";
 import type { JobId, PrinterName, QueueName, TerminalName } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 import { type RefusalCode, refuse } from "../../../daemon/domain/refusal.ts";
-import { noticeEvents } from "../../../daemon/domain/user-notification.ts";
+import { noticeEvents } from "../../../daemon/domain/reports/user-notification.ts";
 import type { EndedView, Header, RowView, Screen } from "../../../daemon/terminals/screen.ts";
 import type { Problem } from "../../../daemon/terminals/states-and-timeouts.ts";
 import { en } from "../../../daemon/words/en.ts";

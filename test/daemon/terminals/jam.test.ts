@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 import { buildScreen } from "../../../daemon/terminals/session-screen.ts";
 import { press, startSessionWithCard } from "./terminal-simulation.ts";
 

@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PrinterName } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 import { createTerminal } from "../../../daemon/terminals/terminal.ts";
 import { MemoryService } from "./memory-service.ts";
-import { neverCutOff } from "../../../daemon/domain/offline-status.ts";
+import { neverCutOff } from "../../../daemon/domain/boxes/offline-status.ts";
 import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { terminalName } from "./service-entries.ts";

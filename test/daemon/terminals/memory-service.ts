@@ -8,9 +8,9 @@ import {
   postAmount,
   reserve,
   spendableCredit,
-} from "../../../daemon/domain/account.ts";
+} from "../../../daemon/domain/money/account.ts";
 import { defined } from "../../../daemon/domain/defined.ts";
-import type { PackedFacts, Ticket } from "../../../daemon/domain/document.ts";
+import type { PackedFacts, Ticket } from "../../../daemon/domain/jobs/document.ts";
 import {
   type JobId,
   type PriceName,
@@ -19,26 +19,29 @@ import {
   type UserId,
   userAccount,
 } from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/job.ts";
-import type { Actor } from "../../../daemon/domain/ledger.ts";
-import { type Money, money } from "../../../daemon/domain/money.ts";
+import type { Job } from "../../../daemon/domain/jobs/job.ts";
+import type { Actor } from "../../../daemon/domain/money/ledger.ts";
+import { type Money, money } from "../../../daemon/domain/money/money.ts";
 import {
   type PriceProfile,
   type Quote,
   quoteDocument,
   quoteFirstImpressions,
-} from "../../../daemon/domain/price.ts";
-import { listMissingOptions } from "../../../daemon/domain/print-options.ts";
-import { type Capabilities, listOfferedFinishings } from "../../../daemon/domain/printer-capabilities.ts";
+} from "../../../daemon/domain/jobs/price.ts";
+import { listMissingOptions } from "../../../daemon/domain/jobs/print-options.ts";
+import {
+  type Capabilities,
+  listOfferedFinishings,
+} from "../../../daemon/domain/printers/printer-capabilities.ts";
 import { isRefusal, type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
-import { listOmittedOptions } from "../../../daemon/domain/ticket-adaptation.ts";
-import type { User } from "../../../daemon/domain/user.ts";
-import type { Message } from "../../../daemon/domain/user-notification.ts";
-import type { Offer } from "../../../daemon/domain/offer.ts";
+import { listOmittedOptions } from "../../../daemon/domain/jobs/ticket-adaptation.ts";
+import type { User } from "../../../daemon/domain/people/user.ts";
+import type { Message } from "../../../daemon/domain/reports/user-notification.ts";
+import type { Offer } from "../../../daemon/domain/limits/offer.ts";
 import type { ReleaseRequest } from "../../../daemon/printing/jobs/release.ts";
 import type { Progress } from "../../../daemon/printing/printers/drivers/driver-interface.ts";
-import type { SettlementAnswer } from "../../../daemon/state/decide/settle.ts";
-import type { CreditView } from "../../../daemon/state/queries/credit.ts";
+import type { SettlementAnswer } from "../../../daemon/state/decide/jobs/settle.ts";
+import type { CreditView } from "../../../daemon/state/queries/money/credit.ts";
 import type { OtherPrinter, PrinterOutlook } from "../../../daemon/terminals/job-selection.ts";
 import type { ActivityOwner } from "../../../daemon/terminals/activity-search.ts";
 import type { TerminalService } from "../../../daemon/terminals/terminal-service-interface.ts";

@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { beforeEach, test } from "node:test";
 import type { PrinterName, UserId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
-import { neverCutOff } from "../../../daemon/domain/offline-status.ts";
-import type { Message } from "../../../daemon/domain/user-notification.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
+import { neverCutOff } from "../../../daemon/domain/boxes/offline-status.ts";
+import type { Message } from "../../../daemon/domain/reports/user-notification.ts";
 import { countdownMs, inactivityMs, messageReadMs } from "../../../daemon/terminals/states-and-timeouts.ts";
 import { createTerminal, type TerminalHandle, toTerminalKey } from "../../../daemon/terminals/terminal.ts";
 import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";

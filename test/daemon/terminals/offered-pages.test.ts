@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PrinterName } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
-import type { Offer } from "../../../daemon/domain/offer.ts";
-import { neverCutOff } from "../../../daemon/domain/offline-status.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
+import type { Offer } from "../../../daemon/domain/limits/offer.ts";
+import { neverCutOff } from "../../../daemon/domain/boxes/offline-status.ts";
 import { refuse } from "../../../daemon/domain/refusal.ts";
 import { createTerminal, toTerminalKey } from "../../../daemon/terminals/terminal.ts";
 import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";

@@ -4,9 +4,9 @@
 import assert from "node:assert/strict";
 import { beforeEach, test } from "node:test";
 import type { PrinterName } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
-import { neverCutOff } from "../../../daemon/domain/offline-status.ts";
-import type { Capabilities } from "../../../daemon/domain/printer-capabilities.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
+import { neverCutOff } from "../../../daemon/domain/boxes/offline-status.ts";
+import type { Capabilities } from "../../../daemon/domain/printers/printer-capabilities.ts";
 import type { ScreenOf } from "../../../daemon/terminals/screen.ts";
 import {
   createTerminal,

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PrinterName, UserId } from "../../../daemon/domain/ids.ts";
-import { type Money, money } from "../../../daemon/domain/money.ts";
-import { neverCutOff } from "../../../daemon/domain/offline-status.ts";
+import { type Money, money } from "../../../daemon/domain/money/money.ts";
+import { neverCutOff } from "../../../daemon/domain/boxes/offline-status.ts";
 import { type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
 import { createTerminal, toTerminalKey } from "../../../daemon/terminals/terminal.ts";
 import type { TerminalService } from "../../../daemon/terminals/terminal-service-interface.ts";

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { defined } from "../../../daemon/domain/defined.ts";
 import type { PrinterName } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 import type { EndedView, Screen } from "../../../daemon/terminals/screen.ts";
 import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";
 import { drawTwoLinePages } from "../../../daemon/terminals/two-line-display.ts";

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TerminalName } from "../../../daemon/domain/ids.ts";
-import { neverCutOff } from "../../../daemon/domain/offline-status.ts";
+import { neverCutOff } from "../../../daemon/domain/boxes/offline-status.ts";
 import { passwordEntryMs } from "../../../daemon/terminals/states-and-timeouts.ts";
 import { createTerminal } from "../../../daemon/terminals/terminal.ts";
 import { ManualClock } from "../../fakes/clock.ts";

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PrinterName } from "../../../daemon/domain/ids.ts";
-import type { RestOrigin } from "../../../daemon/domain/job.ts";
-import { money } from "../../../daemon/domain/money.ts";
+import type { RestOrigin } from "../../../daemon/domain/jobs/job.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 import { newUserSession, offerOf, type Row } from "../../../daemon/terminals/job-selection.ts";
 import { listAutomaticRows } from "../../../daemon/terminals/printing-transitions.ts";
 import { buildScreen } from "../../../daemon/terminals/session-screen.ts";

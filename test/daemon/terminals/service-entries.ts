@@ -1,11 +1,11 @@
 // Types and builders for the users, printers and jobs of the in-memory terminal service.
 import { defined } from "../../../daemon/domain/defined.ts";
-import { type PackedFacts, plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
+import { type PackedFacts, plainTicket, type Ticket } from "../../../daemon/domain/jobs/document.ts";
 import type { BoxId, JobId, QueueName, TerminalName, UserId } from "../../../daemon/domain/ids.ts";
-import type { IdentityStrength, Job } from "../../../daemon/domain/job.ts";
-import type { Money } from "../../../daemon/domain/money.ts";
-import type { Quote } from "../../../daemon/domain/price.ts";
-import type { ReleaseMode } from "../../../daemon/domain/user.ts";
+import type { IdentityStrength, Job } from "../../../daemon/domain/jobs/job.ts";
+import type { Money } from "../../../daemon/domain/money/money.ts";
+import type { Quote } from "../../../daemon/domain/jobs/price.ts";
+import type { ReleaseMode } from "../../../daemon/domain/people/user.ts";
 import type { ReleaseRequest } from "../../../daemon/printing/jobs/release.ts";
 import type { Progress } from "../../../daemon/printing/printers/drivers/driver-interface.ts";
 

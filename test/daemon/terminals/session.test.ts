@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { QueueName, ReservationId, UserId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 import { isRefusal, refuse } from "../../../daemon/domain/refusal.ts";
 import type { Person } from "../../../daemon/terminals/job-selection.ts";
 import { buildScreen } from "../../../daemon/terminals/session-screen.ts";

@@ -1,8 +1,8 @@
 // Simulates one terminal and its users, and checks every session invariant after each step.
 import assert from "node:assert/strict";
 import type { JobId, PrinterName, TerminalName } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
-import type { Quote } from "../../../daemon/domain/price.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
+import type { Quote } from "../../../daemon/domain/jobs/price.ts";
 import { refuse } from "../../../daemon/domain/refusal.ts";
 import type { OtherPrinter, Person, PricedOffer } from "../../../daemon/terminals/job-selection.ts";
 import type { Screen } from "../../../daemon/terminals/screen.ts";

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { beforeEach, test } from "node:test";
 import type { PrinterName } from "../../../daemon/domain/ids.ts";
-import { parseMoney } from "../../../daemon/domain/money.ts";
-import { neverCutOff } from "../../../daemon/domain/offline-status.ts";
+import { parseMoney } from "../../../daemon/domain/money/money.ts";
+import { neverCutOff } from "../../../daemon/domain/boxes/offline-status.ts";
 import { refuse } from "../../../daemon/domain/refusal.ts";
 import { Fault } from "../../../daemon/runtime/faults.ts";
 import { inactivityMs } from "../../../daemon/terminals/states-and-timeouts.ts";

@@ -2,7 +2,7 @@
 // and titles may be truncated.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../../daemon/domain/money.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 import {
   cellWidth,
   sanitizeText,

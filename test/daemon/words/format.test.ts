@@ -1,7 +1,7 @@
 // Tests formatting money, dates and counts for the reader's locale.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money, parseMoney, showMoney } from "../../../daemon/domain/money.ts";
+import { money, parseMoney, showMoney } from "../../../daemon/domain/money/money.ts";
 import {
   formatAmount,
   formatCount,

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { test } from "node:test";
-import { money } from "../../../daemon/domain/money.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 import { type RefusalCode, refuse } from "../../../daemon/domain/refusal.ts";
 import { en, type Key } from "../../../daemon/words/en.ts";
 import { faultHttpStatus, faultIppStatus, faultSentence, faults } from "../../../daemon/words/faults.ts";

@@ -7,7 +7,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import type { JobRow } from "../../../daemon/domain/ledger.ts";
+import type { JobRow } from "../../../daemon/domain/money/ledger.ts";
 import { generateFixtures } from "../../fixtures/make.ts";
 import { needs, toolPath } from "../../setup/tools.ts";
 import { newDirectory, removeDirectory } from "../box-process.ts";

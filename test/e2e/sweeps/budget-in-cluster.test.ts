@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { nextMonth } from "../../../daemon/domain/closed-month.ts";
+import { nextMonth } from "../../../daemon/domain/money/closed-month.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { beginningOf, dayAt } from "../../../daemon/runtime/days.ts";
 import { pagesPdf } from "../../fixtures/pdf-documents.ts";

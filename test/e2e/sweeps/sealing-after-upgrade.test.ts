@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
 import { CertificateFiles } from "../../../daemon/features/network/index.ts";
-import { readOwnSettings } from "../../../daemon/settings-file.ts";
+import { readOwnSettings } from "../../../daemon/settings/settings-file.ts";
 import { checkOutLastRelease, needsLastRelease } from "../../released/release-checkout.ts";
 import { needs } from "../../setup/tools.ts";
 import { type BoxProcess, newDirectory, removeDirectory, until } from "../box-process.ts";

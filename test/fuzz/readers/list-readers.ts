@@ -1,6 +1,6 @@
 // The readers of lists and logs, with their samples and costly shapes.
 import { splitBackupLines } from "../../../daemon/features/backup/backup-file.ts";
-import { parseUserList } from "../../../daemon/features/directories/import/columns.ts";
+import { parseUserList } from "../../../daemon/features/lists/columns.ts";
 import { readPrintLog } from "../../../daemon/features/print-servers/print-log-parser.ts";
 import { inSlices } from "../../../daemon/runtime/event-loop.ts";
 import {

@@ -24,13 +24,13 @@ export const nextVersionChanges: readonly Replacement[] = [
     `ownFeatureLevel = ${next.level};`,
   ],
   [
-    "daemon/state/decide/printers.ts",
+    "daemon/state/decide/printers/printers.ts",
     "export interface PrinterCommands {",
     `export interface PrinterCommands {
   "place-printer": { input: { printer: PrinterName; place: string }; answer: { done: true } };`,
   ],
   [
-    "daemon/state/decide/printers.ts",
+    "daemon/state/decide/printers/printers.ts",
     "CommandTable<PrinterCommands> = {",
     `CommandTable<PrinterCommands> = {
   "place-printer": {

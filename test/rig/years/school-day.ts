@@ -1,6 +1,6 @@
 // What happens at the school on its working days.
 import { dayMs } from "../../../daemon/domain/time-units.ts";
-import { maxRecentReceipts } from "../../../daemon/domain/till.ts";
+import { maxRecentReceipts } from "../../../daemon/domain/money/till.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { Caller } from "../../bench/university/caller.ts";
 import { printJob } from "../../e2e/box-process.ts";

@@ -1,7 +1,7 @@
 // Lets three real boxes live many school years. They begin with the code of the last release and are upgraded
 // in the first year; one of them is replaced in the second. The run ends with the audit of the money.
 import { join } from "node:path";
-import { defaultRetention } from "../../../daemon/domain/personal-data-retention.ts";
+import { defaultRetention } from "../../../daemon/domain/people/personal-data-retention.ts";
 import { dayMs, hourMs } from "../../../daemon/domain/time-units.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";

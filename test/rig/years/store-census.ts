@@ -4,8 +4,8 @@ import { copyFile } from "node:fs/promises";
 import { join } from "node:path";
 import { openLmdb } from "../../../cluster/lmdb-file.ts";
 import { decodeEntry, entryName } from "../../../cluster/records.ts";
-import type { BoxRecord } from "../../../daemon/domain/box.ts";
-import { maxSerials } from "../../../daemon/state/decide/box-certificates.ts";
+import type { BoxRecord } from "../../../daemon/domain/boxes/box.ts";
+import { maxSerials } from "../../../daemon/state/decide/boxes/box-certificates.ts";
 import { newDirectory, removeDirectory } from "../../e2e/box-process.ts";
 
 export type Census = ReadonlyMap<string, { readonly keys: number; readonly bytes: number }>;

@@ -1,9 +1,9 @@
 // Planted bugs, each of which disables one safeguard of the product. The simulation must find every one.
 
 import type { AccountId } from "../../../daemon/domain/ids.ts";
-import { type Money, money } from "../../../daemon/domain/money.ts";
+import { type Money, money } from "../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import type { Allowance } from "../../../daemon/domain/offline-allowance.ts";
+import type { Allowance } from "../../../daemon/domain/boxes/offline-allowance.ts";
 import type { Online } from "../../../daemon/offline/cluster-interface.ts";
 import { Holdings } from "../../../daemon/offline/holdings.ts";
 import type { JournalFiles } from "../../../daemon/offline/journal-files.ts";

@@ -1,9 +1,9 @@
 // Builds jobs with given sides for the multi-box simulation.
 import { defined } from "../../../daemon/domain/defined.ts";
-import { packFacts, plainTicket } from "../../../daemon/domain/document.ts";
+import { packFacts, plainTicket } from "../../../daemon/domain/jobs/document.ts";
 import type { BoxId, JobId, UserId } from "../../../daemon/domain/ids.ts";
-import type { Job } from "../../../daemon/domain/job.ts";
-import type { Purse } from "../../../daemon/domain/purse.ts";
+import type { Job } from "../../../daemon/domain/jobs/job.ts";
+import type { Purse } from "../../../daemon/domain/limits/purse.ts";
 import { pages } from "./wallets.ts";
 
 export interface JobOptions {

@@ -2,10 +2,10 @@
 // crash, messages are lost, delayed and duplicated, and sometimes a disk is copied. Then everything heals,
 // and every cent and sheet must be accounted for.
 import type { BoxId, CommandId, UserId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 import type { Command, Outcome } from "../../../daemon/state/commands.ts";
 import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
-import type { Purse } from "../../../daemon/domain/purse.ts";
+import type { Purse } from "../../../daemon/domain/limits/purse.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { SimTime } from "../clock.ts";
 import { sum } from "../money/audit/observations.ts";

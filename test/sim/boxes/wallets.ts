@@ -1,6 +1,6 @@
 // The auditor of the multi-box simulation. It keeps its own records of the payments and the printed paper at
 // all boxes, and checks the invariants of the cluster's state.
-import { type Account, availableCredit } from "../../../daemon/domain/account.ts";
+import { type Account, availableCredit } from "../../../daemon/domain/money/account.ts";
 import {
   type CommandId,
   type PriceName,
@@ -10,8 +10,8 @@ import {
   type UserId,
   userAccount,
 } from "../../../daemon/domain/ids.ts";
-import { isMoneyRow, type Row } from "../../../daemon/domain/ledger.ts";
-import type { QuotaOwner } from "../../../daemon/domain/quota.ts";
+import { isMoneyRow, type Row } from "../../../daemon/domain/money/ledger.ts";
+import type { QuotaOwner } from "../../../daemon/domain/limits/quota.ts";
 import { findViolations } from "../../../daemon/state/invariants.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { recordsUnder } from "../auditor.ts";

@@ -2,9 +2,9 @@
 import type { RevisionChanges } from "../../../cluster/index.ts";
 import { readClosedMonth } from "../../../daemon/books/closed-months.ts";
 import { BooksFile } from "../../../daemon/books/ledger-database.ts";
-import type { ClosedMonth } from "../../../daemon/domain/closed-month.ts";
+import type { ClosedMonth } from "../../../daemon/domain/money/closed-month.ts";
 import type { CommandId } from "../../../daemon/domain/ids.ts";
-import type { MoneyRow, Row } from "../../../daemon/domain/ledger.ts";
+import type { MoneyRow, Row } from "../../../daemon/domain/money/ledger.ts";
 import type { RecordParts } from "../../../daemon/features/payments/payment-records.ts";
 import type { EarlierRows } from "../../../daemon/state/decide/repeated-commands.ts";
 import type { DecideAll } from "../boxes/cluster.ts";

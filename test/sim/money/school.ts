@@ -8,8 +8,8 @@ import type {
   TillName,
   UserId,
 } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
-import type { BudgetOwner, Purse } from "../../../daemon/domain/purse.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
+import type { BudgetOwner, Purse } from "../../../daemon/domain/limits/purse.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
 import { hall, pages } from "../boxes/wallets.ts";
 import type { Chance } from "../random.ts";

@@ -3,7 +3,7 @@
 import type { RevisionChanges } from "../../../cluster/index.ts";
 import { BoxAccounting } from "../../../daemon/accounting.ts";
 import type { BoxId, CommandId } from "../../../daemon/domain/ids.ts";
-import type { Actor } from "../../../daemon/domain/ledger.ts";
+import type { Actor } from "../../../daemon/domain/money/ledger.ts";
 import type { Clock } from "../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import type { Command, CommandName, Outcome } from "../../../daemon/state/commands.ts";

@@ -1,6 +1,6 @@
 // Runs the boxes' periodic background work, once at the start and once at the end of each simulated day.
-import { isPeriodOver } from "../../../daemon/domain/till-bookkeeping.ts";
-import { trimStore } from "../../../daemon/expired-record-cleanup.ts";
+import { isPeriodOver } from "../../../daemon/domain/money/till-bookkeeping.ts";
+import { trimStore } from "../../../daemon/upkeep/expired-record-cleanup.ts";
 import { closeEndedUsersOnce } from "../../../daemon/features/people/account-closing.ts";
 import { boxActor } from "./actions/action.ts";
 import type { SiteBox } from "./box.ts";

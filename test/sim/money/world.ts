@@ -1,5 +1,5 @@
 // The parts of a simulated site that its boxes and its provider share.
-import type { Actor } from "../../../daemon/domain/ledger.ts";
+import type { Actor } from "../../../daemon/domain/money/ledger.ts";
 import type { DecideAll, SimCluster } from "../boxes/cluster.ts";
 import type { SimTime } from "../clock.ts";
 import type { Chance } from "../random.ts";

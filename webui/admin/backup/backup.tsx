@@ -12,7 +12,7 @@ import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
-import { aboutQuery } from "../system/queries.ts";
+import { aboutQuery } from "../diagnosis/queries.ts";
 import { NightlyBackup } from "./nightly-backup.tsx";
 import { RestoreSection } from "./restore.tsx";
 

@@ -23,7 +23,7 @@ import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { useRestarting } from "../parts/restart.tsx";
 import { Section } from "../parts/section.tsx";
-import { aboutQuery } from "../system/queries.ts";
+import { aboutQuery } from "../diagnosis/queries.ts";
 import { BackupPreview } from "./restore-preview.tsx";
 
 export function RestoreSection() {

@@ -1,10 +1,8 @@
-// Console pages for starting a school year and for user sources: the directories and list files from which
-// users are synced.
+// Console pages for user sources: the directories and list files from which users are synced.
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 import { sourceUrl } from "../parts/urls.ts";
 
-const SchoolYearPage = lazySection(() => import("./school-year.tsx").then((file) => file.SchoolYearPage));
 const SourcesPage = lazySection(() => import("./sources.tsx").then((file) => file.SourcesPage));
 
 export const directoryPages: readonly ConsolePage[] = [
@@ -24,14 +22,5 @@ export const directoryPages: readonly ConsolePage[] = [
       },
     ],
     Page: SourcesPage,
-  },
-  {
-    at: "/admin/school-year",
-    title: "admin.page.school-year",
-    label: "admin.page.school-year",
-    permissions: ["settings.change"],
-    help: "directories#school-year",
-    fixes: [],
-    Page: SchoolYearPage,
   },
 ];

@@ -16,7 +16,7 @@ import { CreditOriginInput, listedCreditOrigins } from "../parts/credit-origin.t
 import { TitledNameInput, titleToStore } from "../parts/name-input.tsx";
 import { RemoveButton } from "../parts/remove.tsx";
 import { GroupInput } from "../parts/unit-input.tsx";
-import { ModelListLink, peopleFileTypes } from "./list-reading.tsx";
+import { ModelListLink, peopleFileTypes } from "../lists/list-reading.tsx";
 import { CloudFields, newCloud } from "./source-cloud.tsx";
 import { type Directory, DirectoryFields, newDirectory } from "./source-directory.tsx";
 import { DomainsField, PauseSwitch, TitleField } from "./source-fields.tsx";

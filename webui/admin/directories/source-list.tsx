@@ -7,9 +7,9 @@ import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { RefusedRows } from "../parts/list-preview.tsx";
 import { uploadList } from "../parts/list-upload.tsx";
-import { ChosenList, useListPreview } from "./chosen-list.tsx";
-import { ListReading, ModelListLink, type ReadingQuery } from "./list-reading.tsx";
-import { ListedPeople } from "./listed-people.tsx";
+import { ChosenList, useListPreview } from "../lists/chosen-list.tsx";
+import { ListReading, ModelListLink, type ReadingQuery } from "../lists/list-reading.tsx";
+import { ListedPeople } from "../lists/listed-people.tsx";
 
 interface Props {
   readonly source: string;

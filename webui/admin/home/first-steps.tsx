@@ -10,8 +10,8 @@ import { useWords } from "../../shared/words.tsx";
 import { Count } from "../parts/marks.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
-import { type StepName, stepUrl } from "../system/first-run/step-props.ts";
-import { firstStepsQuery } from "../system/queries.ts";
+import { type StepName, stepUrl } from "../first-run/step-props.ts";
+import { firstStepsQuery } from "../diagnosis/queries.ts";
 import classes from "./home.module.css";
 
 const setDeclined = (step: StepName, declined: boolean) =>

@@ -4,7 +4,7 @@ import { Button, Skeleton, Text } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { IconAlertTriangle, IconBan, IconBulb, IconHourglass } from "@tabler/icons-react";
 import { useContext, useState } from "react";
-import type { TaskView } from "../../../daemon/features/system/routes/inbox.ts";
+import type { TaskView } from "../../../daemon/features/home/routes.ts";
 import { formatIsoDay } from "../../../daemon/words/clicks.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { useWords } from "../../shared/words.tsx";

@@ -3,7 +3,7 @@ import { Button, Text } from "@mantine/core";
 import type { IconBan } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import { Link } from "wouter";
-import type { TaskView } from "../../../daemon/features/system/routes/inbox.ts";
+import type { TaskView } from "../../../daemon/features/home/routes.ts";
 import { formatRecent } from "../../../daemon/words/recent.ts";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords, useZone } from "../../shared/words.tsx";

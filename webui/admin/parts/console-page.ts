@@ -3,7 +3,7 @@ import type { ComponentType } from "react";
 import type { Key } from "../../../daemon/words/index.ts";
 import type { HelpAddress } from "../../help/chapters.ts";
 import type { Permission } from "./permissions.tsx";
-import type { ServiceName } from "../../../daemon/features/system/routes/services.ts";
+import type { ServiceName } from "../../../daemon/features/diagnosis/routes/services.ts";
 
 type TitleKey = Extract<Key, `admin.page.${string}`>;
 export type MenuKey = Extract<Key, `menu.${string}`>;

@@ -1,5 +1,5 @@
 // Gives every setting its place in the console: one titled group, which may belong to a service.
-import type { ServiceName } from "../../../daemon/features/system/routes/services.ts";
+import type { ServiceName } from "../../../daemon/features/diagnosis/routes/services.ts";
 
 interface SettingGroup {
   readonly service?: ServiceName;

@@ -3,7 +3,7 @@ import { Button, Group, Stack, Text } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { useQueryClient } from "@tanstack/react-query";
 import { useRef } from "react";
-import type { SettingsView, SettingView } from "../../../daemon/features/system/routes/settings.ts";
+import type { SettingsView, SettingView } from "../../../daemon/features/settings/routes/settings.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi, Problem } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";

@@ -5,7 +5,7 @@ import { payerLabel } from "../../../daemon/words/purses.ts";
 import { callApi } from "../../shared/api.ts";
 import { CreditParts } from "../../shared/credit-parts.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { QuotaFigures, useQuotaLines } from "../limits/quota-figures.tsx";
+import { QuotaFigures, useQuotaLines } from "../who-may-what/quota-figures.tsx";
 import { Figure, Figures } from "../parts/record.tsx";
 
 interface Props {

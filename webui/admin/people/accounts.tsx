@@ -5,7 +5,7 @@ import { useDisclosure } from "@mantine/hooks";
 import { IconPlus, IconTableImport, IconUserPlus } from "@tabler/icons-react";
 import { useSearchParams } from "wouter";
 import { useWords } from "../../shared/words.tsx";
-import { UserImportDrawer } from "../directories/import-people.tsx";
+import { UserImportDrawer } from "../lists/import-people.tsx";
 import { useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";

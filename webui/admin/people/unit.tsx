@@ -8,10 +8,10 @@ import type { UnitDetails } from "../../../daemon/features/people/routes/units.t
 import { callApi } from "../../shared/api.ts";
 import { StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { UnitBudget } from "../limits/budget-opening.tsx";
-import { GrantPlanSection } from "../limits/grant-plan.tsx";
-import { QuotaFigures } from "../limits/quota-figures.tsx";
-import { QuotaSection } from "../limits/quotas.tsx";
+import { UnitBudget } from "../who-may-what/budget-opening.tsx";
+import { GrantPlanSection } from "../who-may-what/grant-plan.tsx";
+import { QuotaFigures } from "../who-may-what/quota-figures.tsx";
+import { QuotaSection } from "../who-may-what/quotas.tsx";
 import { LoadError } from "../parts/load-error.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { Figure, Figures, RecordColumns, RecordHead } from "../parts/record.tsx";

@@ -10,7 +10,7 @@ import { useAction } from "../../shared/actions.ts";
 import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable, RowLink } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { SharedAccountsImport } from "../directories/import-accounts.tsx";
+import { SharedAccountsImport } from "../lists/import-accounts.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
 import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";

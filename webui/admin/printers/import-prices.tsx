@@ -2,10 +2,7 @@
 import { Button, Group, Stack, Table, Text } from "@mantine/core";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type {
-  PriceFieldName,
-  PriceListPreview,
-} from "../../../daemon/features/directories/routes/imports.ts";
+import type { PriceFieldName, PriceListPreview } from "../../../daemon/features/lists/routes/imports.ts";
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";

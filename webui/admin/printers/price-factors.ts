@@ -25,7 +25,7 @@ export function parsePriceFactor(text: string, allowsZero = false): number | und
 
 /**
  * Multiplies an amount, in ten-thousandths of the currency unit, by a factor in thousandths. It rounds half
- * up, once for each item of a price breakdown, as daemon/domain/money.ts does.
+ * up, once for each item of a price breakdown, as daemon/domain/money/money.ts does.
  */
 export const applyFactor = (amount: number, permille: number): number =>
   Number((BigInt(amount) * BigInt(permille) + 500n) / 1000n);

@@ -5,7 +5,7 @@ import { resolve } from "node:path";
 import { ProblemAnswer } from "../../../cli/client.ts";
 import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
 import { promptLine } from "../../../cli/input.ts";
-import type { RestoredBackup } from "../../../domain/backup.ts";
+import type { RestoredBackup } from "../../../domain/boxes/backup.ts";
 import { defined } from "../../../domain/defined.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import { Fault, isFault } from "../../../runtime/faults.ts";

@@ -5,7 +5,7 @@ import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rename, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { errorMessage } from "../../../domain/error-message.ts";
-import type { RestoreDecision, RestoreRequest } from "../../../restart-state.ts";
+import type { RestoreDecision, RestoreRequest } from "../../../start-up/restart-state.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import { replaceFile, syncDirectory } from "../../../runtime/files.ts";
 

@@ -2,10 +2,10 @@
 // are marked as not yet rejoined (`awaited`). Nobody knows yet what those boxes printed after the backup was
 // made. So the credit that was set aside for each of them stays blocked, until that box rejoins with its
 // offline journal or is declared dead.
-import type { BoxRecord } from "../../../domain/box.ts";
+import type { BoxRecord } from "../../../domain/boxes/box.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { BoxId } from "../../../domain/ids.ts";
-import type { NightlyBackup } from "../../../domain/nightly-backup.ts";
+import type { NightlyBackup } from "../../../domain/boxes/nightly-backup.ts";
 import { keys } from "../../../state/keys.ts";
 import type { RestoredStore } from "./engine.ts";
 

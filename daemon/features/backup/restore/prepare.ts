@@ -2,13 +2,13 @@
 import { mkdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type Books, openBooks, sortInAccountOrder } from "../../../books/index.ts";
-import type { Account } from "../../../domain/account.ts";
-import type { BoxRecord } from "../../../domain/box.ts";
+import type { Account } from "../../../domain/money/account.ts";
+import type { BoxRecord } from "../../../domain/boxes/box.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { BoxId, JobId } from "../../../domain/ids.ts";
-import { isHeld, type Job } from "../../../domain/job.ts";
-import type { Row } from "../../../domain/ledger.ts";
-import { isAdministrator, type User } from "../../../domain/user.ts";
+import { isHeld, type Job } from "../../../domain/jobs/job.ts";
+import type { Row } from "../../../domain/money/ledger.ts";
+import { isAdministrator, type User } from "../../../domain/people/user.ts";
 import { isFault } from "../../../runtime/faults.ts";
 import { replaceFile, syncDirectory } from "../../../runtime/files.ts";
 import { TitleSeal } from "../../../runtime/title-seal.ts";

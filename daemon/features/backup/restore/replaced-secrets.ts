@@ -1,7 +1,7 @@
 // Encrypts the passwords in the data that restores have set aside, where an older version left them in plain
 // text.
 import { copyFileKey } from "../../../runtime/file-key.ts";
-import { sealStoredSettings } from "../../../settings-file.ts";
+import { sealStoredSettings } from "../../../settings/settings-file.ts";
 import { CertificateFiles } from "../../network/index.ts";
 import { listReplacedFolders } from "./data-swap.ts";
 

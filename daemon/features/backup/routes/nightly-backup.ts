@@ -1,6 +1,6 @@
 // API routes for the backup that the box makes every night.
 import { z } from "zod";
-import { maxBackupsKept } from "../../../domain/nightly-backup.ts";
+import { maxBackupsKept } from "../../../domain/boxes/nightly-backup.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { done, longText, passphrase, text, time, version } from "../../../http/schemas/shapes.ts";
 

@@ -2,7 +2,7 @@
 // confirms with the box's name or a reason.
 
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
-import type { ClusterBoxView } from "../../../domain/cluster-view.ts";
+import type { ClusterBoxView } from "../../../domain/boxes/cluster-view.ts";
 import { fill, type Language, say } from "../../../words/index.ts";
 import { statusAfterRestart } from "./status.ts";
 

@@ -2,7 +2,7 @@
 
 import type { Context, Output } from "../../../cli/context.ts";
 import { formatTable } from "../../../cli/text-columns.ts";
-import type { ClusterBoxView, ClusterView } from "../../../domain/cluster-view.ts";
+import type { ClusterBoxView, ClusterView } from "../../../domain/boxes/cluster-view.ts";
 import { isFault } from "../../../runtime/faults.ts";
 import { formatBytes } from "../../../words/format.ts";
 import { fill, type Language, say } from "../../../words/index.ts";

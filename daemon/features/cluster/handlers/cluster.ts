@@ -1,6 +1,6 @@
 // Handlers for the cluster: they list its boxes and start the operations in `daemon/boxes/`, which log who
 // requested them.
-import { mayTakeOver } from "../../../domain/cluster-view.ts";
+import { mayTakeOver } from "../../../domain/boxes/cluster-view.ts";
 import { defined } from "../../../domain/defined.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { Handlers } from "../../../http/handler.ts";

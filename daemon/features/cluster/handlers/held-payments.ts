@@ -1,7 +1,7 @@
 // Handlers for the payments that wait for an administrator since a token brought their box back.
 import type { Core } from "../../../core.ts";
 import { defined } from "../../../domain/defined.ts";
-import type { HeldPayment } from "../../../domain/held-payment.ts";
+import type { HeldPayment } from "../../../domain/money/held-payment.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { say } from "../../../words/index.ts";
 import { type HeldPaymentView, type heldPaymentRoutes, maxListedPayments } from "../routes/held-payments.ts";

@@ -1,8 +1,8 @@
 // API routes for the cluster: the status of each box as this box sees it, and founding, growing and shrinking
 // a cluster.
 import { z } from "zod";
-import type { ClusterBoxView, ClusterView } from "../../../domain/cluster-view.ts";
-import { shutOutReasons } from "../../../domain/offline-status.ts";
+import type { ClusterBoxView, ClusterView } from "../../../domain/boxes/cluster-view.ts";
+import { shutOutReasons } from "../../../domain/boxes/offline-status.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { longText, queryBoolean, text, time } from "../../../http/schemas/shapes.ts";
 

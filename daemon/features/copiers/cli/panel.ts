@@ -1,7 +1,7 @@
 // Command `copier panel`: sign-in on a copier's own panel.
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
 import { formatTable } from "../../../cli/text-columns.ts";
-import { cardNotations, panelMakes } from "../../../domain/copier-panel.ts";
+import { cardNotations, panelMakes } from "../../../domain/printers/copier-panel.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { PanelView } from "../routes/panel.ts";

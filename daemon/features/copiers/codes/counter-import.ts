@@ -1,10 +1,10 @@
 // Imports a file of a copier's counters by user code, and records the pages in it in the ledger.
 
 import type { Core } from "../../../core.ts";
-import type { Copier } from "../../../domain/copier.ts";
+import type { Copier } from "../../../domain/printers/copier.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { UserId } from "../../../domain/ids.ts";
-import type { Actor } from "../../../domain/ledger.ts";
+import type { Actor } from "../../../domain/money/ledger.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import { finishInTurns, mapInTurns } from "../../../runtime/event-loop.ts";
 import type { CopierPoint } from "../copier-controller.ts";

@@ -1,7 +1,7 @@
 // Compares a copier's per-user counter export with the previous one and attributes the new pages to each
 // user. Pure.
 import { createHash } from "node:crypto";
-import type { CodeReset } from "../../../domain/copier.ts";
+import type { CodeReset } from "../../../domain/printers/copier.ts";
 import type { UserId } from "../../../domain/ids.ts";
 import { type LongWork, mapInSteps, sortInSteps } from "../../../domain/long-work.ts";
 import { addUnbookedPages } from "../attribution.ts";

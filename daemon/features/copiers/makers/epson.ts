@@ -1,5 +1,5 @@
 // SNMP counters of Epson WorkForce models: one table by function, and one by paper size that includes prints.
-import { countedSizes } from "../../../domain/copier.ts";
+import { countedSizes } from "../../../domain/printers/copier.ts";
 import { type CopierMaker, type CounterLayout, enterprisesOid } from "./maker-interface.ts";
 import { normalizeCounterName, parsePaperSizeName, selectRows } from "./tables.ts";
 

@@ -1,6 +1,6 @@
 // SNMP counters of Kyocera TASKalfa and ECOSYS models: by function, colour and paper size. Monochrome models
 // have only a total per function.
-import { countedSizes } from "../../../domain/copier.ts";
+import { countedSizes } from "../../../domain/printers/copier.ts";
 import { mibColumns } from "../../../printing/printers/snmp/mib.ts";
 import {
   type CopierMaker,

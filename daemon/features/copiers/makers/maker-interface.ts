@@ -1,7 +1,7 @@
 // Describes where a manufacturer's copiers expose their copy, scan and fax counters over SNMP, and how well
 // that has been verified.
-import type { CounterFeature, LargeSteps, ProfileProof } from "../../../domain/copier.ts";
-import type { MeterCounters } from "../../../domain/meter-reading.ts";
+import type { CounterFeature, LargeSteps, ProfileProof } from "../../../domain/printers/copier.ts";
+import type { MeterCounters } from "../../../domain/printers/meter-reading.ts";
 import type { SnmpRows } from "../../../printing/printers/snmp/codec.ts";
 import type { AnyCounter, CounterName } from "../counts.ts";
 

@@ -1,5 +1,5 @@
 // SNMP counters of Samsung copiers: scmHrDevCountTable has one row per job kind, paper size, side and colour.
-import { type CountedSize, countedSizes } from "../../../domain/copier.ts";
+import { type CountedSize, countedSizes } from "../../../domain/printers/copier.ts";
 import type { SnmpValue } from "../../../printing/printers/snmp/ber.ts";
 import type { SnmpRows } from "../../../printing/printers/snmp/codec.ts";
 import { type CopierMaker, type CounterLayout, enterprisesOid } from "./maker-interface.ts";

@@ -1,5 +1,5 @@
 // Finds counters in tables whose rows differ by model.
-import type { CountedSize } from "../../../domain/copier.ts";
+import type { CountedSize } from "../../../domain/printers/copier.ts";
 import type { SnmpValue } from "../../../printing/printers/snmp/ber.ts";
 import type { SnmpRows } from "../../../printing/printers/snmp/codec.ts";
 

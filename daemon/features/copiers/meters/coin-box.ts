@@ -1,7 +1,7 @@
 // Meters a copier through its coin-box interface and an isolated I/O module: a relay enables copying, and the
 // copier sends one pulse per side.
 import type { IoModule } from "../../../../devices/index.ts";
-import type { CopierFunction } from "../../../domain/copier.ts";
+import type { CopierFunction } from "../../../domain/printers/copier.ts";
 import type { CounterName } from "../counts.ts";
 import type { CopierMeter } from "./meter-interface.ts";
 

@@ -1,9 +1,9 @@
 // Records in the replicated state which counters were detected on a copier, so that every box can show them
 // and book scans accordingly.
 import type { Accounting } from "../../../accounting.ts";
-import type { Copier, FoundCounters } from "../../../domain/copier.ts";
+import type { Copier, FoundCounters } from "../../../domain/printers/copier.ts";
 import { defined } from "../../../domain/defined.ts";
-import type { Actor } from "../../../domain/ledger.ts";
+import type { Actor } from "../../../domain/money/ledger.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";

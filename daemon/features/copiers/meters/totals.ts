@@ -1,6 +1,6 @@
 // Reads the counters by which a machine is billed: all that it printed, in black and in colour.
 import { defined } from "../../../domain/defined.ts";
-import type { MeterCounters } from "../../../domain/meter-reading.ts";
+import type { MeterCounters } from "../../../domain/printers/meter-reading.ts";
 import type { SnmpDeps } from "../../../printing/printers/snmp/connection.ts";
 import { copierMakers } from "../makers/registry.ts";
 import { CopierAgent } from "./agent.ts";

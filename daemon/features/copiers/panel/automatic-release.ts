@@ -1,10 +1,10 @@
 // Prints what a card would print by itself at a terminal, for somebody who has signed in at a copier's panel.
 import type { Accounting } from "../../../accounting.ts";
-import { panelPlaceOf } from "../../../domain/copier-panel.ts";
+import { panelPlaceOf } from "../../../domain/printers/copier-panel.ts";
 import type { CopierName, JobId, PrinterName } from "../../../domain/ids.ts";
-import { isHeld, isLabelledConfidential, lockOf } from "../../../domain/job.ts";
+import { isHeld, isLabelledConfidential, lockOf } from "../../../domain/jobs/job.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/user.ts";
+import type { User } from "../../../domain/people/user.ts";
 import type { Releases } from "../../../printing/jobs/release.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { finishUrgently } from "../../../runtime/event-loop.ts";

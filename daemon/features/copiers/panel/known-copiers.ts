@@ -2,8 +2,8 @@
 import { lookup } from "node:dns/promises";
 import { isIP, SocketAddress } from "node:net";
 import type { Core } from "../../../core.ts";
-import type { Copier } from "../../../domain/copier.ts";
-import type { CardNotation, PanelOutcome } from "../../../domain/copier-panel.ts";
+import type { Copier } from "../../../domain/printers/copier.ts";
+import type { CardNotation, PanelOutcome } from "../../../domain/printers/copier-panel.ts";
 import type { CopierName } from "../../../domain/ids.ts";
 import { Fault } from "../../../runtime/faults.ts";
 

@@ -1,15 +1,15 @@
 // Checks the secrets, cards and logins that come over one connection from a copier's address.
 import type { Core } from "../../../core.ts";
-import type { Copier } from "../../../domain/copier.ts";
+import type { Copier } from "../../../domain/printers/copier.ts";
 import {
   type CardNotation,
   cardNotations,
   type PanelOutcome,
   panelPlaceOf,
-} from "../../../domain/copier-panel.ts";
+} from "../../../domain/printers/copier-panel.ts";
 import { defined } from "../../../domain/defined.ts";
 import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/user.ts";
+import type { User } from "../../../domain/people/user.ts";
 import { say } from "../../../words/index.ts";
 import type { SignIn } from "../../sign-in/index.ts";
 import { listCardSpellings } from "./card-numbers.ts";

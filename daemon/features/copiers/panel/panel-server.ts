@@ -1,8 +1,8 @@
 // Runs the LDAP listeners for the copiers' panels. A box loads this file only once one of its copiers needs it.
 import { createSecureContext, type SecureContext, type TLSSocketOptions } from "node:tls";
 import type { StartupCore } from "../../../core.ts";
-import type { Copier } from "../../../domain/copier.ts";
-import type { PanelTrial } from "../../../domain/copier-panel.ts";
+import type { Copier } from "../../../domain/printers/copier.ts";
+import type { PanelTrial } from "../../../domain/printers/copier-panel.ts";
 import type { Refusal } from "../../../domain/refusal.ts";
 import type { Certificates } from "../../network/index.ts";
 import type { SignIn } from "../../sign-in/index.ts";

@@ -1,10 +1,10 @@
 // Admits or refuses the people who have proved who they are at a panel, and ends their sessions: LDAP has no
 // sign-out.
-import type { Copier } from "../../../domain/copier.ts";
-import { type PanelOutcome, panelPlaceOf } from "../../../domain/copier-panel.ts";
+import type { Copier } from "../../../domain/printers/copier.ts";
+import { type PanelOutcome, panelPlaceOf } from "../../../domain/printers/copier-panel.ts";
 import type { CopierName, UserId } from "../../../domain/ids.ts";
-import { hasPermission } from "../../../domain/role-permissions.ts";
-import type { User } from "../../../domain/user.ts";
+import { hasPermission } from "../../../domain/access/role-permissions.ts";
+import type { User } from "../../../domain/people/user.ts";
 import type { Log } from "../../../runtime/log.ts";
 import type { TerminalSessionLog } from "../../../terminals/terminal-session-log.ts";
 import { findCopyObstacle } from "../allowed-functions.ts";

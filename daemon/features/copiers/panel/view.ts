@@ -1,6 +1,6 @@
 // Presents a panel's set-up, with what to type into the copier.
-import { type Copier, controlOf } from "../../../domain/copier.ts";
-import { panelBase, panelBindNameOf } from "../../../domain/copier-panel.ts";
+import { type Copier, controlOf } from "../../../domain/printers/copier.ts";
+import { panelBase, panelBindNameOf } from "../../../domain/printers/copier-panel.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import { pageAddress } from "../../../runtime/addresses.ts";

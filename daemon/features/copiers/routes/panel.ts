@@ -1,7 +1,12 @@
 // API routes for sign-in on a copier's own panel.
 import { z } from "zod";
-import { copierControls } from "../../../domain/copier.ts";
-import { cardNotations, panelMakes, panelOutcomes, panelTrialParts } from "../../../domain/copier-panel.ts";
+import { copierControls } from "../../../domain/printers/copier.ts";
+import {
+  cardNotations,
+  panelMakes,
+  panelOutcomes,
+  panelTrialParts,
+} from "../../../domain/printers/copier-panel.ts";
 import { type CopierName, namePattern } from "../../../domain/ids.ts";
 import { defineRoutes, note } from "../../../http/route.ts";
 import { done, time } from "../../../http/schemas/shapes.ts";

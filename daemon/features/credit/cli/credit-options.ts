@@ -1,6 +1,6 @@
 // Options that say how the credit in a list is booked.
 import { type Cli, type Context, UsageError } from "../../../cli/context.ts";
-import { type CreditOrigin, creditOrigins } from "../../../domain/credit-origin.ts";
+import { type CreditOrigin, creditOrigins } from "../../../domain/money/credit-origin.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
 

@@ -2,8 +2,8 @@
 import { parseAmountArgument } from "../../../cli/amounts.ts";
 import { type Cli, type Context, type RunCommand, UsageError } from "../../../cli/context.ts";
 import { defined } from "../../../domain/defined.ts";
-import { money } from "../../../domain/money.ts";
-import { type UnitKind, unitKinds } from "../../../domain/organisational-unit.ts";
+import { money } from "../../../domain/money/money.ts";
+import { type UnitKind, unitKinds } from "../../../domain/people/organisational-unit.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { parseDay } from "./credit-options.ts";
 

@@ -5,7 +5,7 @@ import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
 import { formatTable } from "../../../cli/text-columns.ts";
 import { spans } from "../../../domain/calendar.ts";
 import { defined } from "../../../domain/defined.ts";
-import { money } from "../../../domain/money.ts";
+import { money } from "../../../domain/money/money.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { GrantPlanView } from "../routes/grants.ts";
 import { parseDay } from "./credit-options.ts";

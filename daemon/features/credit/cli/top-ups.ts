@@ -4,7 +4,7 @@
 import { parseAmountArgument } from "../../../cli/amounts.ts";
 import type { Cli, RunCommand } from "../../../cli/context.ts";
 import type { RouteName } from "../../../contract.ts";
-import type { MovementWith } from "../../../domain/movement.ts";
+import type { MovementWith } from "../../../domain/money/movement.ts";
 import { type Key, type Language, say } from "../../../words/index.ts";
 
 interface ManualCommand {

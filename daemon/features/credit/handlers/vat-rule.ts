@@ -1,7 +1,7 @@
 // Handlers for the rule that says when VAT is due.
 import { defined } from "../../../domain/defined.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { VatRule } from "../../../domain/vat.ts";
+import type { VatRule } from "../../../domain/money/vat.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { vatRuleRoutes } from "../routes/vat-rule.ts";
 

@@ -1,6 +1,6 @@
 // API routes that list wrongly written ledger rows and add correcting entries.
 import { z } from "zod";
-import { mistakeKinds } from "../../../domain/book-mistakes.ts";
+import { mistakeKinds } from "../../../domain/money/book-mistakes.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { count, moneyOut, time } from "../../../http/schemas/shapes.ts";
 

@@ -1,6 +1,6 @@
 // Routes of the search for movements of money.
 import { z } from "zod";
-import { unpaidOrigins } from "../../../domain/credit-origin.ts";
+import { unpaidOrigins } from "../../../domain/money/credit-origin.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { count, moneyOut, time, purse, byName } from "../../../http/schemas/shapes.ts";
 

@@ -1,6 +1,6 @@
 // API routes that offer the same credit to several people, say first what that costs, and take it back.
 import { z } from "zod";
-import { unitKinds } from "../../../domain/organisational-unit.ts";
+import { unitKinds } from "../../../domain/people/organisational-unit.ts";
 import { defineRoutes, note } from "../../../http/route.ts";
 import { actResult, maxActTargets } from "../../../http/schemas/bulk-actions.ts";
 import { amount, moneyOut, text } from "../../../http/schemas/shapes.ts";

@@ -1,7 +1,7 @@
 // Routes of the ledger: its dump, its verification, its yearly archive, and the statement of one user.
 import { z } from "zod";
-import { unpaidOrigins } from "../../../domain/credit-origin.ts";
-import { paymentMeans } from "../../../domain/movement.ts";
+import { unpaidOrigins } from "../../../domain/money/credit-origin.ts";
+import { paymentMeans } from "../../../domain/money/movement.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { count, moneyOut, time, typedLogin, byName } from "../../../http/schemas/shapes.ts";
 

@@ -4,12 +4,12 @@ import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
 import { readFileArgument } from "../../../cli/list-files.ts";
 import { formatTable } from "../../../cli/text-columns.ts";
 import { defined } from "../../../domain/defined.ts";
-import { creditOrigins } from "../../../domain/credit-origin.ts";
+import { creditOrigins } from "../../../domain/money/credit-origin.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { SourceView } from "../routes/sources.ts";
 import { addDirectory, withDirectoryOptions } from "./ldap-sources.ts";
 import { addEntra, addGoogle, withEntraOptions, withGoogleOptions } from "./cloud-sources.ts";
-import { parseReadingOptions, withReadingOptions } from "./list-reading.ts";
+import { parseReadingOptions, withReadingOptions } from "../../lists/cli.ts";
 import { setUpScim, withScimOptions } from "./scim-sources.ts";
 
 export const sourceCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>

@@ -1,5 +1,5 @@
 // Handlers for user sources: the LDAP directories and list files from which users are synchronised.
-import { directoryPresets } from "../../../domain/person-fields.ts";
+import { directoryPresets } from "../../../domain/people/person-fields.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { sourceRoutes } from "../routes/sources.ts";

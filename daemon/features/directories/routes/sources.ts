@@ -1,15 +1,14 @@
 // API routes that set up, test, run and monitor user sources (LDAP directories, clouds and list files).
 import { z } from "zod";
 import { namePattern, type SourceName } from "../../../domain/ids.ts";
-import { directoryPresets } from "../../../domain/person-fields.ts";
+import { directoryPresets } from "../../../domain/people/person-fields.ts";
 import { defineRoutes, note } from "../../../http/route.ts";
 import { done, text, time, version } from "../../../http/schemas/shapes.ts";
 import { scimOptions } from "../scim/scim-settings.ts";
 import { cloudOptions, cloudPresets } from "../sources/clouds/cloud-settings.ts";
 import { directoryOptions, mappedFields } from "../sources/ldap-settings.ts";
 import { listOptions } from "../sources/list-options.ts";
-import { creditAs, importQuery } from "./imports.ts";
-import { readingQuery } from "./list-reading.ts";
+import { creditAs, importQuery, readingQuery } from "../../lists/routes.ts";
 
 export const params = z.object({
   source: z

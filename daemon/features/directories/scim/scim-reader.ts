@@ -1,8 +1,8 @@
 // Gives a run the people that were pushed to a source. Only those who were disabled or deleted leave: somebody of
 // whom the box has no record stays.
-import type { Actor } from "../../../domain/actor.ts";
-import type { User } from "../../../domain/user.ts";
-import type { Source } from "../../../domain/user-source.ts";
+import type { Actor } from "../../../domain/access/actor.ts";
+import type { User } from "../../../domain/people/user.ts";
+import type { Source } from "../../../domain/people/user-source.ts";
 import { inTurns } from "../../../runtime/event-loop.ts";
 import { LoginAssigner } from "../sources/clouds/cloud-logins.ts";
 import type { ReadEnd, ReadPage } from "../sources/ldap-reader.ts";

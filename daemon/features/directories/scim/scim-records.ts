@@ -1,6 +1,6 @@
 // Reads and writes the users, groups and memberships of one SCIM source in the replicated state.
 import type { Accounting } from "../../../accounting.ts";
-import type { Actor } from "../../../domain/actor.ts";
+import type { Actor } from "../../../domain/access/actor.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { SourceName } from "../../../domain/ids.ts";
 import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
@@ -9,7 +9,7 @@ import {
   type ScimMembership,
   type ScimResource,
   type ScimType,
-} from "../../../domain/scim.ts";
+} from "../../../domain/people/scim.ts";
 import { yieldToEventLoop } from "../../../runtime/event-loop.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";

@@ -1,10 +1,10 @@
 // Makes the token of a SCIM source, and shows the administrator what the source has received.
-import type { Actor } from "../../../domain/actor.ts";
-import { keyPrefix } from "../../../domain/api-key.ts";
+import type { Actor } from "../../../domain/access/actor.ts";
+import { keyPrefix } from "../../../domain/access/api-key.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { SourceName } from "../../../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { Source } from "../../../domain/user-source.ts";
+import type { Source } from "../../../domain/people/user-source.ts";
 import { publicOrigin } from "../../network/index.ts";
 import type { SourceView } from "../routes/sources.ts";
 import type { DirectoriesContext } from "../service.ts";

@@ -1,13 +1,13 @@
 // Starts a source's run soon after a push, and deletes pushed records that serve nothing any more.
-import type { Actor } from "../../../domain/actor.ts";
+import type { Actor } from "../../../domain/access/actor.ts";
 import type { BoxId, SourceName } from "../../../domain/ids.ts";
-import { type ScimResource, scimTypes } from "../../../domain/scim.ts";
+import { type ScimResource, scimTypes } from "../../../domain/people/scim.ts";
 import { hourMs, minuteMs } from "../../../domain/time-units.ts";
-import type { Source } from "../../../domain/user-source.ts";
+import type { Source } from "../../../domain/people/user-source.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
 import { runEvery } from "../../../runtime/periodic-tasks.ts";
-import { forEachConcurrently } from "../import/concurrency.ts";
+import { forEachConcurrently } from "../../lists/index.ts";
 import { deriveUserId } from "../sources/person-id.ts";
 import { hasUnappliedPushes } from "./scim-reader.ts";
 import { inBatches, ScimRecords, type ScimState } from "./scim-records.ts";

@@ -1,5 +1,5 @@
 // Builds a resource as a client reads it, with the attributes that it asked for (RFC 7644, section 3.9).
-import type { ScimResource, ScimType } from "../../../domain/scim.ts";
+import type { ScimResource, ScimType } from "../../../domain/people/scim.ts";
 import { dateOf } from "../../../runtime/clock.ts";
 import { isSchemaId, type Path, parsePath } from "./scim-filter.ts";
 import type { Member, ScimRecords } from "./scim-records.ts";

@@ -1,8 +1,8 @@
 // Creates, replaces, changes and deletes the users and groups of a SCIM source.
-import type { Actor } from "../../../domain/actor.ts";
-import { normalizeLogin } from "../../../domain/login.ts";
-import type { ScimResource, ScimType } from "../../../domain/scim.ts";
-import type { Source } from "../../../domain/user-source.ts";
+import type { Actor } from "../../../domain/access/actor.ts";
+import { normalizeLogin } from "../../../domain/people/login.ts";
+import type { ScimResource, ScimType } from "../../../domain/people/scim.ts";
+import type { Source } from "../../../domain/people/user-source.ts";
 import { checkPerson } from "../sources/source-person.ts";
 import { applyOperations, type Operation, parsePatch, parseResource } from "./scim-changes.ts";
 import { ScimError } from "./scim-error.ts";

@@ -1,5 +1,5 @@
 // Display names for the affiliations (such as student or staff) that a SUPANN directory gives to people.
-import type { Source } from "../../../domain/user-source.ts";
+import type { Source } from "../../../domain/people/user-source.ts";
 import { type Language, say } from "../../../words/index.ts";
 
 export const isSupann = ({ kind, options }: Source): boolean =>

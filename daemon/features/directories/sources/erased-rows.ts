@@ -1,15 +1,21 @@
 // Finds the rows of erased people in a list. A row that may be somebody's who has an account today is never one of
 // them, since the next run would close that account.
 import type { ErasedPeople } from "../../../books/index.ts";
-import { normalizeLogin } from "../../../domain/login.ts";
-import type { User } from "../../../domain/user.ts";
+import { normalizeLogin } from "../../../domain/people/login.ts";
+import type { User } from "../../../domain/people/user.ts";
 import { inTurns } from "../../../runtime/event-loop.ts";
 import { rowsInTurns } from "../../../runtime/sheets/rows-in-turns.ts";
 import { cellsOfField } from "../../../runtime/sheets/table.ts";
-import { hasField, type ImportedList, namesPeople } from "../import/columns.ts";
-import { createPersonReader } from "../import/listed-people.ts";
-import { loadTransliteration, toNameLogin } from "../import/made-logins.ts";
-import { type IdentityChoices, identifyRows } from "../import/row-identities.ts";
+import {
+  createPersonReader,
+  hasField,
+  identifyRows,
+  type IdentityChoices,
+  type ImportedList,
+  loadTransliteration,
+  namesPeople,
+  toNameLogin,
+} from "../../lists/index.ts";
 import type { RowIdDeps } from "./list-row-ids.ts";
 
 /** Returns the numbers of the rows. `at` is when the list was written. */

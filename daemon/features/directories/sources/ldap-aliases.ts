@@ -1,6 +1,6 @@
 // Collects the further names by which the people of an LDAP directory sign in or write. Pure.
 import type { Entry } from "ldapts";
-import { isLogin, normalizeLogin } from "../../../domain/login.ts";
+import { isLogin, normalizeLogin } from "../../../domain/people/login.ts";
 import { cloudSourcesFrom } from "../../../state/feature-levels.ts";
 import { ldapValuesOf } from "./ldap-entry-mapping.ts";
 import { type DirectoryOptions, mappedAttributesOf } from "./ldap-settings.ts";

@@ -9,7 +9,7 @@ import {
   mapFields,
   personFields,
   textFields,
-} from "../../../domain/person-fields.ts";
+} from "../../../domain/people/person-fields.ts";
 
 const text = (maxLength: number) => z.string().trim().max(maxLength);
 /**

@@ -5,7 +5,7 @@ import { type ErasedPeople, plainWord } from "../../../books/index.ts";
 import type { Log } from "../../../runtime/log.ts";
 import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
 import { rowsInTurns } from "../../../runtime/sheets/rows-in-turns.ts";
-import { readListSheet } from "../import/list-sheet.ts";
+import { readListSheet } from "../../lists/index.ts";
 import { findErasedRows } from "./erased-rows.ts";
 import type { ListFiles } from "./list-files.ts";
 import { type ListOptions, listOptions } from "./list-options.ts";

@@ -4,11 +4,11 @@ import { hash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { readdir, readFile, rm, stat, utimes } from "node:fs/promises";
 import { join } from "node:path";
-import type { LoginKeeper } from "../../../domain/erasure.ts";
+import type { LoginKeeper } from "../../../domain/people/erasure.ts";
 import { makeDirectory, replaceFile } from "../../../runtime/files.ts";
 import { readUploadBytes } from "../../../runtime/sheets/sheet-reader.ts";
 import type { SourceProblem } from "./source-problem.ts";
-import type { WaitingSender } from "../waiting-sender.ts";
+import type { WaitingSender } from "../../lists/index.ts";
 import { defined } from "../../../domain/defined.ts";
 
 /** Only a missing file or folder counts as empty: an erasure must not skip one that cannot be read. */

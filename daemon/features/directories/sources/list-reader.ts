@@ -1,16 +1,22 @@
 // Reads users from a list file, with the same column mapping as a one-time import.
 import { defined } from "../../../domain/defined.ts";
 import type { SourceName } from "../../../domain/ids.ts";
-import { fieldsOfKind, textFields } from "../../../domain/person-fields.ts";
-import type { SyncedFields } from "../../../domain/user-source.ts";
+import { fieldsOfKind, textFields } from "../../../domain/people/person-fields.ts";
+import type { SyncedFields } from "../../../domain/people/user-source.ts";
 import { yieldToEventLoop } from "../../../runtime/event-loop.ts";
 import { parseAmountCell, parseYesNoCell } from "../../../runtime/sheets/cells.ts";
 import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
 import { cellsOfField } from "../../../runtime/sheets/table.ts";
-import { hasField, type ImportedList, type ListChoices, namesPeople } from "../import/columns.ts";
-import type { ImportField } from "../import/import-fields.ts";
-import { readListSheet } from "../import/list-sheet.ts";
-import { type RefusedRow, validateRowShape } from "../import/user-import-plan.ts";
+import {
+  hasField,
+  type ImportedList,
+  type ImportField,
+  type ListChoices,
+  namesPeople,
+  readListSheet,
+  type RefusedRow,
+  validateRowShape,
+} from "../../lists/index.ts";
 import type { KnownUsers } from "./known-users.ts";
 import type { ReadEnd, ReadPage } from "./ldap-reader.ts";
 import type { ListOptions, RowAnswers } from "./list-options.ts";

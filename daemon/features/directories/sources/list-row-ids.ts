@@ -2,18 +2,23 @@
 import type { Accounting } from "../../../accounting.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { SourceName } from "../../../domain/ids.ts";
-import { normalizeLogin } from "../../../domain/login.ts";
-import type { User } from "../../../domain/user.ts";
-import type { SyncedFields } from "../../../domain/user-source.ts";
+import { normalizeLogin } from "../../../domain/people/login.ts";
+import type { User } from "../../../domain/people/user.ts";
+import type { SyncedFields } from "../../../domain/people/user-source.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { inTurns } from "../../../runtime/event-loop.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
 import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
 import { cellsOfField } from "../../../runtime/sheets/table.ts";
-import { hasField, type ImportedList } from "../import/columns.ts";
-import { createPersonReader, hasLeft } from "../import/listed-people.ts";
-import { type IdentityChoices, identifyRows } from "../import/row-identities.ts";
-import type { RefusedRow } from "../import/user-import-plan.ts";
+import {
+  createPersonReader,
+  hasField,
+  hasLeft,
+  identifyRows,
+  type IdentityChoices,
+  type ImportedList,
+  type RefusedRow,
+} from "../../lists/index.ts";
 import type { KnownUsers } from "./known-users.ts";
 
 export interface RowIdDeps {

@@ -4,7 +4,7 @@ import { Readable } from "node:stream";
 import type { SourceName } from "../../../domain/ids.ts";
 import type { ActSize } from "../../../http/approvals/request-size.ts";
 import { readUploadBytes } from "../../../runtime/sheets/sheet-reader.ts";
-import { measureGifts } from "../listed-gifts.ts";
+import { measureGifts } from "../../lists/index.ts";
 import type { ListUploadQuery } from "../routes/sources.ts";
 import type { DirectoriesContext } from "../service.ts";
 import { type ListOptions, listOptions } from "./list-options.ts";

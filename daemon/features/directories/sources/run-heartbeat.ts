@@ -1,7 +1,7 @@
 // Tells the cluster that a long synchronisation is still going on. One that falls silent counts as interrupted.
 import type { Accounting } from "../../../accounting.ts";
 import { minuteMs } from "../../../domain/time-units.ts";
-import type { SourceRun } from "../../../domain/user-source.ts";
+import type { SourceRun } from "../../../domain/people/user-source.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
 

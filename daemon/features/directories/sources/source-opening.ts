@@ -1,10 +1,10 @@
 // Opens a source of users for reading, page by page.
 import { Readable } from "node:stream";
-import type { Actor } from "../../../domain/actor.ts";
-import type { Source } from "../../../domain/user-source.ts";
+import type { Actor } from "../../../domain/access/actor.ts";
+import type { Source } from "../../../domain/people/user-source.ts";
 import type { HttpClient } from "../../../runtime/outgoing/http-client.ts";
 import { openPushed } from "../scim/scim-reader.ts";
-import { recallSender } from "../waiting-sender.ts";
+import { recallSender } from "../../lists/index.ts";
 import { cloudOptions } from "./clouds/cloud-settings.ts";
 import type { KnownUsers } from "./known-users.ts";
 import { withAliasesFor } from "./ldap-aliases.ts";

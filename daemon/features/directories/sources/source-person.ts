@@ -1,12 +1,12 @@
 // Validates the users read from a source, field by field. An unusable field is dropped and reported, but the
 // user is still imported. Pure.
-import { fitOwnGroups } from "../../../domain/group-nesting.ts";
-import { isLogin, normalizeLogin } from "../../../domain/login.ts";
-import type { Money } from "../../../domain/money.ts";
-import { personFields, textFields } from "../../../domain/person-fields.ts";
-import type { SyncedFields } from "../../../domain/user-source.ts";
+import { fitOwnGroups } from "../../../domain/people/group-nesting.ts";
+import { isLogin, normalizeLogin } from "../../../domain/people/login.ts";
+import type { Money } from "../../../domain/money/money.ts";
+import { personFields, textFields } from "../../../domain/people/person-fields.ts";
+import type { SyncedFields } from "../../../domain/people/user-source.ts";
 import { isPin, isScientificNotation } from "../../../runtime/sheets/cells.ts";
-import type { RowProblem } from "../import/user-import-plan.ts";
+import type { RowProblem } from "../../lists/index.ts";
 
 /** A user as read from a source, before validation. */
 export interface FoundPerson {

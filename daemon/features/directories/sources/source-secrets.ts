@@ -1,5 +1,5 @@
 // Opens the sealed secrets of a source.
-import type { Source } from "../../../domain/user-source.ts";
+import type { Source } from "../../../domain/people/user-source.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
 
 interface SourceSecrets {

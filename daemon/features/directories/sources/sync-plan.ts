@@ -3,7 +3,7 @@
 
 import type { UserId } from "../../../domain/ids.ts";
 import type { LongWork } from "../../../domain/long-work.ts";
-import type { SourceRun } from "../../../domain/user-source.ts";
+import type { SourceRun } from "../../../domain/people/user-source.ts";
 import type { CheckedPerson, FoundPerson, PersonProblem } from "./source-person.ts";
 
 /** A user whom an earlier synchronisation imported from this directory or list. */

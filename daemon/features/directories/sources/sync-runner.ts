@@ -1,10 +1,10 @@
 // Synchronises users from directories and list files: on schedule, on request, or as a preview. Users are
 // written in small batches, so that printing and web requests are not held up.
 import type { ErasedPeople } from "../../../books/index.ts";
-import type { Actor } from "../../../domain/actor.ts";
+import type { Actor } from "../../../domain/access/actor.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { BoxId, SourceName } from "../../../domain/ids.ts";
-import type { Money } from "../../../domain/money.ts";
+import type { Money } from "../../../domain/money/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import {
   listsEverybody,
@@ -12,21 +12,25 @@ import {
   readsChanges,
   type Source,
   type SourceRun,
-} from "../../../domain/user-source.ts";
+} from "../../../domain/people/user-source.ts";
 import { finishInTurns, inTurns } from "../../../runtime/event-loop.ts";
 import type { Log } from "../../../runtime/log.ts";
 import { runEvery } from "../../../runtime/periodic-tasks.ts";
 import { closeUser } from "../../people/index.ts";
-import { forEachConcurrently } from "../import/concurrency.ts";
-import { lacksRight, rowProblemOf } from "../import/refused-rows.ts";
-import type { TermsChange } from "../listed-gifts.ts";
+import {
+  creditTermsOf,
+  forEachConcurrently,
+  lacksRight,
+  rememberSender,
+  rowProblemOf,
+  type TermsChange,
+} from "../../lists/index.ts";
 import { hasUnappliedPushes } from "../scim/scim-reader.ts";
 import { isSupann } from "./affiliations.ts";
 import { type CloudOptions, cloudOptions } from "./clouds/cloud-settings.ts";
 import { digestPerson, type KnownUsers, loadKnownUsers } from "./known-users.ts";
 import type { DirectorySample, SheetChoice } from "./ldap-reader.ts";
 import { type DirectoryOptions, directoryOptions } from "./ldap-settings.ts";
-import { creditTermsOf } from "../credit-choice.ts";
 import { listOptions, type RowAnswers } from "./list-options.ts";
 import { ListEraser } from "./list-eraser.ts";
 import { ListFiles } from "./list-files.ts";
@@ -53,7 +57,6 @@ import {
 } from "./sync-plan.ts";
 import { type DueRun, dueRun } from "./sync-schedule.ts";
 import { creditId, type RunContext, setUnitTitles, syncPerson } from "./sync-writes.ts";
-import { rememberSender } from "../waiting-sender.ts";
 
 export interface SourceRunsDeps extends OpeningDeps {
   readonly box: BoxId;

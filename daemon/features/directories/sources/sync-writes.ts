@@ -1,7 +1,7 @@
 // Writes what a synchronisation has read: users with their cards, codes and opening balances, and the titles
 // of departments and groups.
 import type { Accounting } from "../../../accounting.ts";
-import type { Actor } from "../../../domain/actor.ts";
+import type { Actor } from "../../../domain/access/actor.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { CommandId, SourceName, UserId } from "../../../domain/ids.ts";
 import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
@@ -9,12 +9,9 @@ import type { Clock } from "../../../runtime/clock.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { bookCredit, type CreditTerms } from "../../credit/index.ts";
-import { canBook } from "../credit-choice.ts";
-import type { ImportedPins } from "../imported-pins.ts";
-import { lacksRight, rowProblemOf } from "../import/refused-rows.ts";
-import type { RowProblem } from "../import/user-import-plan.ts";
+import { canBook, type ImportedPins, lacksRight, type RowProblem, rowProblemOf } from "../../lists/index.ts";
 import type { Command } from "../../../state/commands.ts";
-import type { User } from "../../../domain/user.ts";
+import type { User } from "../../../domain/people/user.ts";
 import type { FoundPerson, PersonProblem } from "./source-person.ts";
 import { affiliationTitle } from "./affiliations.ts";
 import { deriveUserId } from "./person-id.ts";

@@ -1,10 +1,10 @@
 // Stores an uploaded list of users as the file of a user source, and starts synchronising from it.
 
-import type { Actor } from "../../../domain/actor.ts";
+import type { Actor } from "../../../domain/access/actor.ts";
 import type { SourceName } from "../../../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { Source } from "../../../domain/user-source.ts";
-import { choiceToStore } from "../credit-choice.ts";
+import type { Source } from "../../../domain/people/user-source.ts";
+import { choiceToStore } from "../../lists/index.ts";
 import type { DirectoriesContext } from "../service.ts";
 import type { ListUploadQuery } from "../routes/sources.ts";
 import { checkListOptions } from "../source-setup.ts";

@@ -3,7 +3,7 @@
 import type { Cli, RunCommand } from "../../../cli/context.ts";
 import { formatTable } from "../../../cli/text-columns.ts";
 import { parseUntil } from "../../../cli/until.ts";
-import { keyScopes } from "../../../domain/api-key.ts";
+import { keyScopes } from "../../../domain/access/api-key.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { parseChoices } from "./arguments.ts";
 

@@ -3,7 +3,7 @@
 import { parseAmountArgument } from "../../../cli/amounts.ts";
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
 import { formatTable } from "../../../cli/text-columns.ts";
-import { money } from "../../../domain/money.ts";
+import { money } from "../../../domain/money/money.ts";
 import { type Language, say } from "../../../words/index.ts";
 
 const approvalCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>

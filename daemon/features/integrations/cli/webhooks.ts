@@ -2,7 +2,7 @@
 
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
 import { formatTable } from "../../../cli/text-columns.ts";
-import { webhookTopics } from "../../../domain/webhook.ts";
+import { webhookTopics } from "../../../domain/reports/webhook.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { WebhookView } from "../routes/webhooks.ts";
 import { parseChoices } from "./arguments.ts";

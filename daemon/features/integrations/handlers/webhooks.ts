@@ -1,7 +1,7 @@
 // Handlers that create, list, test and remove webhooks.
 import { defined } from "../../../domain/defined.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { Webhook } from "../../../domain/webhook.ts";
+import type { Webhook } from "../../../domain/reports/webhook.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { WebhookView, webhookRoutes } from "../routes/webhooks.ts";
 import type { IntegrationsContext } from "../service.ts";

@@ -1,6 +1,6 @@
 // API routes for API keys. Each key gives one program access within its scopes.
 import { z } from "zod";
-import { keyScopes } from "../../../domain/api-key.ts";
+import { keyScopes } from "../../../domain/access/api-key.ts";
 import { namePattern } from "../../../domain/ids.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { done, time } from "../../../http/schemas/shapes.ts";

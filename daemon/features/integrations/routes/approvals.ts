@@ -1,7 +1,7 @@
 // API routes for large operations that need a second administrator's approval, and for the limits above which
 // they need it.
 import { z } from "zod";
-import { largeActs } from "../../../domain/approval.ts";
+import { largeActs } from "../../../domain/access/approval.ts";
 import { defineRoutes, note } from "../../../http/route.ts";
 import { amount, moneyOut, time, byName } from "../../../http/schemas/shapes.ts";
 

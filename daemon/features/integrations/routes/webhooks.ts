@@ -1,6 +1,6 @@
 // Webhooks: receivers of signed events about jobs and money.
 import { z } from "zod";
-import { webhookTopics } from "../../../domain/webhook.ts";
+import { webhookTopics } from "../../../domain/reports/webhook.ts";
 import { defineRoutes, note } from "../../../http/route.ts";
 import { done, time } from "../../../http/schemas/shapes.ts";
 

@@ -4,10 +4,15 @@ import { hash } from "node:crypto";
 import type { Accounting } from "../../../accounting.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { BoxId, RowId } from "../../../domain/ids.ts";
-import type { Row } from "../../../domain/ledger.ts";
+import type { Row } from "../../../domain/money/ledger.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import { type Delivery, type Webhook, type WebhookFailure, webhookLeaseMs } from "../../../domain/webhook.ts";
-import { webhookPauseMs } from "../../../domain/webhook-retries.ts";
+import {
+  type Delivery,
+  type Webhook,
+  type WebhookFailure,
+  webhookLeaseMs,
+} from "../../../domain/reports/webhook.ts";
+import { webhookPauseMs } from "../../../domain/reports/webhook-retries.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
 import { formatWebhookBody, toWebhookEvent } from "./events.ts";

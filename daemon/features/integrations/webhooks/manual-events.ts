@@ -1,7 +1,7 @@
 // Events that an administrator sends by hand: a test, or an earlier delivery once more.
 import type { Core } from "../../../core.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { Webhook } from "../../../domain/webhook.ts";
+import type { Webhook } from "../../../domain/reports/webhook.ts";
 import { uuidv7 } from "../../../runtime/random.ts";
 import { webhookEventId } from "./deliveries.ts";
 import { formatWebhookBody, toWebhookEvent } from "./events.ts";

@@ -1,6 +1,6 @@
 // Encrypts the user name and password in a webhook's address.
 import type { Accounting } from "../../../accounting.ts";
-import type { Webhook } from "../../../domain/webhook.ts";
+import type { Webhook } from "../../../domain/reports/webhook.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
 import { sealedSettingsFrom } from "../../../state/feature-levels.ts";
 

@@ -1,7 +1,7 @@
 // Creates webhooks, and sends them an event on request.
-import type { Actor } from "../../../domain/actor.ts";
+import type { Actor } from "../../../domain/access/actor.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { Webhook } from "../../../domain/webhook.ts";
+import type { Webhook } from "../../../domain/reports/webhook.ts";
 import type { Call } from "../../../http/handler.ts";
 import { uuidv7 } from "../../../runtime/random.ts";
 import type { webhookRoutes } from "../routes/webhooks.ts";

@@ -6,7 +6,7 @@ import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
 import { toPrinterAndDayQuery, withPrinterAndDay } from "../../../cli/filter-options.ts";
 import { type Align, formatPairs, formatTable } from "../../../cli/text-columns.ts";
 import { defined } from "../../../domain/defined.ts";
-import { jobEnds } from "../../../domain/ledger.ts";
+import { jobEnds } from "../../../domain/money/ledger.ts";
 import type { Key } from "../../../words/en.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { purseLabel } from "../../../words/purses.ts";

@@ -1,9 +1,9 @@
 // Manages the site's cloud storage services: signing users in, listing and reading their files, and revoking
 // access.
 import type { Accounting } from "../../../accounting.ts";
-import { type CloudAccess, type CloudKind, cloudKinds } from "../../../domain/cloud.ts";
+import { type CloudAccess, type CloudKind, cloudKinds } from "../../../domain/jobs/cloud.ts";
 import type { UserId } from "../../../domain/ids.ts";
-import type { Actor } from "../../../domain/ledger.ts";
+import type { Actor } from "../../../domain/money/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
 import { type CloudClientParts, createCloudClient } from "./cloud-client.ts";

@@ -1,6 +1,6 @@
 // The interface of a cloud storage adapter: how a user grants the box access, and how the box reads their
 // files.
-import type { CloudAccess, CloudKind } from "../../../domain/cloud.ts";
+import type { CloudAccess, CloudKind } from "../../../domain/jobs/cloud.ts";
 import type { Refusal } from "../../../domain/refusal.ts";
 
 /** A user's credentials for a cloud, with `secret` decrypted. */

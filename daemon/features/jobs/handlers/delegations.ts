@@ -7,7 +7,7 @@ import { buildDelegationsView, listDelegatedJobs, removeDelegation, setDelegatio
 import { buildMyJobView } from "../my-job-view.ts";
 import type { delegationRoutes } from "../routes/delegations.ts";
 import type { JobsContext } from "../service.ts";
-import type { Job } from "../../../domain/job.ts";
+import type { Job } from "../../../domain/jobs/job.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import { mapInTurns } from "../../../runtime/event-loop.ts";
 import { pageOwnJobs } from "../own-jobs.ts";

@@ -1,7 +1,7 @@
 // Lists, releases, deletes and assigns jobs.
 import { defined } from "../../../domain/defined.ts";
-import { defaultDeletionReason } from "../../../domain/job.ts";
-import { money } from "../../../domain/money.ts";
+import { defaultDeletionReason } from "../../../domain/jobs/job.ts";
+import { money } from "../../../domain/money/money.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import { withUser } from "../../../http/find-user.ts";
 import type { Handlers } from "../../../http/handler.ts";

@@ -2,14 +2,14 @@
 import { join } from "node:path";
 import type { Config, Listen } from "../../../../config/index.ts";
 import type { Accounting } from "../../../accounting.ts";
-import type { LoginKeeper } from "../../../domain/erasure.ts";
+import type { LoginKeeper } from "../../../domain/people/erasure.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { BoxId } from "../../../domain/ids.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import { openNotify } from "../../../ipp/server/notify/notify.ts";
 import { openSubscriptionStorage } from "../../../ipp/server/notify/subscription-file.ts";
 import { createIppServer, type IppServerOptions } from "../../../ipp/server/server.ts";
-import type { ListenAddresses } from "../../../listen-addresses.ts";
+import type { ListenAddresses } from "../../../settings/listen-addresses.ts";
 import type { Printing } from "../../../printing/start.ts";
 import { type Addresses, portOf } from "../../../runtime/addresses.ts";
 import type { Clock } from "../../../runtime/clock.ts";
@@ -24,7 +24,7 @@ import { type SignedInPeople, type SignIn, withoutProtectedRoles } from "../../s
 import { createPrintService, type PrintServiceParts } from "./ipp-print-adapter.ts";
 import { startLegacyListener } from "./lpd-listener.ts";
 import { createLegacyJobs } from "./lpd-raw-intake.ts";
-import { withRolesOpenedBy } from "../../../domain/credential-trust.ts";
+import { withRolesOpenedBy } from "../../../domain/access/credential-trust.ts";
 
 interface JobListenerParts {
   readonly box: BoxId;

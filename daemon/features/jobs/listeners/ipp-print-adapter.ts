@@ -1,14 +1,14 @@
 // The print service behind IPP. Jobs that are still arriving are handled by the intake module; jobs already
 // recorded are handled by the accounting module.
 import type { Accounting } from "../../../accounting.ts";
-import type { DocumentFormat } from "../../../domain/document.ts";
+import type { DocumentFormat } from "../../../domain/jobs/document.ts";
 import type { BoxId, JobId, QueueName } from "../../../domain/ids.ts";
-import { restIdOf } from "../../../domain/job-parts.ts";
-import type { Job, Sender } from "../../../domain/job.ts";
-import type { Actor } from "../../../domain/ledger.ts";
+import { restIdOf } from "../../../domain/jobs/job-parts.ts";
+import type { Job, Sender } from "../../../domain/jobs/job.ts";
+import type { Actor } from "../../../domain/money/ledger.ts";
 import { isRefusal, type Refusal, type RefusalCode } from "../../../domain/refusal.ts";
-import { isSessionExpired, isSessionOfCurrentStay } from "../../../domain/session-lifetime.ts";
-import { isUserActive, type User } from "../../../domain/user.ts";
+import { isSessionExpired, isSessionOfCurrentStay } from "../../../domain/access/session-lifetime.ts";
+import { isUserActive, type User } from "../../../domain/people/user.ts";
 import type { IppSubmission, JobView, PrintService } from "../../../ipp/server/print-service-interface.ts";
 import { separateDocuments } from "../../../printing/documents/banner-pages.ts";
 import type { DocumentStream } from "../../../printing/documents/document-stream.ts";
@@ -23,7 +23,7 @@ import type { PrinterMonitor } from "../../../printing/printers/printer-monitor.
 import { createBoundedQueue } from "../../../runtime/bounded-queue.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
-import type { SettlementAnswer } from "../../../state/decide/settle.ts";
+import type { SettlementAnswer } from "../../../state/decide/jobs/settle.ts";
 import type { EndedJob } from "../../../state/job-index.ts";
 import type { SignedInPeople } from "../../sign-in/index.ts";
 import type { PlainSenders } from "../plain-senders.ts";

@@ -2,12 +2,12 @@
 // known only by an unverified name. The spool must know a job's owner before storing the document, and LPD
 // names the owner in a separate control file. A document that arrives before its control file therefore waits
 // in an encrypted temporary file.
-import { type DocumentFormat, maxTicketCopies } from "../../../domain/document.ts";
-import { formatAsOriginal } from "../../../domain/driver-passthrough.ts";
+import { type DocumentFormat, maxTicketCopies } from "../../../domain/jobs/document.ts";
+import { formatAsOriginal } from "../../../domain/jobs/driver-passthrough.ts";
 import type { JobId } from "../../../domain/ids.ts";
-import type { JobSource } from "../../../domain/job.ts";
-import type { Queue } from "../../../domain/printing.ts";
-import { defaultTicket } from "../../../domain/queue-defaults.ts";
+import type { JobSource } from "../../../domain/jobs/job.ts";
+import type { Queue } from "../../../domain/printers/printing.ts";
+import { defaultTicket } from "../../../domain/printers/queue-defaults.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import { mayCallerAccessJob } from "../../../ipp/server/caller-job-access.ts";
 import { identifySender } from "../../../ipp/server/job-sender.ts";

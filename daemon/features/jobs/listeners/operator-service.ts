@@ -1,6 +1,6 @@
 // Implements the IPP operations that administrators use on a queue, its printers and its jobs.
 import type { Accounting } from "../../../accounting.ts";
-import { isPool } from "../../../domain/pool.ts";
+import { isPool } from "../../../domain/printers/pool.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { OperatorService } from "../../../ipp/server/print-service-interface.ts";
 import type { Delivery } from "../../../printing/jobs/delivery.ts";

@@ -1,12 +1,12 @@
 // Accepts uploaded documents: detects their format, then submits them like any print client's.
 
 import { defined } from "../../../domain/defined.ts";
-import type { DocumentFormat } from "../../../domain/document.ts";
-import type { IdentityStrength, Job, JobSource } from "../../../domain/job.ts";
-import type { Queue } from "../../../domain/printing.ts";
-import { defaultTicket } from "../../../domain/queue-defaults.ts";
+import type { DocumentFormat } from "../../../domain/jobs/document.ts";
+import type { IdentityStrength, Job, JobSource } from "../../../domain/jobs/job.ts";
+import type { Queue } from "../../../domain/printers/printing.ts";
+import { defaultTicket } from "../../../domain/printers/queue-defaults.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/user.ts";
+import type { User } from "../../../domain/people/user.ts";
 import { recognizeDocument } from "../../../printing/documents/format-detection.ts";
 import type { Intake } from "../../../printing/jobs/intake.ts";
 

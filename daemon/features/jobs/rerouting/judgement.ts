@@ -1,12 +1,16 @@
 // Judges whether one job that waits for a stopped printer may be printed at another, without changing anything.
 import { type PrinterName, type QueueName, type RowId, rowId } from "../../../domain/ids.ts";
-import { isHeld, type Job } from "../../../domain/job.ts";
-import { previousPartOf } from "../../../domain/job-parts.ts";
-import { findChangedTerms, findJobObstacle, type ReroutingObstacle } from "../../../domain/job-rerouting.ts";
-import { listPriceOf } from "../../../domain/offered-pages.ts";
-import type { Quote } from "../../../domain/price.ts";
+import { isHeld, type Job } from "../../../domain/jobs/job.ts";
+import { previousPartOf } from "../../../domain/jobs/job-parts.ts";
+import {
+  findChangedTerms,
+  findJobObstacle,
+  type ReroutingObstacle,
+} from "../../../domain/jobs/job-rerouting.ts";
+import { listPriceOf } from "../../../domain/limits/offered-pages.ts";
+import type { Quote } from "../../../domain/jobs/price.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { listOmittedOptions } from "../../../domain/ticket-adaptation.ts";
+import { listOmittedOptions } from "../../../domain/jobs/ticket-adaptation.ts";
 import { mayAutoPrint } from "../../../printing/jobs/auto-print-policy.ts";
 import { inTurns } from "../../../runtime/event-loop.ts";
 import { listCurrentAlerts } from "../../printers/index.ts";

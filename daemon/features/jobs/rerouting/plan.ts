@@ -1,11 +1,11 @@
 // Proposes a working printer for the jobs that wait for a stopped one, and says which of them could go there.
 import { defined } from "../../../domain/defined.ts";
 import type { PrinterName } from "../../../domain/ids.ts";
-import type { Job } from "../../../domain/job.ts";
-import { isPrinterStalled } from "../../../domain/pool.ts";
-import type { Printer } from "../../../domain/printing.ts";
+import type { Job } from "../../../domain/jobs/job.ts";
+import { isPrinterStalled } from "../../../domain/printers/pool.ts";
+import type { Printer } from "../../../domain/printers/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { mayChangePrinter } from "../../../domain/role-permissions.ts";
+import { mayChangePrinter } from "../../../domain/access/role-permissions.ts";
 import { mapInTurns } from "../../../runtime/event-loop.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { refusalSentence } from "../../../words/refusal-sentence.ts";

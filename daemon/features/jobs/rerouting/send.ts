@@ -1,10 +1,10 @@
 // Takes jobs back from a stopped printer, and releases each of them anew at a working one.
 import type { CommandId, JobId, PrinterName } from "../../../domain/ids.ts";
-import { isHeld, type Job } from "../../../domain/job.ts";
-import { findPart, firstPartOf } from "../../../domain/job-parts.ts";
+import { isHeld, type Job } from "../../../domain/jobs/job.ts";
+import { findPart, firstPartOf } from "../../../domain/jobs/job-parts.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { trustedProgramNames } from "../../../domain/role-permissions.ts";
-import { encodeRuleEffect } from "../../../domain/rule-effect.ts";
+import { trustedProgramNames } from "../../../domain/access/role-permissions.ts";
+import { encodeRuleEffect } from "../../../domain/limits/rule-effect.ts";
 import type { ActRequest } from "../../../http/bulk-actions.ts";
 import { isObserver } from "../../../http/change-settings.ts";
 import { findLivePart } from "../../../printing/jobs/live-part.ts";

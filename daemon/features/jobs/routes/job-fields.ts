@@ -1,7 +1,7 @@
 // API routes for custom fields on jobs, such as an order number.
 import { z } from "zod";
 import { namePattern } from "../../../domain/ids.ts";
-import { maxFieldValueLength, maxJobFieldChoices, maxJobFields } from "../../../domain/job-field.ts";
+import { maxFieldValueLength, maxJobFieldChoices, maxJobFields } from "../../../domain/jobs/job-field.ts";
 import { defineRoutes, note } from "../../../http/route.ts";
 import { text } from "../../../http/schemas/shapes.ts";
 

@@ -1,9 +1,9 @@
 // API routes with which operators list and manage live and ended jobs.
 import { z } from "zod";
-import { copierServices } from "../../../domain/copier.ts";
-import { jobEnds } from "../../../domain/ledger.ts";
-import { maxEffectLength } from "../../../domain/rule-effect.ts";
-import { savingCauses, savingFilters } from "../../../domain/saving.ts";
+import { copierServices } from "../../../domain/printers/copier.ts";
+import { jobEnds } from "../../../domain/money/ledger.ts";
+import { maxEffectLength } from "../../../domain/limits/rule-effect.ts";
+import { savingCauses, savingFilters } from "../../../domain/reports/saving.ts";
 import { defineRoutes, note } from "../../../http/route.ts";
 import { listQuery, pageView } from "../../../http/schemas/lists.ts";
 import { offeredUse, offerView } from "../../../http/schemas/offered-pages.ts";
@@ -26,7 +26,7 @@ import {
 import { jobMoney, movedCharge } from "../../credit/routes.ts";
 import { jobFieldValues } from "./job-fields.ts";
 
-export type { SavingFilter } from "../../../domain/saving.ts";
+export type { SavingFilter } from "../../../domain/reports/saving.ts";
 
 export const jobView = z
   .object({

@@ -1,10 +1,10 @@
 // API routes for a user's own jobs: held jobs with their options, printers and prices, and uploads.
 import { z } from "zod";
-import { layouts } from "../../../domain/document.ts";
-import { finishings } from "../../../domain/finishings.ts";
-import { holdPeriods } from "../../../domain/hold-until.ts";
-import type { ChosenPaper } from "../../../domain/paper-size.ts";
-import { wayNames } from "../../../domain/release-step.ts";
+import { layouts } from "../../../domain/jobs/document.ts";
+import { finishings } from "../../../domain/jobs/finishings.ts";
+import { holdPeriods } from "../../../domain/jobs/hold-until.ts";
+import type { ChosenPaper } from "../../../domain/jobs/paper-size.ts";
+import { wayNames } from "../../../domain/jobs/release-step.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { offerView } from "../../../http/schemas/offered-pages.ts";
 import { priceLine } from "../../../http/schemas/price-line.ts";

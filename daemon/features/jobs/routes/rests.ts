@@ -1,6 +1,6 @@
 // API routes that get the rest of a stopped job ready. It is then released like any held job.
 import { z } from "zod";
-import { maxDocumentPages, maxTicketCopies } from "../../../domain/document.ts";
+import { maxDocumentPages, maxTicketCopies } from "../../../domain/jobs/document.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { jobRef, printerName } from "../../../http/schemas/shapes.ts";
 import { jobView } from "./jobs.ts";

@@ -3,7 +3,7 @@ import { parseAmountArgument } from "../../../cli/amounts.ts";
 import { type Cli, type Context, type RunCommand, UsageError } from "../../../cli/context.ts";
 import { readFileArgument } from "../../../cli/list-files.ts";
 import { defined } from "../../../domain/defined.ts";
-import { clickKinds } from "../../../domain/lease.ts";
+import { clickKinds } from "../../../domain/printers/lease.ts";
 import { formatClickPrice, readClickPrice, readClicks } from "../../../words/clicks.ts";
 import { formatAmount } from "../../../words/format.ts";
 import { type Language, say } from "../../../words/index.ts";

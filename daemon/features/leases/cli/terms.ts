@@ -3,7 +3,7 @@ import { parseAmountArgument } from "../../../cli/amounts.ts";
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
 import { formatTable } from "../../../cli/text-columns.ts";
 import { defined } from "../../../domain/defined.ts";
-import { a3Rules, clickKinds, leasePeriods } from "../../../domain/lease.ts";
+import { a3Rules, clickKinds, leasePeriods } from "../../../domain/printers/lease.ts";
 import { readClickPrice, readClicks } from "../../../words/clicks.ts";
 import { formatCents } from "../../../words/costs.ts";
 import { readPercent } from "../../../words/format.ts";

@@ -1,5 +1,5 @@
 // Handlers for web push subscriptions, through which browsers get messages while no page is open.
-import { isPushService } from "../../../domain/push-address.ts";
+import { isPushService } from "../../../domain/reports/push-address.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { derivePushKey } from "../push/sender.ts";

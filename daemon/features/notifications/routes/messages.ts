@@ -1,6 +1,6 @@
 // API routes for a user's notifications and notification preferences.
 import { z } from "zod";
-import { noticeEvents } from "../../../domain/user-notification.ts";
+import { noticeEvents } from "../../../domain/reports/user-notification.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { done, time } from "../../../http/schemas/shapes.ts";
 

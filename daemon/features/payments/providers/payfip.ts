@@ -1,6 +1,6 @@
 // PayFiP, the payment service for French public bodies with a cash office (régie). Its notifications are
 // unsigned, so they only tell us which payment's status to fetch.
-import type { PaymentMode, PaymentReport } from "../../../domain/payment.ts";
+import type { PaymentMode, PaymentReport } from "../../../domain/money/payment.ts";
 import { dateOf } from "../../../runtime/clock.ts";
 import { childNamed, elementsNamed, readXml, type XmlElement } from "../../../runtime/xml.ts";
 import { fromMinorUnits, minorUnit, toMinorUnits } from "../minor-units.ts";

@@ -1,7 +1,7 @@
 // PayZen and Lyra's other platforms (Systempay, Scellius, Sogecommerce), through REST API V4. Each payment is
 // a payment order whose link opens the provider's checkout page.
-import { type Money, money } from "../../../domain/money.ts";
-import type { PaymentMode, PaymentReport } from "../../../domain/payment.ts";
+import { type Money, money } from "../../../domain/money/money.ts";
+import type { PaymentMode, PaymentReport } from "../../../domain/money/payment.ts";
 import { dateOf } from "../../../runtime/clock.ts";
 import { isValidHmac } from "../hmac-compare.ts";
 import { asJsonObject, asJsonObjects, asJsonString, type JsonObject, readJsonObject } from "../json.ts";

@@ -1,7 +1,7 @@
 // Stripe Checkout: each payment gets a Checkout Session, and events are signed with the webhook endpoint's
 // secret.
 import { defined } from "../../../domain/defined.ts";
-import type { PaymentReport } from "../../../domain/payment.ts";
+import type { PaymentReport } from "../../../domain/money/payment.ts";
 import { isValidHmac } from "../hmac-compare.ts";
 import { asJsonObject, asJsonObjects, asJsonString, type JsonObject, readJsonObject } from "../json.ts";
 import { toMinorUnits } from "../minor-units.ts";

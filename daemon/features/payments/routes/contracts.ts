@@ -1,8 +1,8 @@
 // API routes for the contracts with payment providers.
 import { z } from "zod";
-import { trialResults } from "../../../domain/contract-trial.ts";
+import { trialResults } from "../../../domain/money/contract-trial.ts";
 import { type ContractName, namePattern } from "../../../domain/ids.ts";
-import { paymentModes } from "../../../domain/payment.ts";
+import { paymentModes } from "../../../domain/money/payment.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { amount, done, moneyOut, version } from "../../../http/schemas/shapes.ts";
 

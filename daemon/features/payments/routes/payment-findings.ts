@@ -1,6 +1,6 @@
 // API routes that list and settle payment findings: online payments that need an administrator's decision.
 import { z } from "zod";
-import { paymentFindingKinds } from "../../../domain/payment-finding.ts";
+import { paymentFindingKinds } from "../../../domain/money/payment-finding.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { amount, count, login, moneyOut, text, time } from "../../../http/schemas/shapes.ts";
 

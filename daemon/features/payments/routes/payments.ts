@@ -1,6 +1,6 @@
 // API routes that list online payments with their state, and compare them with a provider's statement.
 import { z } from "zod";
-import { differenceKinds, paymentStates } from "../../../domain/payment.ts";
+import { differenceKinds, paymentStates } from "../../../domain/money/payment.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { refusedRow } from "../../../http/schemas/list-files.ts";
 import { amount, count, done, moneyOut, text, time } from "../../../http/schemas/shapes.ts";

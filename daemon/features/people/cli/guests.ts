@@ -5,7 +5,7 @@ import { parseAmountArgument } from "../../../cli/amounts.ts";
 import type { Cli, RunCommand } from "../../../cli/context.ts";
 import { formatPairs, formatTable } from "../../../cli/text-columns.ts";
 import { parseUntil } from "../../../cli/until.ts";
-import { newCreditOrigins } from "../../../domain/credit-origin.ts";
+import { newCreditOrigins } from "../../../domain/money/credit-origin.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
 

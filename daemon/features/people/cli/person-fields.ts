@@ -7,7 +7,7 @@ import {
   type PersonProfile,
   personFieldNames,
   personFields,
-} from "../../../domain/person-fields.ts";
+} from "../../../domain/people/person-fields.ts";
 import { type Language, say } from "../../../words/index.ts";
 
 /** Adds one command-line option for each profile field to a command. */

@@ -5,8 +5,8 @@ import { type Cli, type Context, type Output, type RunCommand, UsageError } from
 import { splitNames, withWords } from "../../../cli/parsing.ts";
 import { formatPairs, formatTable } from "../../../cli/text-columns.ts";
 import { defined } from "../../../domain/defined.ts";
-import { subtractGroups } from "../../../domain/group-nesting.ts";
-import type { UnitKind } from "../../../domain/organisational-unit.ts";
+import { subtractGroups } from "../../../domain/people/group-nesting.ts";
+import type { UnitKind } from "../../../domain/people/organisational-unit.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { UnitChange, UnitDetails, UnitView } from "../routes/units.ts";
 import type { UserView } from "../routes/users.ts";

@@ -9,12 +9,12 @@ import { toPrinterAndDayQuery, withPrinterAndDay } from "../../../cli/filter-opt
 import { splitList } from "../../../cli/input.ts";
 import { formatPairs, formatTable } from "../../../cli/text-columns.ts";
 import { parseUntil } from "../../../cli/until.ts";
-import { normalizeLogin } from "../../../domain/login.ts";
+import { normalizeLogin } from "../../../domain/people/login.ts";
 import { defined } from "../../../domain/defined.ts";
-import { timelineStates } from "../../../domain/ledger.ts";
-import type { UnitKind } from "../../../domain/organisational-unit.ts";
-import { freeTextFields } from "../../../domain/person-fields.ts";
-import { roles } from "../../../domain/user.ts";
+import { timelineStates } from "../../../domain/money/ledger.ts";
+import type { UnitKind } from "../../../domain/people/organisational-unit.ts";
+import { freeTextFields } from "../../../domain/people/person-fields.ts";
+import { roles } from "../../../domain/people/user.ts";
 import type { TimelineEntry } from "../../../http/schemas/timeline.ts";
 import { formatLastWholeDay } from "../../../words/format.ts";
 import { type Language, say } from "../../../words/index.ts";

@@ -1,6 +1,6 @@
 // Sites, groups, departments and activities: one set of handlers for the four.
 import type { Core } from "../../../core.ts";
-import type { UnitKind } from "../../../domain/organisational-unit.ts";
+import type { UnitKind } from "../../../domain/people/organisational-unit.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { Caller, Handlers } from "../../../http/handler.ts";
 import { type ListQuery, paginateRows } from "../../../http/lists.ts";

@@ -1,6 +1,6 @@
 // Users: adding, changing, closing; their credentials.
 import { defined } from "../../../domain/defined.ts";
-import { type UnitKind, unitKinds } from "../../../domain/organisational-unit.ts";
+import { type UnitKind, unitKinds } from "../../../domain/people/organisational-unit.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { noSuchUser, withActiveOrClosedUser, withUser } from "../../../http/find-user.ts";
 import type { Handlers } from "../../../http/handler.ts";

@@ -1,6 +1,6 @@
 // API route that creates a guest: a temporary account with a code to hand over.
 import { z } from "zod";
-import { newCreditOrigins } from "../../../domain/credit-origin.ts";
+import { newCreditOrigins } from "../../../domain/money/credit-origin.ts";
 import { defineRoutes, note } from "../../../http/route.ts";
 import { amount, groupNames, text, time } from "../../../http/schemas/shapes.ts";
 import { userView } from "./users.ts";

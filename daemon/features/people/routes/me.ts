@@ -1,11 +1,11 @@
 // API routes for a user's own account: profile, credentials, signed-in browsers and available printers.
 import { z } from "zod";
-import { ownFields } from "../../../domain/person-fields.ts";
+import { ownFields } from "../../../domain/people/person-fields.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { digits, done, moneyOut, purseStanding, time } from "../../../http/schemas/shapes.ts";
 import { creditParts } from "../../credit/routes.ts";
 import { fieldInputs, fieldViews } from "./person-fields.ts";
-import { credentialKinds } from "../../../domain/user.ts";
+import { credentialKinds } from "../../../domain/people/user.ts";
 
 const password = z.string().min(8).max(256);
 

@@ -6,7 +6,7 @@ import {
   type PersonFieldName,
   type PersonValue,
   personFields,
-} from "../../../domain/person-fields.ts";
+} from "../../../domain/people/person-fields.ts";
 import { email, groupNames } from "../../../http/schemas/shapes.ts";
 
 type Schemas<Names extends PersonFieldName> = {

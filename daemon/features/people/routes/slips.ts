@@ -1,6 +1,6 @@
 // Routes that give people a first password or a link, on slips of paper or by mail.
 import { z } from "zod";
-import { slipObstacles } from "../../../domain/slip.ts";
+import { slipObstacles } from "../../../domain/people/slip.ts";
 import { defineRoutes, note } from "../../../http/route.ts";
 import { typedLogin } from "../../../http/schemas/shapes.ts";
 

@@ -1,7 +1,7 @@
 // API routes for sites, groups, departments and activities, which share one set of schemas.
 import { z } from "zod";
-import { maxParents } from "../../../domain/group-nesting.ts";
-import { unitKinds } from "../../../domain/organisational-unit.ts";
+import { maxParents } from "../../../domain/people/group-nesting.ts";
+import { unitKinds } from "../../../domain/people/organisational-unit.ts";
 import { defineRoutes, note } from "../../../http/route.ts";
 import { listQuery, pageView } from "../../../http/schemas/lists.ts";
 import { done, groupName, text, typedLogin, version } from "../../../http/schemas/shapes.ts";

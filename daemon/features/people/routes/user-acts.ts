@@ -1,7 +1,7 @@
 // Routes that apply one action to many users. The response names the users for whom it was refused.
 
 import { z } from "zod";
-import { unitKinds } from "../../../domain/organisational-unit.ts";
+import { unitKinds } from "../../../domain/people/organisational-unit.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { actResult, maxActTargets } from "../../../http/schemas/bulk-actions.ts";
 import { amount, groupNames, text } from "../../../http/schemas/shapes.ts";

@@ -1,8 +1,8 @@
 // Users and their credentials.
 import { z } from "zod";
-import { obstacles } from "../../../domain/group-overview.ts";
-import { personFieldNames } from "../../../domain/person-fields.ts";
-import { roles as roleNames, credentialKinds } from "../../../domain/user.ts";
+import { obstacles } from "../../../domain/limits/group-overview.ts";
+import { personFieldNames } from "../../../domain/people/person-fields.ts";
+import { roles as roleNames, credentialKinds } from "../../../domain/people/user.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { listQuery, pageView } from "../../../http/schemas/lists.ts";
 import {

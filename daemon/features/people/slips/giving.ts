@@ -1,9 +1,9 @@
 // Gives slips: stores the hashes of their secrets, then lays the slips out as a PDF or mails their links. The
 // secrets themselves are not stored.
 import { defined } from "../../../domain/defined.ts";
-import type { Actor } from "../../../domain/ledger.ts";
+import type { Actor } from "../../../domain/money/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { newCodeDigits } from "../../../domain/sign-in-code-length.ts";
+import { newCodeDigits } from "../../../domain/access/sign-in-code-length.ts";
 import { applyToEach } from "../../../http/bulk-actions.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import { makeFileInThread } from "../../../runtime/file-threads/runner.ts";

@@ -1,11 +1,11 @@
 // Works out who of the named people gets a slip or a link, and why the others do not.
 import type { Core } from "../../../core.ts";
-import { normalizeLogin } from "../../../domain/login.ts";
-import { splitName } from "../../../domain/person-names.ts";
+import { normalizeLogin } from "../../../domain/people/login.ts";
+import { splitName } from "../../../domain/people/person-names.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { findSlipObstacle, type SlipReplaces } from "../../../domain/slip.ts";
-import type { User } from "../../../domain/user.ts";
-import { keepsPasswords } from "../../../domain/user-source.ts";
+import { findSlipObstacle, type SlipReplaces } from "../../../domain/people/slip.ts";
+import type { User } from "../../../domain/people/user.ts";
+import { keepsPasswords } from "../../../domain/people/user-source.ts";
 import { inTurns } from "../../../runtime/event-loop.ts";
 import { slipsFrom } from "../../../state/feature-levels.ts";
 import { type Language, say } from "../../../words/index.ts";

@@ -1,7 +1,7 @@
 // Renders slips as a PDF to cut up, eight per page. Each class begins on a new page. Pages are drawn one by one,
 // because pdfmake holds a whole document in memory, and thousands of slips do not fit.
 import PDFDocument from "pdfkit";
-import { fitLogo, type Letterhead } from "../../../domain/establishment.ts";
+import { fitLogo, type Letterhead } from "../../../domain/boxes/establishment.ts";
 import { dateOf } from "../../../runtime/clock.ts";
 import { accent, faint, ink } from "../../../runtime/pdf.ts";
 import { mainFont, PdfFonts } from "../../../runtime/pdf-fonts.ts";

@@ -1,6 +1,6 @@
 // API routes that offer a cheaper printer for a document that a computer is about to print directly.
 import { z } from "zod";
-import { maxTicketCopies } from "../../../domain/document.ts";
+import { maxTicketCopies } from "../../../domain/jobs/document.ts";
 import { defineRoutes, note } from "../../../http/route.ts";
 import { jobId, moneyOut, text } from "../../../http/schemas/shapes.ts";
 

@@ -1,7 +1,7 @@
 // API routes that redirect a Windows print server's queues through a box, and import the print logs of
 // servers and computers.
 import { z } from "zod";
-import { skipReasons } from "../../../domain/counted-print.ts";
+import { skipReasons } from "../../../domain/jobs/counted-print.ts";
 import { defineRoutes, note } from "../../../http/route.ts";
 import { queueName, text } from "../../../http/schemas/shapes.ts";
 

@@ -5,7 +5,7 @@
 import type { Cli, RunCommand } from "../../../cli/context.ts";
 import { formatTable } from "../../../cli/text-columns.ts";
 import { defined } from "../../../domain/defined.ts";
-import type { QueueDriver } from "../../../domain/queue-driver.ts";
+import type { QueueDriver } from "../../../domain/printers/queue-driver.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { OverrunView } from "../routes/drivers.ts";
 

@@ -1,8 +1,8 @@
 // Routes for printer manufacturers' drivers. They cover the driver that a queue is tied to, test documents
 // produced by a driver, and overruns (unconverted jobs that printed more than was reserved for them).
 import { z } from "zod";
-import { driverOptions, removedCommands } from "../../../domain/driver-file.ts";
-import { driverColors, driverLanguages } from "../../../domain/queue-driver.ts";
+import { driverOptions, removedCommands } from "../../../domain/jobs/driver-file.ts";
+import { driverColors, driverLanguages } from "../../../domain/printers/queue-driver.ts";
 import { defineRoutes, note } from "../../../http/route.ts";
 import { done, printerName } from "../../../http/schemas/shapes.ts";
 

@@ -1,8 +1,8 @@
 // Routes with which an operator sets up, inspects and calibrates printers.
 import { z } from "zod";
-import { codeMakes } from "../../../domain/accounting-code.ts";
-import { alertCauses } from "../../../domain/alert.ts";
-import { paperStates } from "../../../domain/paper-level.ts";
+import { codeMakes } from "../../../domain/printers/accounting-code.ts";
+import { alertCauses } from "../../../domain/reports/alert.ts";
+import { paperStates } from "../../../domain/printers/paper-level.ts";
 import { defineRoutes, note } from "../../../http/route.ts";
 import { hours } from "../../../http/schemas/hours.ts";
 import {

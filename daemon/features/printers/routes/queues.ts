@@ -1,6 +1,6 @@
 // Routes of queues: the addresses that users print to.
 import { z } from "zod";
-import { maxQueuePrinters } from "../../../domain/printing.ts";
+import { maxQueuePrinters } from "../../../domain/printers/printing.ts";
 import { defineRoutes, note } from "../../../http/route.ts";
 import {
   done,

@@ -1,7 +1,7 @@
 // Handlers for personal data: retention periods, export and erasure.
 
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/user.ts";
+import type { User } from "../../../domain/people/user.ts";
 import { withCurrentOrFormerUser } from "../../../http/find-user.ts";
 import type { FileAnswer, Handlers } from "../../../http/handler.ts";
 import { checkErasure } from "../erasure-check.ts";

@@ -1,8 +1,8 @@
 // Serves the accessibility statement and the privacy register, filled in from the current settings and state.
 import type { Core } from "../../../core.ts";
-import { isKeyExpired } from "../../../domain/api-key.ts";
+import { isKeyExpired } from "../../../domain/access/api-key.ts";
 import { defined } from "../../../domain/defined.ts";
-import { listFolderServers } from "../../../domain/scan.ts";
+import { listFolderServers } from "../../../domain/jobs/scan.ts";
 import { formatDay } from "../../../words/format.ts";
 import { publicOrigin } from "../../network/index.ts";
 import type { PrivacyContext } from "../service.ts";

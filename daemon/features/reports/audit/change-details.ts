@@ -1,9 +1,9 @@
 // Describes the details of an audit row in the reader's language: values before and after, fields, rights.
 import type { Core } from "../../../core.ts";
-import { type AuditChange, type AuditValue, auditFields } from "../../../domain/audit-changes.ts";
-import { findActEntry } from "../../../domain/audit-entry.ts";
-import type { AuditRow } from "../../../domain/ledger.ts";
-import { money } from "../../../domain/money.ts";
+import { type AuditChange, type AuditValue, auditFields } from "../../../domain/reports/audit-changes.ts";
+import { findActEntry } from "../../../domain/reports/audit-entry.ts";
+import type { AuditRow } from "../../../domain/money/ledger.ts";
+import { money } from "../../../domain/money/money.ts";
 import { stripUrlCredentials } from "../../../runtime/log.ts";
 import { formatCount, formatMoney, formatPercent, formatWhen } from "../../../words/format.ts";
 import { type Language, say } from "../../../words/say.ts";

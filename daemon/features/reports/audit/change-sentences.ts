@@ -1,7 +1,7 @@
 // Turns a change in the ledger into a sentence in the reader's language.
 import { defaultPriceName } from "../../../words/price-names.ts";
 import type { Core } from "../../../core.ts";
-import { isAuditAct } from "../../../domain/audit-acts.ts";
+import { isAuditAct } from "../../../domain/reports/audit-acts.ts";
 import {
   authorOf,
   type ChangeRow,
@@ -9,12 +9,12 @@ import {
   findJobAct,
   listConcerned,
   splitSubject,
-} from "../../../domain/audit-entry.ts";
+} from "../../../domain/reports/audit-entry.ts";
 import { type PrinterName, userAccount } from "../../../domain/ids.ts";
-import type { AuditRow, JobRow, MoneyRow, TillRow } from "../../../domain/ledger.ts";
-import { money } from "../../../domain/money.ts";
-import { findMovement } from "../../../domain/movement.ts";
-import { budgetOwnerOf, budgetAccount } from "../../../domain/purse.ts";
+import type { AuditRow, JobRow, MoneyRow, TillRow } from "../../../domain/money/ledger.ts";
+import { money } from "../../../domain/money/money.ts";
+import { findMovement } from "../../../domain/money/movement.ts";
+import { budgetOwnerOf, budgetAccount } from "../../../domain/limits/purse.ts";
 import { describeSetting } from "../../../http/change-settings.ts";
 import { findNameByLogin, userNameOf } from "../../../http/person-names.ts";
 import { printerDisplayName } from "../../../http/printer-titles.ts";

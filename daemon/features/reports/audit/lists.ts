@@ -1,7 +1,7 @@
 // Reads the two lists of the auditor's page: changes from the ledger, and security events from the box's log.
 import { defined } from "../../../domain/defined.ts";
 import type { UserId } from "../../../domain/ids.ts";
-import type { UnitKind } from "../../../domain/organisational-unit.ts";
+import type { UnitKind } from "../../../domain/people/organisational-unit.ts";
 import { foldForSearch, splitSearchWords } from "../../../domain/search-text.ts";
 import { dayMs } from "../../../domain/time-units.ts";
 import { beginningOf, dayAt } from "../../../runtime/days.ts";

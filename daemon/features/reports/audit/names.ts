@@ -1,7 +1,7 @@
 // Names the authors and keywords of changes and security events in the reader's language.
 import type { Core } from "../../../core.ts";
-import type { Actor } from "../../../domain/actor.ts";
-import { keyOfActor } from "../../../domain/api-key.ts";
+import type { Actor } from "../../../domain/access/actor.ts";
+import { keyOfActor } from "../../../domain/access/api-key.ts";
 import { findNameByLogin } from "../../../http/person-names.ts";
 import { fill, isKey, type Language, say } from "../../../words/say.ts";
 

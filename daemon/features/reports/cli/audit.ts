@@ -2,7 +2,7 @@
 import { extname } from "node:path";
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
 import { formatTable } from "../../../cli/text-columns.ts";
-import { auditThings } from "../../../domain/audit-acts.ts";
+import { auditThings } from "../../../domain/reports/audit-acts.ts";
 import { defined } from "../../../domain/defined.ts";
 import { formatWhen } from "../../../words/format.ts";
 import { type Language, say } from "../../../words/index.ts";

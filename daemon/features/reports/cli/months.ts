@@ -2,8 +2,8 @@
 import { extname } from "node:path";
 import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
 import { formatTable } from "../../../cli/text-columns.ts";
-import { monthPattern } from "../../../domain/closed-month.ts";
-import { reportFormats } from "../../../domain/report.ts";
+import { monthPattern } from "../../../domain/money/closed-month.ts";
+import { reportFormats } from "../../../domain/reports/report.ts";
 import { formatMonth } from "../../../words/format.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { BudgetStatementsView } from "../routes/budget-statements.ts";

@@ -1,7 +1,7 @@
 // Handlers that set which reports are mailed to whom.
 import { defined } from "../../../domain/defined.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import type { ReportMail } from "../../../domain/report-mail.ts";
+import type { ReportMail } from "../../../domain/reports/report-mail.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { addReportMail } from "../report-mail-setup.ts";
 import { sendReportNow } from "../report-mails.ts";

@@ -1,6 +1,6 @@
 // Routes for auditors: who changed what, and who tried to get in.
 import { z } from "zod";
-import { auditThings } from "../../../domain/audit-acts.ts";
+import { auditThings } from "../../../domain/reports/audit-acts.ts";
 import { defineRoutes, note } from "../../../http/route.ts";
 import { count, time } from "../../../http/schemas/shapes.ts";
 

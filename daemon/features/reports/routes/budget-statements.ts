@@ -1,8 +1,8 @@
 // Closed months: a numbered statement for each budget, and one journal file.
 import { z } from "zod";
-import { monthPattern } from "../../../domain/closed-month.ts";
-import { budgetKinds } from "../../../domain/purse.ts";
-import { reportFormats } from "../../../domain/report.ts";
+import { monthPattern } from "../../../domain/money/closed-month.ts";
+import { budgetKinds } from "../../../domain/limits/purse.ts";
+import { reportFormats } from "../../../domain/reports/report.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { moneyOut, time } from "../../../http/schemas/shapes.ts";
 

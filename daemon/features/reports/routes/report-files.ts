@@ -1,7 +1,7 @@
 // Routes for report files that are generated in the background. The user keeps working, and downloads the
 // file when it is ready.
 import { z } from "zod";
-import { reportFormats, reportNames } from "../../../domain/report.ts";
+import { reportFormats, reportNames } from "../../../domain/reports/report.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { time } from "../../../http/schemas/shapes.ts";
 import { reportQuery } from "./reports.ts";

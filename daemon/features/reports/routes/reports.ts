@@ -1,12 +1,12 @@
 // Reports: the pages and money of a period, by department, user, printer, activity, group or kind.
 import { z } from "zod";
-import { alertCauses } from "../../../domain/alert.ts";
-import { deviceReports, reportFormats, reportKeys, reportNames } from "../../../domain/report.ts";
-import type { Permission } from "../../../domain/role-permissions.ts";
-import { savingFilters } from "../../../domain/saving.ts";
+import { alertCauses } from "../../../domain/reports/alert.ts";
+import { deviceReports, reportFormats, reportKeys, reportNames } from "../../../domain/reports/report.ts";
+import type { Permission } from "../../../domain/access/role-permissions.ts";
+import { savingFilters } from "../../../domain/reports/saving.ts";
 import { defineRoutes, type PathParams } from "../../../http/route.ts";
 
-export type { ReportKey, ReportName } from "../../../domain/report.ts";
+export type { ReportKey, ReportName } from "../../../domain/reports/report.ts";
 
 const params = z.object({ report: z.enum(reportNames) });
 const name = z.string().max(200);

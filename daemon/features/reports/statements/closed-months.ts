@@ -8,11 +8,11 @@ import {
   previousMonth,
   sumStatementLines,
   divideBudgets,
-} from "../../../domain/closed-month.ts";
+} from "../../../domain/money/closed-month.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { UserId } from "../../../domain/ids.ts";
-import type { Actor } from "../../../domain/ledger.ts";
-import { budgetAccount } from "../../../domain/purse.ts";
+import type { Actor } from "../../../domain/money/ledger.ts";
+import { budgetAccount } from "../../../domain/limits/purse.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { beginningOf, dayAt } from "../../../runtime/days.ts";
 import { uuidv7 } from "../../../runtime/random.ts";

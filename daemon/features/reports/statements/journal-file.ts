@@ -1,8 +1,8 @@
 // Writes the journal of a closed month: for each sum of a statement one debit and one credit, by budget code.
 import { Readable } from "node:stream";
 import type { Core } from "../../../core.ts";
-import { type BudgetStatement, lastDayOfMonth } from "../../../domain/closed-month.ts";
-import { budgetAccount } from "../../../domain/purse.ts";
+import { type BudgetStatement, lastDayOfMonth } from "../../../domain/money/closed-month.ts";
+import { budgetAccount } from "../../../domain/limits/purse.ts";
 import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
 import type { FileAnswer } from "../../../http/handler.ts";
 import { parseTimestamp } from "../../../runtime/clock.ts";

@@ -7,9 +7,9 @@ import {
   lastDayOfMonth,
   monthOfStatement,
   monthPattern,
-} from "../../../domain/closed-month.ts";
+} from "../../../domain/money/closed-month.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { ReportFormat } from "../../../domain/report.ts";
+import type { ReportFormat } from "../../../domain/reports/report.ts";
 import type { FileAnswer } from "../../../http/handler.ts";
 import { findNameByLogin } from "../../../http/person-names.ts";
 import { formatDate, formatMonth } from "../../../words/format.ts";

@@ -1,4 +1,4 @@
-// French sentences for the acts in `daemon/domain/audit-acts.ts`.
+// French sentences for the acts in `daemon/domain/reports/audit-acts.ts`.
 import type { Translation } from "../../../words/shape.ts";
 import type { auditActs as english } from "./audit-acts.en.ts";
 

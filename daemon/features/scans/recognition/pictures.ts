@@ -1,7 +1,7 @@
 // Puts the pictures of a scan into a PDF, without changing a pixel.
-import type { DocumentFormat } from "../../../domain/document.ts";
+import type { DocumentFormat } from "../../../domain/jobs/document.ts";
 import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
-import { maxRecognizedBytes, maxRecognizedPages } from "../../../domain/scan-recognition.ts";
+import { maxRecognizedBytes, maxRecognizedPages } from "../../../domain/jobs/scan-recognition.ts";
 import { type PicturePage, writePicturesPdf } from "../../../printing/documents/convert/pictures-pdf.ts";
 import {
   firstTagValue,

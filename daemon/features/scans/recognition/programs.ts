@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { isRefusal } from "../../../domain/refusal.ts";
-import { maxRecognizedBytes } from "../../../domain/scan-recognition.ts";
+import { maxRecognizedBytes } from "../../../domain/jobs/scan-recognition.ts";
 import { type ConverterLimits, runConverter } from "../../../printing/documents/convert/converter-program.ts";
 import { createHeldDocument, type HeldDocument } from "../../../printing/documents/inspect/held-document.ts";
 import { scratchFolder } from "../../../runtime/sandbox.ts";

@@ -9,7 +9,7 @@ import {
   maxRecognizedBytes,
   maxRecognizedPages,
   recognitionFailures,
-} from "../../../domain/scan-recognition.ts";
+} from "../../../domain/jobs/scan-recognition.ts";
 import { packagesFolder, productFolder } from "../../../runtime/installation.ts";
 import {
   findProgram,

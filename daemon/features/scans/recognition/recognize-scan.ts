@@ -1,5 +1,5 @@
 // Makes one scan searchable, page by page. This runs in the sandbox.
-import type { TextLayerFacts } from "../../../domain/scan-recognition.ts";
+import type { TextLayerFacts } from "../../../domain/jobs/scan-recognition.ts";
 import type { HeldDocument } from "../../../printing/documents/inspect/held-document.ts";
 import type { PdfFile } from "../../../printing/documents/inspect/pdf-file.ts";
 import { type GrayPage, isBlankPage, turnPage } from "./gray-page.ts";

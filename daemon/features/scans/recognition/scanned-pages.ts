@@ -1,5 +1,5 @@
 // Opens the PDF of a scan, and lists its pages with what they inherit from the page tree.
-import { maxRecognizedPages } from "../../../domain/scan-recognition.ts";
+import { maxRecognizedPages } from "../../../domain/jobs/scan-recognition.ts";
 import type { PageBox } from "../../../printing/documents/inspect/pdf-annotations.ts";
 import { PdfFile } from "../../../printing/documents/inspect/pdf-file.ts";
 import { findVisibleBox } from "../../../printing/documents/inspect/pdf-pages.ts";

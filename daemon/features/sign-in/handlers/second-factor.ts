@@ -1,7 +1,7 @@
 // Handlers for two-step sign-in. Users set up their own second factor, and an administrator can remove a lost
 // one.
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/user.ts";
+import type { User } from "../../../domain/people/user.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { secondFactorRoutes } from "../routes/second-factor.ts";
 import {

@@ -1,7 +1,7 @@
 // Handlers for external sign-in services: their settings, and the result of a test sign-in.
 
 import { defined } from "../../../domain/defined.ts";
-import type { IdentityProvider } from "../../../domain/identity-provider.ts";
+import type { IdentityProvider } from "../../../domain/access/identity-provider.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { fill } from "../../../words/index.ts";

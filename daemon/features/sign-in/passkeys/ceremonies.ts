@@ -1,11 +1,11 @@
 // The steps in which a browser adds a passkey, signs in with one, or gives a fresh proof with one.
 import type { Core } from "../../../core.ts";
-import type { Actor } from "../../../domain/actor.ts";
+import type { Actor } from "../../../domain/access/actor.ts";
 import { defined } from "../../../domain/defined.ts";
-import { maxPasskeysPerUser, type Passkey } from "../../../domain/passkey.ts";
+import { maxPasskeysPerUser, type Passkey } from "../../../domain/access/passkey.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { BrowserSession } from "../../../domain/session-lifetime.ts";
-import type { User } from "../../../domain/user.ts";
+import type { BrowserSession } from "../../../domain/access/session-lifetime.ts";
+import type { User } from "../../../domain/people/user.ts";
 import type { Browser } from "../../../http/cookies-and-csrf.ts";
 import { passkeysFrom } from "../../../state/feature-levels.ts";
 import type {

@@ -2,7 +2,7 @@
 // voting box can check one that an observer made, and asking for one stores nothing.
 import { timingSafeEqual } from "node:crypto";
 import type { UserId } from "../../../domain/ids.ts";
-import { challengeRememberedMs, challengeValidMs } from "../../../domain/passkey.ts";
+import { challengeRememberedMs, challengeValidMs } from "../../../domain/access/passkey.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Random } from "../../../runtime/random.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";

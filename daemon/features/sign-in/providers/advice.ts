@@ -1,6 +1,6 @@
 // Works out what a trial tells the administrator to change, at the provider or here.
-import type { IdentityProvider } from "../../../domain/identity-provider.ts";
-import { findOutsiderSign, isGoogleSignIn } from "../../../domain/provider-fence.ts";
+import type { IdentityProvider } from "../../../domain/access/identity-provider.ts";
+import { findOutsiderSign, isGoogleSignIn } from "../../../domain/access/provider-fence.ts";
 import type { Advice } from "./advice-codes.ts";
 import { hasTooManyGroups, readBrought, valuesOf } from "./attributes.ts";
 import { type ProvenPerson, type SignInCallback, SignInRejected } from "./protocol.ts";

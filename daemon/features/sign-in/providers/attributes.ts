@@ -1,6 +1,6 @@
 // Reads what a sign-in service says about a person: attributes by their usual names, groups and department.
 import { defined } from "../../../domain/defined.ts";
-import type { IdentityProvider } from "../../../domain/identity-provider.ts";
+import type { IdentityProvider } from "../../../domain/access/identity-provider.ts";
 import { foldForSearch } from "../../../domain/search-text.ts";
 import type { Brought } from "../../../state/service-groups.ts";
 import type { PersonFacts } from "./protocol.ts";

@@ -1,7 +1,7 @@
 // Reads one SAML provider from metadata: its own document, or a federation's list of any length.
 import { X509Certificate } from "node:crypto";
 import { defined } from "../../../domain/defined.ts";
-import type { DescribedProvider, MetadataProblem } from "../../../domain/identity-provider.ts";
+import type { DescribedProvider, MetadataProblem } from "../../../domain/access/identity-provider.ts";
 import { foldForSearch } from "../../../domain/search-text.ts";
 import { parseTimestamp } from "../../../runtime/clock.ts";
 import { BadXmlSignature, EnvelopedSignature } from "../../../runtime/signed-xml/enveloped-signature.ts";

@@ -1,6 +1,6 @@
 // Reads SAML providers' metadata again from its address, so that their keys change by themselves.
 import type { Accounting } from "../../../accounting.ts";
-import type { IdentityProvider } from "../../../domain/identity-provider.ts";
+import type { IdentityProvider } from "../../../domain/access/identity-provider.ts";
 import type { ProviderName } from "../../../domain/ids.ts";
 import type { Refusal } from "../../../domain/refusal.ts";
 import { hourMs, minuteMs, secondMs } from "../../../domain/time-units.ts";

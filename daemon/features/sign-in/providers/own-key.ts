@@ -2,8 +2,8 @@
 // of a cluster has the same.
 import { KeyObject, webcrypto } from "node:crypto";
 import type { Accounting } from "../../../accounting.ts";
-import type { Actor } from "../../../domain/actor.ts";
-import type { SamlKey } from "../../../domain/identity-provider.ts";
+import type { Actor } from "../../../domain/access/actor.ts";
+import type { SamlKey } from "../../../domain/access/identity-provider.ts";
 import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
 import { dayMs } from "../../../domain/time-units.ts";
 import { type Clock, dateOf } from "../../../runtime/clock.ts";

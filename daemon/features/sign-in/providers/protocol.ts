@@ -1,6 +1,6 @@
 // The interface of the single sign-on protocols: redirecting to an identity provider and verifying its
 // response.
-import type { IdentityProvider } from "../../../domain/identity-provider.ts";
+import type { IdentityProvider } from "../../../domain/access/identity-provider.ts";
 import type { Refusal } from "../../../domain/refusal.ts";
 import type { Advice } from "./advice-codes.ts";
 

@@ -6,12 +6,12 @@ import {
   isMetadataExpired,
   type ProvenSignIn,
   type ProviderKind,
-} from "../../../domain/identity-provider.ts";
+} from "../../../domain/access/identity-provider.ts";
 import type { ProviderName, UserId } from "../../../domain/ids.ts";
-import { findOutsiderSign } from "../../../domain/provider-fence.ts";
+import { findOutsiderSign } from "../../../domain/access/provider-fence.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { BrowserSession } from "../../../domain/session-lifetime.ts";
-import { isUserActive, type User } from "../../../domain/user.ts";
+import type { BrowserSession } from "../../../domain/access/session-lifetime.ts";
+import { isUserActive, type User } from "../../../domain/people/user.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
 import type { HttpClient } from "../../../runtime/outgoing/http-client.ts";

@@ -1,7 +1,7 @@
 // The signed state parameter that the browser carries through a sign-in at a provider. Any box can verify it,
 // so nothing is stored until the user is authenticated.
 
-import { providerSignInTimeoutMs } from "../../../domain/identity-provider.ts";
+import { providerSignInTimeoutMs } from "../../../domain/access/identity-provider.ts";
 import type { ProviderName } from "../../../domain/ids.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
 

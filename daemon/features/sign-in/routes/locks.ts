@@ -1,6 +1,6 @@
 // Routes by which an administrator sees what wrong tries have locked, and lifts the locks.
 import { z } from "zod";
-import { lockKinds } from "../../../domain/sign-in-lockout.ts";
+import { lockKinds } from "../../../domain/access/sign-in-lockout.ts";
 import { defineRoutes, note } from "../../../http/route.ts";
 import { done, typedLogin } from "../../../http/schemas/shapes.ts";
 

@@ -1,6 +1,6 @@
 // Routes by which a browser signs in and out.
 import { z } from "zod";
-import { permissions } from "../../../domain/role-permissions.ts";
+import { permissions } from "../../../domain/access/role-permissions.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { done, typedLogin } from "../../../http/schemas/shapes.ts";
 import { assertion } from "./passkey-shapes.ts";

@@ -1,6 +1,6 @@
 // Routes that configure external sign-in services: CAS, OpenID Connect and SAML.
 import { z } from "zod";
-import { matchedFields, metadataProblems, providerKinds } from "../../../domain/identity-provider.ts";
+import { matchedFields, metadataProblems, providerKinds } from "../../../domain/access/identity-provider.ts";
 import { namePattern, type ProviderName } from "../../../domain/ids.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { done, longText, time, version } from "../../../http/schemas/shapes.ts";

@@ -1,5 +1,5 @@
 // Handlers that insert simulated coins at a terminal and return a user's coins.
-import { toCents } from "../../../domain/money.ts";
+import { toCents } from "../../../domain/money/money.ts";
 import { creditSize } from "../../../http/approvals/request-size.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { coinRoutes } from "../routes/coins.ts";

@@ -1,7 +1,7 @@
 // Handlers for reader profiles and for the devices of terminals. Devices are stored in this box's `terminals`
 // setting.
 
-import type { ReaderProfile } from "../../../domain/reader-profile.ts";
+import type { ReaderProfile } from "../../../domain/printers/reader-profile.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import { refuseFields } from "../../../http/error-responses.ts";
 import type { Handlers } from "../../../http/handler.ts";

@@ -4,10 +4,10 @@
 import type { DispenserControls, DispenserReports } from "../../../../devices/index.ts";
 import type { Accounting } from "../../../accounting.ts";
 import type { CommandId, UserId } from "../../../domain/ids.ts";
-import type { Actor } from "../../../domain/ledger.ts";
-import { currencyUnit, type Money, money, zero } from "../../../domain/money.ts";
+import type { Actor } from "../../../domain/money/ledger.ts";
+import { currencyUnit, type Money, money, zero } from "../../../domain/money/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { isUserActive, type User } from "../../../domain/user.ts";
+import { isUserActive, type User } from "../../../domain/people/user.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
 import type { Random } from "../../../runtime/random.ts";

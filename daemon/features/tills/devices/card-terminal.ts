@@ -3,7 +3,7 @@
 // to the card reader. After a restart, the box can therefore finish a sale that the reader still has open.
 import type { CardPayControls, CardPayReports, DeviceFault } from "../../../../devices/index.ts";
 import { type CommandId, rowId, takeBackCommandId, type UserId } from "../../../domain/ids.ts";
-import { currencyUnit, type Money, money, zero } from "../../../domain/money.ts";
+import { currencyUnit, type Money, money, zero } from "../../../domain/money/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { CardPaymentRecord } from "./device-state-file.ts";
 import { bookingRetryMs, type CashlessParts, reportInterruptedPayment } from "./interrupted.ts";

@@ -5,8 +5,8 @@ import type { CashControls, CashReports, CashTaken, DeviceFault, Hopper } from "
 import type { Accounting } from "../../../accounting.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { BoxId, CommandId, TillName, UserId } from "../../../domain/ids.ts";
-import type { Actor } from "../../../domain/ledger.ts";
-import { currencyUnit, type Money, money } from "../../../domain/money.ts";
+import type { Actor } from "../../../domain/money/ledger.ts";
+import { currencyUnit, type Money, money } from "../../../domain/money/money.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";

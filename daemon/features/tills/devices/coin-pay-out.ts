@@ -4,8 +4,8 @@
 import type { Hopper } from "../../../../devices/index.ts";
 import type { Accounting } from "../../../accounting.ts";
 import type { CommandId, TillName } from "../../../domain/ids.ts";
-import type { Actor } from "../../../domain/ledger.ts";
-import { currencyUnit, type Money, money, zero } from "../../../domain/money.ts";
+import type { Actor } from "../../../domain/money/ledger.ts";
+import { currencyUnit, type Money, money, zero } from "../../../domain/money/money.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { CashMovement, HopperOrder } from "./device-state-file.ts";
 

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import type { CashPosition, VendingOutcome } from "../../../../devices/index.ts";
 import type { UserId } from "../../../domain/ids.ts";
-import type { Money } from "../../../domain/money.ts";
+import type { Money } from "../../../domain/money/money.ts";
 import { makeDirectory, replaceFile } from "../../../runtime/files.ts";
 import { newSalt, type Random } from "../../../runtime/random.ts";
 

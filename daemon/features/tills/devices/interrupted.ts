@@ -3,8 +3,8 @@
 // report.
 import type { Accounting } from "../../../accounting.ts";
 import type { CommandId, TillName } from "../../../domain/ids.ts";
-import type { Actor } from "../../../domain/ledger.ts";
-import type { Money } from "../../../domain/money.ts";
+import type { Actor } from "../../../domain/money/ledger.ts";
+import type { Money } from "../../../domain/money/money.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";

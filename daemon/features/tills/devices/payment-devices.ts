@@ -3,12 +3,12 @@
 import { join } from "node:path";
 import type { Accounting } from "../../../accounting.ts";
 import type { BoxId, CommandId, TerminalName, TillName, UserId } from "../../../domain/ids.ts";
-import type { Actor } from "../../../domain/ledger.ts";
-import { type Money, money, zero } from "../../../domain/money.ts";
-import { dailyTakingsLimit } from "../../../domain/observer-takings-limit.ts";
+import type { Actor } from "../../../domain/money/ledger.ts";
+import { type Money, money, zero } from "../../../domain/money/money.ts";
+import { dailyTakingsLimit } from "../../../domain/boxes/observer-takings-limit.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/user.ts";
-import { formatVoucherCode } from "../../../domain/voucher-code.ts";
+import type { User } from "../../../domain/people/user.ts";
+import { formatVoucherCode } from "../../../domain/money/voucher-code.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
 import { type Random, uuidv7 } from "../../../runtime/random.ts";
@@ -17,7 +17,7 @@ import { deriveLeftoverVoucherCode, voucherIndex } from "../../vouchers/index.ts
 import { CardSales, type SoldCard } from "./card-sale.ts";
 import { type CardPayment, CardTerminal } from "./card-terminal.ts";
 import { CashPoint, type CashSession } from "./coin-acceptor.ts";
-import type { CutOff } from "../../../domain/offline-status.ts";
+import type { CutOff } from "../../../domain/boxes/offline-status.ts";
 import { CashFile } from "./device-state-file.ts";
 import { VendingPoint } from "./vending.ts";
 

@@ -7,9 +7,9 @@ import type {
   VendingOutcome,
   VendingReports,
 } from "../../../../devices/index.ts";
-import { sumOfGrants } from "../../../domain/grant.ts";
+import { sumOfGrants } from "../../../domain/money/grant.ts";
 import type { CommandId, UserId } from "../../../domain/ids.ts";
-import { currencyUnit, money } from "../../../domain/money.ts";
+import { currencyUnit, money } from "../../../domain/money/money.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { VendingSale } from "./device-state-file.ts";
 import { bookingRetryMs, type CashlessParts, reportInterruptedPayment } from "./interrupted.ts";

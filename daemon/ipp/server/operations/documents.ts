@@ -1,7 +1,7 @@
 // The operations on a job's single document (PWG 5100.5). For other people's jobs, only the document's number
 // and state are shown.
-import { impressionsInCopy } from "../../../domain/document.ts";
-import type { JobState } from "../../../domain/job.ts";
+import { impressionsInCopy } from "../../../domain/jobs/document.ts";
+import type { JobState } from "../../../domain/jobs/job.ts";
 import {
   enumeration,
   group,

@@ -1,6 +1,6 @@
 // Determines a document's format, from what the client declared or from its first bytes.
-import type { DocumentFormat } from "../../../domain/document.ts";
-import { formatAsOriginal } from "../../../domain/driver-passthrough.ts";
+import type { DocumentFormat } from "../../../domain/jobs/document.ts";
+import { formatAsOriginal } from "../../../domain/jobs/driver-passthrough.ts";
 import { isRefusal, type Refusal, type RefusalCode, refuse } from "../../../domain/refusal.ts";
 import { textOf } from "../../../ipp-protocol/build.ts";
 import { statuses } from "../../../ipp-protocol/codes.ts";

@@ -1,7 +1,7 @@
 // The operations Get-Jobs and Get-Job-Attributes. For other people's jobs, only the number and state are
 // shown.
-import { isEnded, type JobState } from "../../../domain/job.ts";
-import type { Queue } from "../../../domain/printing.ts";
+import { isEnded, type JobState } from "../../../domain/jobs/job.ts";
+import type { Queue } from "../../../domain/printers/printing.ts";
 import { booleanOf, findAttribute, numberOf, numbersOf, textOf } from "../../../ipp-protocol/build.ts";
 import { statuses } from "../../../ipp-protocol/codes.ts";
 import type { Group } from "../../../ipp-protocol/message.ts";

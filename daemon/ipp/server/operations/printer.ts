@@ -1,7 +1,7 @@
 // The operations Get-Printer-Attributes and Identify-Printer, and the CUPS operations that list a print
 // server's queues (used by ChromeOS, `lp -h` and BrowsePoll).
 
-import { personalQueueName, type Queue } from "../../../domain/printing.ts";
+import { personalQueueName, type Queue } from "../../../domain/printers/printing.ts";
 import { group, numberOf, textOf, textsOf } from "../../../ipp-protocol/build.ts";
 import { statuses } from "../../../ipp-protocol/codes.ts";
 import { type Group, tags } from "../../../ipp-protocol/message.ts";

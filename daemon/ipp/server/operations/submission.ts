@@ -2,9 +2,9 @@
 // permissions and money are checked when it is released.
 
 import { defined } from "../../../domain/defined.ts";
-import type { Ticket } from "../../../domain/document.ts";
-import { type Job, pickCarriedFields } from "../../../domain/job.ts";
-import type { Queue } from "../../../domain/printing.ts";
+import type { Ticket } from "../../../domain/jobs/document.ts";
+import { type Job, pickCarriedFields } from "../../../domain/jobs/job.ts";
+import type { Queue } from "../../../domain/printers/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { booleanOf, group, textOf } from "../../../ipp-protocol/build.ts";
 import { statuses } from "../../../ipp-protocol/codes.ts";

@@ -1,8 +1,8 @@
 // The operations that manage subscriptions and return their notifications (RFC 3995 §11, RFC 3996). Other
 // people's subscriptions and jobs stay hidden.
 import { defined } from "../../../domain/defined.ts";
-import { isEnded } from "../../../domain/job.ts";
-import type { Queue } from "../../../domain/printing.ts";
+import { isEnded } from "../../../domain/jobs/job.ts";
+import type { Queue } from "../../../domain/printers/printing.ts";
 import {
   attribute,
   enumeration,

@@ -1,6 +1,6 @@
 // Finds the job that a request refers to, and checks whether the caller may change it.
-import type { Job } from "../../../domain/job.ts";
-import type { Queue } from "../../../domain/printing.ts";
+import type { Job } from "../../../domain/jobs/job.ts";
+import type { Queue } from "../../../domain/printers/printing.ts";
 import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
 import { group } from "../../../ipp-protocol/build.ts";
 import { operations, statuses } from "../../../ipp-protocol/codes.ts";

@@ -1,8 +1,8 @@
 // Job template attributes (RFC 8011 §5.2, PWG 5100.7, .13): the options that a job may have at this queue,
 // and their defaults. Clients show users what is listed here, so only options that Quoin passes on to a
 // printer are listed.
-import { finishesOf, finishNumbers } from "../../../domain/finishings.ts";
-import { orientations, plainPaper } from "../../../domain/print-options.ts";
+import { finishesOf, finishNumbers } from "../../../domain/jobs/finishings.ts";
+import { orientations, plainPaper } from "../../../domain/jobs/print-options.ts";
 import {
   boolean,
   collection,

@@ -1,5 +1,5 @@
 // Attributes for the state of a queue and its printers.
-import type { Supply } from "../../../domain/printer-supply.ts";
+import type { Supply } from "../../../domain/printers/printer-supply.ts";
 import {
   boolean,
   dateTime,

@@ -1,8 +1,8 @@
 // Converts a document for a printer that does not accept its format. The result is complete and checked
 // before any of it is sent.
-import { type ConversionSpec, isRasterRewrite } from "../../../domain/conversion-plan.ts";
-import type { DocumentFormat } from "../../../domain/document.ts";
-import { isRaster, type RasterFormat } from "../../../domain/raster.ts";
+import { type ConversionSpec, isRasterRewrite } from "../../../domain/jobs/conversion-plan.ts";
+import type { DocumentFormat } from "../../../domain/jobs/document.ts";
+import { isRaster, type RasterFormat } from "../../../domain/printers/raster.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import { createBoundedQueue } from "../../../runtime/bounded-queue.ts";
 import type { Clock } from "../../../runtime/clock.ts";

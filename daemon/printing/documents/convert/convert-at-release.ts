@@ -1,9 +1,9 @@
 // Converts formats that printers cannot read to PDF, between release and delivery. The spool keeps only the
 // original; the PDF stays in memory until the printer has it. PostScript can draw something different on a
 // second run, so the pages are compared with those that were priced.
-import { type DocumentFormat, packFacts, toPrintFormat } from "../../../domain/document.ts";
+import { type DocumentFormat, packFacts, toPrintFormat } from "../../../domain/jobs/document.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { Reservation } from "../../../domain/reservation.ts";
+import type { Reservation } from "../../../domain/jobs/reservation.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import type { Deliver } from "../../jobs/release.ts";
 import type { HeldDocument } from "../inspect/held-document.ts";

@@ -8,11 +8,11 @@ import {
   listRequiredEngines,
   type PrintPlan,
   planPrint,
-} from "../../../domain/conversion-plan.ts";
+} from "../../../domain/jobs/conversion-plan.ts";
 import { defined } from "../../../domain/defined.ts";
-import { copiesOf, passThroughFormats } from "../../../domain/document.ts";
-import { trustedCapabilities } from "../../../domain/format-support.ts";
-import type { Evidence } from "../../../domain/page-count-evidence.ts";
+import { copiesOf, passThroughFormats } from "../../../domain/jobs/document.ts";
+import { trustedCapabilities } from "../../../domain/printers/format-support.ts";
+import type { Evidence } from "../../../domain/jobs/page-count-evidence.ts";
 import type { Log } from "../../../runtime/log.ts";
 import type { Delivery } from "../../jobs/delivery.ts";
 import type { Deliver } from "../../jobs/release.ts";

@@ -1,5 +1,5 @@
 // The interface and the limits of a converter to PDF.
-import type { PaperSize } from "../../../domain/paper-size.ts";
+import type { PaperSize } from "../../../domain/jobs/paper-size.ts";
 import type { Refusal } from "../../../domain/refusal.ts";
 import type { Sandbox } from "../../../runtime/sandbox.ts";
 import type { FileSettings } from "../driver-files/header-settings.ts";

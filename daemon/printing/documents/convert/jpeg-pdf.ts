@@ -1,5 +1,5 @@
 // Wraps a JPEG in a PDF without re-encoding it, on the paper size that it was priced for.
-import { paperSizes } from "../../../domain/paper-size.ts";
+import { paperSizes } from "../../../domain/jobs/paper-size.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { inspectDefaults } from "../inspect/inspection-limits.ts";
 import { inspectJpeg } from "../inspect/jpeg.ts";

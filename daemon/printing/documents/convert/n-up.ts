@@ -4,7 +4,7 @@
 // Ghostscript's own n-up device is not used, because it leaves half the paper blank.
 
 import { assert } from "../../../domain/bug.ts";
-import type { ConversionSpec } from "../../../domain/conversion-plan.ts";
+import type { ConversionSpec } from "../../../domain/jobs/conversion-plan.ts";
 
 /** Columns and rows for each n-up count, for portrait pages. For landscape pages they are swapped. */
 const grids: Readonly<Record<number, readonly [columns: number, rows: number]>> = {

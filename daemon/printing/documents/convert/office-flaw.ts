@@ -1,6 +1,6 @@
 // Finds out why LibreOffice cannot open an office document: the document has a password, or is damaged.
 // LibreOffice itself reports both cases in the same way.
-import type { DocumentFormat } from "../../../domain/document.ts";
+import type { DocumentFormat } from "../../../domain/jobs/document.ts";
 import type { RefusalCode } from "../../../domain/refusal.ts";
 import type { HeldDocument } from "../inspect/held-document.ts";
 import { detectOfficeFormat, isLockedArchive } from "../office-archive.ts";

@@ -3,7 +3,7 @@
 // LibreOffice is able to read.
 import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { DocumentFormat } from "../../../domain/document.ts";
+import type { DocumentFormat } from "../../../domain/jobs/document.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { type Sandbox, scratchFolder } from "../../../runtime/sandbox.ts";
 import type { HeldDocument } from "../inspect/held-document.ts";

@@ -3,7 +3,7 @@
 import { constants, existsSync, realpathSync } from "node:fs";
 import { access } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { type DocumentFormat, officeFormats } from "../../../domain/document.ts";
+import { type DocumentFormat, officeFormats } from "../../../domain/jobs/document.ts";
 import { findProgram, hasScratch, type Sandbox } from "../../../runtime/sandbox.ts";
 
 /** Font of Debian's fonts-dejavu-core. */

@@ -1,7 +1,7 @@
 // Produces several copies of a raster document for a printer that cannot make copies itself. One copy is
 // stored and read again for each further copy, so 999 copies take no extra disk space.
-import type { ConversionSpec } from "../../../domain/conversion-plan.ts";
-import type { RasterFormat } from "../../../domain/raster.ts";
+import type { ConversionSpec } from "../../../domain/jobs/conversion-plan.ts";
+import type { RasterFormat } from "../../../domain/printers/raster.ts";
 import type { Scratch } from "./encrypted-temp-file.ts";
 import { writeFileHeader } from "./write-raster.ts";
 

@@ -1,7 +1,7 @@
 // Rewrites the duplex mode, copies and paper that a PCL XL document sets, to match those chosen for the job
 // (HP, PCL XL Feature Reference, BeginPage and EndPage).
-import type { Sides } from "../../../domain/document.ts";
-import { mediaSize } from "../../../domain/paper-size.ts";
+import type { Sides } from "../../../domain/jobs/document.ts";
+import { mediaSize } from "../../../domain/jobs/paper-size.ts";
 import { createPclXlReader, toPclXlMediaNumber } from "../inspect/pclxl.ts";
 import type { PclOrder } from "./rewrite-pcl5.ts";
 

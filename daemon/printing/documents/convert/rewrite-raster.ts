@@ -1,7 +1,12 @@
 // Rewrites a PWG or Apple raster to suit a printer: format, resolution, pixel type, sides and the flip of
 // back sides. Needs no external program.
-import type { ConversionSpec } from "../../../domain/conversion-plan.ts";
-import { backTransform, isColorType, type RasterFormat, uprightTransform } from "../../../domain/raster.ts";
+import type { ConversionSpec } from "../../../domain/jobs/conversion-plan.ts";
+import {
+  backTransform,
+  isColorType,
+  type RasterFormat,
+  uprightTransform,
+} from "../../../domain/printers/raster.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";

@@ -1,7 +1,7 @@
 // Converts a document to PDF. This happens twice: when the document is inspected, and again for printing. The
 // code runs in a sandboxed inspector process, which has no network and little memory. Each converter program
 // that it starts gets tighter limits, and can write only to the inspector's in-memory folder.
-import { type DocumentFormat, officeFormats } from "../../../domain/document.ts";
+import { type DocumentFormat, officeFormats } from "../../../domain/jobs/document.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { type HeldDocument, holdDocument, tmpfsDirectory } from "../inspect/held-document.ts";
 import { inspectDefaults } from "../inspect/inspection-limits.ts";

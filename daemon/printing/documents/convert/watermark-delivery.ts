@@ -1,16 +1,16 @@
 // Delivers the jobs that a print rule stamps. Every format becomes a PDF, is laid out and stamped, and is then
 // converted for its printer. If any step fails, nothing is sent.
 import type { Accounting } from "../../../accounting.ts";
-import { hasBlankBacks } from "../../../domain/blank-backs.ts";
+import { hasBlankBacks } from "../../../domain/jobs/blank-backs.ts";
 import { defined } from "../../../domain/defined.ts";
-import { trustedCapabilities } from "../../../domain/format-support.ts";
-import { hasStrength, type Job } from "../../../domain/job.ts";
-import { usualMargin } from "../../../domain/printer-capabilities.ts";
-import { displayName } from "../../../domain/printing.ts";
+import { trustedCapabilities } from "../../../domain/printers/format-support.ts";
+import { hasStrength, type Job } from "../../../domain/jobs/job.ts";
+import { usualMargin } from "../../../domain/printers/printer-capabilities.ts";
+import { displayName } from "../../../domain/printers/printing.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { Reservation } from "../../../domain/reservation.ts";
-import { maxWatermarkMessageLength, watermarkNumberOf } from "../../../domain/watermark.ts";
-import { planStampedPrint } from "../../../domain/watermark-plan.ts";
+import type { Reservation } from "../../../domain/jobs/reservation.ts";
+import { maxWatermarkMessageLength, watermarkNumberOf } from "../../../domain/jobs/watermark.ts";
+import { planStampedPrint } from "../../../domain/jobs/watermark-plan.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import { formatWhen } from "../../../words/format.ts";
 import type { Language } from "../../../words/index.ts";

@@ -1,7 +1,7 @@
 // Adds a watermark to every page of a PDF, in an inspector process. The PDF is one that Ghostscript has written:
 // it has a flat list of pages, and no annotation or unfinished drawing state that could hide the watermark.
 import { readFileSync } from "node:fs";
-import type { PaperSize } from "../../../domain/paper-size.ts";
+import type { PaperSize } from "../../../domain/jobs/paper-size.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Sandbox } from "../../../runtime/sandbox.ts";
 import type { HeldDocument } from "../inspect/held-document.ts";

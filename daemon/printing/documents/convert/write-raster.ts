@@ -1,7 +1,7 @@
 // Writes the headers and the run-length coded lines of PWG raster (PWG 5102.4 §4.3, §4.4) and Apple raster.
-import type { Sides } from "../../../domain/document.ts";
-import type { PaperSize } from "../../../domain/paper-size.ts";
-import type { RasterFormat, RasterType, Transform } from "../../../domain/raster.ts";
+import type { Sides } from "../../../domain/jobs/document.ts";
+import type { PaperSize } from "../../../domain/jobs/paper-size.ts";
+import type { RasterFormat, RasterType, Transform } from "../../../domain/printers/raster.ts";
 import { pwgColorSpaces, pwgOffsets } from "../inspect/pwg.ts";
 import type { ColorSpace } from "../inspect/raster.ts";
 import { urfColorSpaces } from "../inspect/urf.ts";

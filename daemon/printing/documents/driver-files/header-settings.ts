@@ -1,9 +1,9 @@
 // Reads the settings in the header of a file produced by a printer driver: copies, duplex, paper and
 // greyscale. It also reads the options that only the printer for which the driver was made can carry out.
 import { defined } from "../../../domain/defined.ts";
-import { type DocumentCommands, maxTicketCopies } from "../../../domain/document.ts";
-import type { DriverOption, RemovedCommand } from "../../../domain/driver-file.ts";
-import type { Finish } from "../../../domain/finishings.ts";
+import { type DocumentCommands, maxTicketCopies } from "../../../domain/jobs/document.ts";
+import type { DriverOption, RemovedCommand } from "../../../domain/jobs/driver-file.ts";
+import type { Finish } from "../../../domain/jobs/finishings.ts";
 import { fromPjlPaper } from "../../printers/drivers/pjl-paper.ts";
 import { finishOfOption, isDefaultChoice, paperTypeOf } from "./driver-choices.ts";
 import {

@@ -2,7 +2,7 @@
 // be run (Adobe, PostScript Language Reference, 6.2.2): Ghostscript runs it between the procedures in this
 // file, which report the requests on stderr.
 import { defined } from "../../../domain/defined.ts";
-import { type DocumentCommands, maxTicketCopies, type Sides } from "../../../domain/document.ts";
+import { type DocumentCommands, maxTicketCopies, type Sides } from "../../../domain/jobs/document.ts";
 import type { FileSettings } from "./header-settings.ts";
 
 const toSides = (isDuplex: boolean, isShortEdge: boolean): Sides =>

@@ -1,7 +1,7 @@
 // Splits a printer driver's file into commands and documents as it streams. Drivers put PJL before and after
 // a document (HP, PJL Technical Reference Manual), and some add lines in a vendor language. Pure;
 // concatenating the pieces gives the file back.
-import type { DocumentFormat } from "../../../domain/document.ts";
+import type { DocumentFormat } from "../../../domain/jobs/document.ts";
 import { uel } from "../../printers/drivers/pjl.ts";
 
 /** A command, or the bytes between two commands. `text` is its bytes read as Latin-1, with its line end. */

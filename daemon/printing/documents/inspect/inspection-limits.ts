@@ -1,5 +1,5 @@
 // Settings and limits of inspection. Passed as arguments; nothing here is read from the environment.
-import { maxDocumentPages, type SizeClass } from "../../../domain/document.ts";
+import { maxDocumentPages, type SizeClass } from "../../../domain/jobs/document.ts";
 
 export interface InspectSettings {
   /**

@@ -1,7 +1,7 @@
 // Inspects documents asynchronously. The result is a document's facts, such as its pages' sizes and colour,
 // or a refusal. A small pool of inspector processes takes documents from a bounded queue. The queue pauses
 // while clients are uploading documents. A malicious document can affect only the process that inspects it.
-import { type DocumentFacts, type DocumentFormat, officeFormats } from "../../../domain/document.ts";
+import { type DocumentFacts, type DocumentFormat, officeFormats } from "../../../domain/jobs/document.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { createBoundedQueue } from "../../../runtime/bounded-queue.ts";
 import type { Clock } from "../../../runtime/clock.ts";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import type { Writable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { defined } from "../../../domain/defined.ts";
-import { type DocumentFacts, type DocumentFormat, officeFormats } from "../../../domain/document.ts";
+import { type DocumentFacts, type DocumentFormat, officeFormats } from "../../../domain/jobs/document.ts";
 import type { Refusal } from "../../../domain/refusal.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { packagesFolder, productFolder } from "../../../runtime/installation.ts";

@@ -1,7 +1,7 @@
 // Inspects a JPEG (ITU T.81, JFIF 1.02) as one page, to find its colour and size. It is decoded only at the
 // resolution needed for that.
-import type { DocumentFacts, SizeClass } from "../../../domain/document.ts";
-import { sizeClass } from "../../../domain/paper-size.ts";
+import type { DocumentFacts, SizeClass } from "../../../domain/jobs/document.ts";
+import { sizeClass } from "../../../domain/jobs/paper-size.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { ColorRule } from "./inspection-limits.ts";
 import { clampToByte, createJpegPlanes, type JpegComponent } from "./jpeg-planes.ts";

@@ -1,5 +1,5 @@
 // The interfaces shared by the PCL 5 and PCL XL readers: how they are fed, and how they report pages.
-import type { Page, Sides, SizeClass } from "../../../domain/document.ts";
+import type { Page, Sides, SizeClass } from "../../../domain/jobs/document.ts";
 
 /** Receives each page when it ends. */
 export interface PclPages {

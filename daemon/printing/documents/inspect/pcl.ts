@@ -7,8 +7,8 @@ import {
   maxTicketCopies,
   type Page,
   type Sides,
-} from "../../../domain/document.ts";
-import { OddSizes, sizeOfMedia } from "../../../domain/paper-size.ts";
+} from "../../../domain/jobs/document.ts";
+import { OddSizes, sizeOfMedia } from "../../../domain/jobs/paper-size.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import { DriverFileReader } from "../driver-files/file-reader.ts";
 import type { DocumentPiece } from "../driver-files/splitter.ts";

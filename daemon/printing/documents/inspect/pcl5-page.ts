@@ -1,6 +1,6 @@
 // Interprets the PCL 5 commands that end a page or affect its price (HP, PCL 5 Printer Language Technical
 // Reference Manual).
-import { isSameSize } from "../../../domain/paper-size.ts";
+import { isSameSize } from "../../../domain/jobs/paper-size.ts";
 import type { PclPages } from "./pcl-pages.ts";
 import { Pcl5Text, unitsPerInch } from "./pcl5-text.ts";
 

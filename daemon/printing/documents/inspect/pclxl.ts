@@ -1,6 +1,6 @@
 // Parses PCL XL (HP, PCL XL Feature Reference Protocol Class 2.0): a header line that gives the byte order,
 // then values, attribute ids and operators.
-import type { SizeClass } from "../../../domain/document.ts";
+import type { SizeClass } from "../../../domain/jobs/document.ts";
 import type { PclPages, PclReader } from "./pcl-pages.ts";
 
 /** Size in bytes of a number, by the low bits of its tag: ubyte, uint16, uint32, sint16, sint32, real32. */

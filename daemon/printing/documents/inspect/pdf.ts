@@ -1,8 +1,8 @@
 // Inspects a PDF: reads the page tree with our own parser, and finds colour by rendering. PDFium renders
 // documents of up to 200 pages, 1 MB and 256 kB per page, where it is faster; poppler, if installed, renders
 // the rest.
-import type { DocumentFacts, Page } from "../../../domain/document.ts";
-import { OddSizes } from "../../../domain/paper-size.ts";
+import type { DocumentFacts, Page } from "../../../domain/jobs/document.ts";
+import { OddSizes } from "../../../domain/jobs/paper-size.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { HeldDocument } from "./held-document.ts";
 import type { InspectSettings } from "./inspection-limits.ts";

@@ -1,6 +1,6 @@
 // Summarises the resolutions, pixel types and duplex modes of a raster document's pages. These decide whether
 // a printer can take the document unchanged.
-import type { RasterFacts, Sides } from "../../../domain/document.ts";
+import type { RasterFacts, Sides } from "../../../domain/jobs/document.ts";
 
 interface SurveyedPage {
   readonly dpiX: number;

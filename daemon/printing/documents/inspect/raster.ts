@@ -2,9 +2,9 @@
 // §4.4). To detect colour, it divides the page into cells, each the size of one pixel at the inspection
 // resolution. Only coloured pixels are added to their cell, so grey and white areas cost almost nothing.
 import { crc32 } from "node:zlib";
-import type { DocumentFacts, Page, Sides } from "../../../domain/document.ts";
-import { OddSizes, type PaperSize } from "../../../domain/paper-size.ts";
-import type { Transform } from "../../../domain/raster.ts";
+import type { DocumentFacts, Page, Sides } from "../../../domain/jobs/document.ts";
+import { OddSizes, type PaperSize } from "../../../domain/jobs/paper-size.ts";
+import type { Transform } from "../../../domain/printers/raster.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { ColorRule } from "./inspection-limits.ts";
 import { RasterSurvey } from "./raster-survey.ts";

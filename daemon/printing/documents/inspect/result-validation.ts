@@ -8,11 +8,11 @@ import {
   type RasterFacts,
   type Sides,
   type SizeClass,
-} from "../../../domain/document.ts";
-import { type DriverSettings, driverOptions, removedCommands } from "../../../domain/driver-file.ts";
-import { allFinishes } from "../../../domain/finishings.ts";
-import { type PaperSize, paperSizes } from "../../../domain/paper-size.ts";
-import { isOptionName } from "../../../domain/print-options.ts";
+} from "../../../domain/jobs/document.ts";
+import { type DriverSettings, driverOptions, removedCommands } from "../../../domain/jobs/driver-file.ts";
+import { allFinishes } from "../../../domain/jobs/finishings.ts";
+import { type PaperSize, paperSizes } from "../../../domain/jobs/paper-size.ts";
+import { isOptionName } from "../../../domain/jobs/print-options.ts";
 import { type Refusal, type RefusalCode, refuse } from "../../../domain/refusal.ts";
 import { toPjlPaper } from "../../printers/drivers/pjl-paper.ts";
 

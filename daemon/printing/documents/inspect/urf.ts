@@ -1,7 +1,7 @@
 // Reads Apple raster (image/urf): "UNIRAST\0", a page count (ignored, because it may be 0), then a 32-byte
 // header and the lines of each page. The layout follows cups_raster_read_header() for CUPS_RASTER_SYNC_APPLE
 // in CUPS' cups/raster-stream.c.
-import type { Sides } from "../../../domain/document.ts";
+import type { Sides } from "../../../domain/jobs/document.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import {
   type ColorSpace,

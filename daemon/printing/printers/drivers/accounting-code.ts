@@ -1,5 +1,5 @@
 // Formats a job's accounting code for each printer make. Pure.
-import type { AccountingCode } from "../../../domain/accounting-code.ts";
+import type { AccountingCode } from "../../../domain/printers/accounting-code.ts";
 import { nameValue } from "../../../ipp-protocol/build.ts";
 import type { Attribute } from "../../../ipp-protocol/message.ts";
 

@@ -1,14 +1,14 @@
 // The interface that every printer driver implements, whatever its protocol. A driver reports what the device
 // said and decides nothing about money.
-import type { AccountingCode } from "../../../domain/accounting-code.ts";
-import type { Ticket } from "../../../domain/document.ts";
+import type { AccountingCode } from "../../../domain/printers/accounting-code.ts";
+import type { Ticket } from "../../../domain/jobs/document.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
-import type { Evidence, ExpectedPages } from "../../../domain/page-count-evidence.ts";
-import type { PaperLevel } from "../../../domain/paper-level.ts";
-import type { LoadedTray } from "../../../domain/print-options.ts";
-import type { Capabilities } from "../../../domain/printer-capabilities.ts";
-import type { Supply } from "../../../domain/printer-supply.ts";
-import type { LifeCount } from "../../../domain/printing.ts";
+import type { Evidence, ExpectedPages } from "../../../domain/jobs/page-count-evidence.ts";
+import type { PaperLevel } from "../../../domain/printers/paper-level.ts";
+import type { LoadedTray } from "../../../domain/jobs/print-options.ts";
+import type { Capabilities } from "../../../domain/printers/printer-capabilities.ts";
+import type { Supply } from "../../../domain/printers/printer-supply.ts";
+import type { LifeCount } from "../../../domain/printers/printing.ts";
 import type { PrinterTrouble } from "../../../runtime/faults.ts";
 import type { IppMeter } from "./ipp-meter.ts";
 

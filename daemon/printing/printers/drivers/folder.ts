@@ -5,9 +5,9 @@
 import { constants } from "node:fs";
 import { access, mkdir, open, rename, rm, stat } from "node:fs/promises";
 import path from "node:path";
-import { maxTicketCopies, type Ticket } from "../../../domain/document.ts";
+import { maxTicketCopies, type Ticket } from "../../../domain/jobs/document.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
-import type { Evidence } from "../../../domain/page-count-evidence.ts";
+import type { Evidence } from "../../../domain/jobs/page-count-evidence.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import type { JobWatcher, PrinterDevice, PrinterStatus, PrintOrder } from "./driver-interface.ts";

@@ -1,8 +1,8 @@
 // Combines an IPP printer's successive reports (readings) about one job into the final account of what was
 // printed (`Evidence`). Pure.
 import { defined } from "../../../domain/defined.ts";
-import type { JobState } from "../../../domain/job.ts";
-import type { Evidence, FinalState } from "../../../domain/page-count-evidence.ts";
+import type { JobState } from "../../../domain/jobs/job.ts";
+import type { Evidence, FinalState } from "../../../domain/jobs/page-count-evidence.ts";
 import type { JobReading } from "./ipp-messages.ts";
 
 /** A summary of what the printer has reported about one job so far. */

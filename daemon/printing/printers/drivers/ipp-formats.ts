@@ -1,8 +1,8 @@
 // Reads an IPP printer's per-format capabilities: its rasters (PWG 5102.4, Apple's `urf-supported`, PCLm),
 // and the attributes that depend on `document-format` (RFC 8011 §4.2.5.1). Pure.
 import { defined } from "../../../domain/defined.ts";
-import { type FormatSupport, isStreamed } from "../../../domain/format-support.ts";
-import type { Capabilities, SheetBack } from "../../../domain/printer-capabilities.ts";
+import { type FormatSupport, isStreamed } from "../../../domain/printers/format-support.ts";
+import type { Capabilities, SheetBack } from "../../../domain/printers/printer-capabilities.ts";
 import {
   booleanOf,
   findAttribute,

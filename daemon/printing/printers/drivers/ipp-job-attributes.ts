@@ -1,15 +1,15 @@
 // Translates a job's print options (its ticket) into IPP job attributes for a printer. Pure. Attributes that
 // the printer does not announce are silently left out. A job that needs a feature the printer lacks must
-// therefore be refused earlier (`daemon/domain/printing.ts`).
+// therefore be refused earlier (`daemon/domain/printers/printing.ts`).
 import { defined } from "../../../domain/defined.ts";
-import type { Ticket } from "../../../domain/document.ts";
-import { finishesOf, resolveFinish } from "../../../domain/finishings.ts";
-import { finishesAt } from "../../../domain/print-options.ts";
+import type { Ticket } from "../../../domain/jobs/document.ts";
+import { finishesOf, resolveFinish } from "../../../domain/jobs/finishings.ts";
+import { finishesAt } from "../../../domain/jobs/print-options.ts";
 import {
   type Capabilities,
   type Feature,
   listUnsupportedFeatures,
-} from "../../../domain/printer-capabilities.ts";
+} from "../../../domain/printers/printer-capabilities.ts";
 import { attribute, enumeration, integer, keyword } from "../../../ipp-protocol/build.ts";
 import { collationKeywords, finishingNumbers, orientationNumber } from "../../../ipp-protocol/finishings.ts";
 import { jobMediaCol, keywordOrName } from "../../../ipp-protocol/media.ts";

@@ -3,8 +3,8 @@
 import { createHash } from "node:crypto";
 import { defined } from "../../../domain/defined.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
-import type { JobState } from "../../../domain/job.ts";
-import { type Capabilities, usualMargin } from "../../../domain/printer-capabilities.ts";
+import type { JobState } from "../../../domain/jobs/job.ts";
+import { type Capabilities, usualMargin } from "../../../domain/printers/printer-capabilities.ts";
 import {
   boolean,
   booleanOf,

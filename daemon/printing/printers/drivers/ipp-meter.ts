@@ -1,6 +1,6 @@
 // Reads the lifetime counters that some printers tell over IPP (PWG 5100.22). Pure.
 import { defined } from "../../../domain/defined.ts";
-import { ippMeterSource, type MeterValues } from "../../../domain/meter-reading.ts";
+import { ippMeterSource, type MeterValues } from "../../../domain/printers/meter-reading.ts";
 import { collectionsOf, numberOf, textOf } from "../../../ipp-protocol/build.ts";
 import type { Group } from "../../../ipp-protocol/message.ts";
 import { toPrintableLine, truncateToBytes } from "./printer-text.ts";

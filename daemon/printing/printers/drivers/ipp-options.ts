@@ -1,14 +1,19 @@
 // Reads the trays, paper types, bins, finishes and other options that an IPP printer announces (PWG 5100.1,
 // 5100.2, 5100.7, 5100.13). Pure.
 import { defined } from "../../../domain/defined.ts";
-import { type Finisher, finishByNumber, finishNumbers, resolveFinish } from "../../../domain/finishings.ts";
+import {
+  type Finisher,
+  finishByNumber,
+  finishNumbers,
+  resolveFinish,
+} from "../../../domain/jobs/finishings.ts";
 import {
   isOptionName,
   type LoadedTray,
   type OptionCapabilities,
   orientations,
   scalings,
-} from "../../../domain/print-options.ts";
+} from "../../../domain/jobs/print-options.ts";
 import { collectionsOf, numberOf, numbersOf, textOf, textsOf } from "../../../ipp-protocol/build.ts";
 import { collationKeywords, noFinishing, orientationNumber } from "../../../ipp-protocol/finishings.ts";
 import { mediaBySize, parseMedia } from "../../../ipp-protocol/media.ts";

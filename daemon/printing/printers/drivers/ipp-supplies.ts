@@ -1,7 +1,7 @@
 // Reads an IPP printer's toner, ink and waste levels from the `marker-…` lists (CUPS and most printers) or
 // else `printer-supply` (PWG 5100.13 §5.6.37), and its paper levels from `printer-input-tray`. Pure.
-import type { PaperLevel } from "../../../domain/paper-level.ts";
-import type { Supply } from "../../../domain/printer-supply.ts";
+import type { PaperLevel } from "../../../domain/printers/paper-level.ts";
+import type { Supply } from "../../../domain/printers/printer-supply.ts";
 import { findAttribute, groupOf, plainText } from "../../../ipp-protocol/build.ts";
 import { type Group, type Message, tags, type Value } from "../../../ipp-protocol/message.ts";
 import { maxTrays, paperLevelsOf } from "./paper-level.ts";

@@ -2,7 +2,7 @@
 // and waits for the printer to confirm a cancellation. It also waits for page counters that are updated after
 // the job has ended.
 import { defined } from "../../../domain/defined.ts";
-import type { FinalState } from "../../../domain/page-count-evidence.ts";
+import type { FinalState } from "../../../domain/jobs/page-count-evidence.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { isFault } from "../../../runtime/faults.ts";
 import type { JobWatcher, PrinterStatus, Progress } from "./driver-interface.ts";

@@ -2,10 +2,10 @@
 // document is sent. The job is watched during and after sending. A failure is returned in the report of what
 // was printed, or thrown as a Fault if nothing was sent. Each request has its own connection, because when a
 // kept-alive connection dies it is unclear whether the request was carried out.
-import { producibleFormats } from "../../../domain/conversion-plan.ts";
+import { producibleFormats } from "../../../domain/jobs/conversion-plan.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
-import type { Evidence } from "../../../domain/page-count-evidence.ts";
-import type { Capabilities } from "../../../domain/printer-capabilities.ts";
+import type { Evidence } from "../../../domain/jobs/page-count-evidence.ts";
+import type { Capabilities } from "../../../domain/printers/printer-capabilities.ts";
 import { groupOf } from "../../../ipp-protocol/build.ts";
 import { operations, statuses } from "../../../ipp-protocol/codes.ts";
 import { type Message, tags } from "../../../ipp-protocol/message.ts";

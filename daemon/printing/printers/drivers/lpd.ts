@@ -1,9 +1,9 @@
 // The driver for lpd: printers and print servers (RFC 1179). LPD only confirms that a document arrived. If
 // the same host answers PJL queries on port 9100, the driver gets capabilities and page counts from there.
 // Otherwise the user is charged for the pages that were sent, and the charge counts as unverified.
-import { maxTicketCopies } from "../../../domain/document.ts";
-import { canceledByUserReason, type Evidence } from "../../../domain/page-count-evidence.ts";
-import type { Capabilities } from "../../../domain/printer-capabilities.ts";
+import { maxTicketCopies } from "../../../domain/jobs/document.ts";
+import { canceledByUserReason, type Evidence } from "../../../domain/jobs/page-count-evidence.ts";
+import type { Capabilities } from "../../../domain/printers/printer-capabilities.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault, isFault } from "../../../runtime/faults.ts";
 import type { JobWatcher, PrinterDevice, PrinterStatus, PrintOrder } from "./driver-interface.ts";

@@ -1,8 +1,8 @@
 // Derives a printer's capabilities from its PJL responses. Pure. For anything it does not report, the options
 // in its URI apply.
 import { defined } from "../../../domain/defined.ts";
-import { maxTicketCopies } from "../../../domain/document.ts";
-import type { Capabilities } from "../../../domain/printer-capabilities.ts";
+import { maxTicketCopies } from "../../../domain/jobs/document.ts";
+import type { Capabilities } from "../../../domain/printers/printer-capabilities.ts";
 import type { PjlEntries } from "./pjl-messages.ts";
 import { type PjlOptions, readPjlOptions, toOptionCapabilities } from "./pjl-options.ts";
 import { fromPjlPaper } from "./pjl-paper.ts";
@@ -38,7 +38,7 @@ export const formatOfPjlLanguage = (name: string): string | undefined =>
 
 /**
  * The capabilities assumed for a printer that reports none: PDF and the common features, as for one never
- * queried (`daemon/domain/printing.ts`).
+ * queried (`daemon/domain/printers/printing.ts`).
  */
 export const defaultPjlAbilities: PjlAbilities = {
   capabilities: {

@@ -1,7 +1,11 @@
 // Turns a printer's PJL messages about one job into a report of how the job ended and how many pages it
 // printed. Pure.
 import { defined } from "../../../domain/defined.ts";
-import { canceledByUserReason, type Evidence, type FinalState } from "../../../domain/page-count-evidence.ts";
+import {
+  canceledByUserReason,
+  type Evidence,
+  type FinalState,
+} from "../../../domain/jobs/page-count-evidence.ts";
 import type { PrinterStatus } from "./driver-interface.ts";
 import type { PjlMessage } from "./pjl-messages.ts";
 import { translatePjlStatus } from "./pjl-status-codes.ts";

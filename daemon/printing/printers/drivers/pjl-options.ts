@@ -1,13 +1,13 @@
 // Maps trays, paper types, bins, finishes and orientation to PJL. A printer supports exactly what its INFO
 // VARIABLES lists. Pure. The names come from HP's "Printer Job Language Technical Reference Manual" and the
 // PPD files in Debian's openprinting-ppds.
-import { type Finish, finishesOf, resolveFinish } from "../../../domain/finishings.ts";
+import { type Finish, finishesOf, resolveFinish } from "../../../domain/jobs/finishings.ts";
 import {
   isOptionName,
   type OptionCapabilities,
   type Orientation,
   type PrintOptions,
-} from "../../../domain/print-options.ts";
+} from "../../../domain/jobs/print-options.ts";
 import type { PjlEntries } from "./pjl-messages.ts";
 
 /** Maps each IPP keyword of an option to the PJL `VARIABLE=VALUE` that selects it. */

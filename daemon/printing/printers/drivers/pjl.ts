@@ -1,7 +1,7 @@
 // Builds commands in the Printer Job Language (HP, "Printer Job Language Technical Reference Manual"). Pure.
 // Names from users are sanitised, because a quote or line break in one could inject a command.
-import type { AccountingCode } from "../../../domain/accounting-code.ts";
-import type { Ticket } from "../../../domain/document.ts";
+import type { AccountingCode } from "../../../domain/printers/accounting-code.ts";
+import type { Ticket } from "../../../domain/jobs/document.ts";
 import { pjlCodeCommands } from "./accounting-code.ts";
 import type { PjlAbilities } from "./pjl-capabilities.ts";
 import { buildOptionCommands } from "./pjl-options.ts";

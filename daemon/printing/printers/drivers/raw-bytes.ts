@@ -1,6 +1,6 @@
 // Sends a document over a raw connection without PJL commands or status queries, because label and receipt
 // printers would print those as text.
-import { canceledByUserReason, type Evidence } from "../../../domain/page-count-evidence.ts";
+import { canceledByUserReason, type Evidence } from "../../../domain/jobs/page-count-evidence.ts";
 import { createUnreachableFault, isFault } from "../../../runtime/faults.ts";
 import type { JobWatcher, PrintOrder } from "./driver-interface.ts";
 import type { RawConnection } from "./raw-connection.ts";

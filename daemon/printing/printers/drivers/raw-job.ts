@@ -1,7 +1,7 @@
 // Watches one job at a raw (port 9100) printer through its unsolicited PJL messages and, once the document is
 // sent, its page counter. Reconnects if the connection is lost.
 import { defined } from "../../../domain/defined.ts";
-import type { FinalState } from "../../../domain/page-count-evidence.ts";
+import type { FinalState } from "../../../domain/jobs/page-count-evidence.ts";
 import { isFault } from "../../../runtime/faults.ts";
 import type { PrintOrder, Progress } from "./driver-interface.ts";
 import { NestedJobs } from "./nested-jobs.ts";

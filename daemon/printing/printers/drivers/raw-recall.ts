@@ -2,7 +2,7 @@
 // no job history, so its page counter is used instead.
 
 import type { ReservationId } from "../../../domain/ids.ts";
-import type { Evidence } from "../../../domain/page-count-evidence.ts";
+import type { Evidence } from "../../../domain/jobs/page-count-evidence.ts";
 import { createUnreachableFault } from "../../../runtime/faults.ts";
 import type { JobWatcher } from "./driver-interface.ts";
 import { jobTokenOf } from "./ipp-messages.ts";

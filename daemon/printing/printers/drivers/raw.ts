@@ -1,7 +1,7 @@
 // The driver for socket: printers, which take a document wrapped in PJL over a raw TCP connection (usually
 // port 9100). A printer that answers PJL reports what it printed. With any other printer, the user is charged
 // for the pages that were sent, and the charge counts as unverified.
-import { canceledByUserReason, type Evidence } from "../../../domain/page-count-evidence.ts";
+import { canceledByUserReason, type Evidence } from "../../../domain/jobs/page-count-evidence.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { createUnreachableFault, Fault, isFault, type PrinterTrouble } from "../../../runtime/faults.ts";
 import type { JobWatcher, PrinterDevice, PrintOrder, Progress } from "./driver-interface.ts";

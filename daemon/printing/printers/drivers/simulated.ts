@@ -3,9 +3,9 @@
 import path from "node:path";
 import { defined } from "../../../domain/defined.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
-import type { PaperLevel } from "../../../domain/paper-level.ts";
-import type { Capabilities } from "../../../domain/printer-capabilities.ts";
-import { lowSupplyPercent, type Supply } from "../../../domain/printer-supply.ts";
+import type { PaperLevel } from "../../../domain/printers/paper-level.ts";
+import type { Capabilities } from "../../../domain/printers/printer-capabilities.ts";
+import { lowSupplyPercent, type Supply } from "../../../domain/printers/printer-supply.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import type { PrinterDevice, PrinterStatus } from "./driver-interface.ts";

@@ -1,7 +1,7 @@
 // Reads capabilities from a printer's URI, for printers that report none:
 // `socket://printer?takes=PCL&color=no&duplex=no`. They determine conversion and prices. If the printer does
 // report its own, those win.
-import type { Capabilities } from "../../../domain/printer-capabilities.ts";
+import type { Capabilities } from "../../../domain/printers/printer-capabilities.ts";
 import { formatOfPjlLanguage } from "./pjl-capabilities.ts";
 
 /** Says whether a query holds only a known language in `takes`, `color=no` or `duplex=no`. */

@@ -1,5 +1,5 @@
 // Queries one printer's SNMP agent with timeouts, and backs off for a while after it fails to respond.
-import type { LifeCount } from "../../../domain/printing.ts";
+import type { LifeCount } from "../../../domain/printers/printing.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { isFault, type PrinterTrouble } from "../../../runtime/faults.ts";
 import { SnmpConnection, type SnmpDeps } from "./connection.ts";

@@ -1,9 +1,9 @@
 // Supplements what a printer's driver reports with data from the printer's SNMP agent. SNMP only fills in
 // what the driver cannot report, and never overrides the driver.
 import { defined } from "../../../domain/defined.ts";
-import { countRange, paperOf } from "../../../domain/lifetime-counter.ts";
-import type { Evidence } from "../../../domain/page-count-evidence.ts";
-import type { LifeCount } from "../../../domain/printing.ts";
+import { countRange, paperOf } from "../../../domain/printers/lifetime-counter.ts";
+import type { Evidence } from "../../../domain/jobs/page-count-evidence.ts";
+import type { LifeCount } from "../../../domain/printers/printing.ts";
 import type { JobWatcher, PrinterDevice, PrinterStatus, PrintOrder } from "../drivers/driver-interface.ts";
 import { type AgentDeps, SnmpAgent } from "./agent.ts";
 import { ForeignPageDetector } from "./foreign-pages.ts";

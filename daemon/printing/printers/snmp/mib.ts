@@ -1,7 +1,7 @@
 // Interprets table rows of the Printer MIB (RFC 3805) and the Host Resources MIB (RFC 2790). Pure.
-import type { PaperLevel } from "../../../domain/paper-level.ts";
-import type { Supply } from "../../../domain/printer-supply.ts";
-import type { LifeCount } from "../../../domain/printing.ts";
+import type { PaperLevel } from "../../../domain/printers/paper-level.ts";
+import type { Supply } from "../../../domain/printers/printer-supply.ts";
+import type { LifeCount } from "../../../domain/printers/printing.ts";
 import { paperLevelsOf, type ReportedTray } from "../drivers/paper-level.ts";
 import { toPrintableLine, truncateToBytes } from "../drivers/printer-text.ts";
 import { namedColors, toSupply } from "../drivers/supply.ts";

@@ -7,9 +7,9 @@ import {
   countingWays,
   countRange,
   paperOf,
-} from "../../../domain/lifetime-counter.ts";
-import type { Evidence, ExpectedPages } from "../../../domain/page-count-evidence.ts";
-import type { LifeCount } from "../../../domain/printing.ts";
+} from "../../../domain/printers/lifetime-counter.ts";
+import type { Evidence, ExpectedPages } from "../../../domain/jobs/page-count-evidence.ts";
+import type { LifeCount } from "../../../domain/printers/printing.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { JobWatcher } from "../drivers/driver-interface.ts";
 import type { SnmpAgent } from "./agent.ts";

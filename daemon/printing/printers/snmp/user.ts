@@ -1,7 +1,7 @@
 // SNMP v3 users: a name, and keys derived from passwords, with which packets are signed and encrypted (RFC
 // 3414, 3826, 7860). The passwords are not kept.
 import { createCipheriv, createDecipheriv, createHash, createHmac, timingSafeEqual } from "node:crypto";
-import type { SnmpAuthentication, SnmpReader } from "../../../domain/printing.ts";
+import type { SnmpAuthentication, SnmpReader } from "../../../domain/printers/printing.ts";
 import { encodePacket, type Packet } from "./packet.ts";
 
 interface SigningKey {

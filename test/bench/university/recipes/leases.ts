@@ -1,5 +1,5 @@
 // Recipes for leases and their invoices.
-import { invoiceIdOf } from "../../../../daemon/domain/lease.ts";
+import { invoiceIdOf } from "../../../../daemon/domain/printers/lease.ts";
 import { dayOf } from "../furnish.ts";
 import type { Recipe, RecipeInput, Recipes } from "../recipe.ts";
 import { countTo, printerOf } from "../size.ts";

@@ -9,7 +9,7 @@ import { Readable } from "node:stream";
 import { after, describe, test } from "node:test";
 import { dumpStore, restoreEngine, type StateStore } from "../../../../cluster/index.ts";
 import { Keeper } from "../../../../daemon/books/index.ts";
-import type { RestoreInput } from "../../../../daemon/domain/backup.ts";
+import type { RestoreInput } from "../../../../daemon/domain/boxes/backup.ts";
 import type { BoxId } from "../../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { fingerprintOf, loadBackupAuthority } from "../../../../daemon/features/backup/authority.ts";

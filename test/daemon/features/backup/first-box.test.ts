@@ -2,7 +2,7 @@
 // surviving box.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxRecord } from "../../../../daemon/domain/box.ts";
+import type { BoxRecord } from "../../../../daemon/domain/boxes/box.ts";
 import type { BoxId } from "../../../../daemon/domain/ids.ts";
 import type { RestoredStore } from "../../../../daemon/features/backup/restore/engine.ts";
 import { resetClusterMembership } from "../../../../daemon/features/backup/restore/first-box.ts";

@@ -14,7 +14,7 @@ import {
   completeRestore,
   resumeRestore,
 } from "../../../../daemon/features/backup/restore/data-swap.ts";
-import type { RestoreDecision } from "../../../../daemon/restart-state.ts";
+import type { RestoreDecision } from "../../../../daemon/start-up/restart-state.ts";
 import { needs } from "../../../setup/tools.ts";
 
 const run = promisify(execFile);

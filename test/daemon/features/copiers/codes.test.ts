@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { hash } from "node:crypto";
 import { test } from "node:test";
-import type { CodeReset } from "../../../../daemon/domain/copier.ts";
+import type { CodeReset } from "../../../../daemon/domain/printers/copier.ts";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import { finishAtOnce } from "../../../../daemon/domain/long-work.ts";
 import { readCounterFile } from "../../../../daemon/features/copiers/codes/counter-export-parser.ts";

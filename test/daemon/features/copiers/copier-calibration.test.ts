@@ -2,7 +2,7 @@
 // page. Only the copier's counter for that kind of page is allowed to increase during the step.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { controlOf, type TrialPart } from "../../../../daemon/domain/copier.ts";
+import { controlOf, type TrialPart } from "../../../../daemon/domain/printers/copier.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { mergeTrialPart, runCopierTrial } from "../../../../daemon/features/copiers/copier-calibration.ts";
 import type { CopierMeter } from "../../../../daemon/features/copiers/meters/meter-interface.ts";

@@ -1,9 +1,9 @@
 // Fixture with a box's real API, state and copier service, on a clock that the test advances.
 import type { TestContext } from "node:test";
 import type { Accounting } from "../../../../daemon/accounting.ts";
-import type { Copier } from "../../../../daemon/domain/copier.ts";
+import type { Copier } from "../../../../daemon/domain/printers/copier.ts";
 import type { CopierName, PrinterName, TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
-import type { JobRow } from "../../../../daemon/domain/ledger.ts";
+import type { JobRow } from "../../../../daemon/domain/money/ledger.ts";
 import type { CopierSessionHandle } from "../../../../daemon/features/copiers/copier-controller.ts";
 import type { CopierRecord } from "../../../../daemon/features/copiers/copier-state-file.ts";
 import { Copiers } from "../../../../daemon/features/copiers/copiers.ts";

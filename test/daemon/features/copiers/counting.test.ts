@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId, PrinterName, TerminalName } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/job.ts";
+import type { Job } from "../../../../daemon/domain/jobs/job.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { needs } from "../../../setup/tools.ts";
 import { printedEvidence } from "../../state/school.ts";

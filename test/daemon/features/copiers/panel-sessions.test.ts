@@ -1,12 +1,12 @@
 // Tests the sessions that a copier's panel opens, and its trial, against `snmpd` on a clock that the test advances.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { type Copier, controlOf } from "../../../../daemon/domain/copier.ts";
-import { type PanelTrialPart, panelPlaceOf } from "../../../../daemon/domain/copier-panel.ts";
+import { type Copier, controlOf } from "../../../../daemon/domain/printers/copier.ts";
+import { type PanelTrialPart, panelPlaceOf } from "../../../../daemon/domain/printers/copier-panel.ts";
 import { type CopierName, type TerminalName, userAccount } from "../../../../daemon/domain/ids.ts";
-import { budgetAccount } from "../../../../daemon/domain/purse.ts";
+import { budgetAccount } from "../../../../daemon/domain/limits/purse.ts";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
-import type { User } from "../../../../daemon/domain/user.ts";
+import type { User } from "../../../../daemon/domain/people/user.ts";
 import { PanelSessions, restMs } from "../../../../daemon/features/copiers/panel/panel-sessions.ts";
 import {
   type PanelTrialRequest,

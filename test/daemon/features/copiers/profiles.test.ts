@@ -4,7 +4,7 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { counterFeatures } from "../../../../daemon/domain/copier.ts";
+import { counterFeatures } from "../../../../daemon/domain/printers/copier.ts";
 import { applyCounterReading } from "../../../../daemon/features/copiers/attribution.ts";
 import { CopierFile } from "../../../../daemon/features/copiers/copier-state-file.ts";
 import type { Counts } from "../../../../daemon/features/copiers/counts.ts";

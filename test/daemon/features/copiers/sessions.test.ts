@@ -2,9 +2,9 @@
 // must be charged only for their own pages. Every page that is charged to nobody must still be listed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Copier, CopierTerms } from "../../../../daemon/domain/copier.ts";
+import type { Copier, CopierTerms } from "../../../../daemon/domain/printers/copier.ts";
 import type { CopierName, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
 import {
   CopierPoint,
   type CopierSessionHandle,

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { refundCommandId, type TerminalName } from "../../../../daemon/domain/ids.ts";
-import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
-import { money } from "../../../../daemon/domain/money.ts";
+import type { MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import type { Counts } from "../../../../daemon/features/copiers/counts.ts";
 import {

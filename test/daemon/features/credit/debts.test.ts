@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ContractName, PaymentId, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
 import { runQuoinInProcess } from "../../cli/quoin.ts";
 import { requestApi, type ServedBox, signInBrowser, startTestApi } from "../../http/api-fixture.ts";
 

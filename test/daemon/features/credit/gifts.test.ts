@@ -1,8 +1,8 @@
 // Tests gifts to a selection and to a whole class: their cost, repeats, safeguards and undo.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { defaultLastDay } from "../../../../daemon/domain/credit-origin.ts";
-import { isMoneyRow, movementOfRow } from "../../../../daemon/domain/ledger.ts";
+import { defaultLastDay } from "../../../../daemon/domain/money/credit-origin.ts";
+import { isMoneyRow, movementOfRow } from "../../../../daemon/domain/money/ledger.ts";
 import { dayMs, hourMs } from "../../../../daemon/domain/time-units.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { runQuoinInProcess } from "../../cli/quoin.ts";

@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CopierName, JobId, OrderId, PriceName, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money.ts";
-import type { User } from "../../../../daemon/domain/user.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import type { User } from "../../../../daemon/domain/people/user.ts";
 import { type ServedBox, startFurnishedApi } from "../../http/api-fixture.ts";
 import { must } from "../../http/safeguards-fixture.ts";
-import { formatQuotaUsage, setQuota } from "../../state/counted-jobs.ts";
+import { formatQuotaUsage, setQuota } from "../../state/limits/counted-jobs.ts";
 import { byBox, hall, operator as by, printedEvidence } from "../../state/school.ts";
 
 const budget = "department:Lettres";

@@ -9,11 +9,11 @@ import {
   suspenseAccount,
   type UserId,
 } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/job.ts";
-import type { JobRow, Leg, MoneyRow } from "../../../../daemon/domain/ledger.ts";
-import { money } from "../../../../daemon/domain/money.ts";
-import type { User } from "../../../../daemon/domain/user.ts";
-import { vatIn } from "../../../../daemon/domain/vat.ts";
+import type { Job } from "../../../../daemon/domain/jobs/job.ts";
+import type { JobRow, Leg, MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import type { User } from "../../../../daemon/domain/people/user.ts";
+import { vatIn } from "../../../../daemon/domain/money/vat.ts";
 import type { VatMonthView } from "../../../../daemon/features/credit/routes/receipts.ts";
 import { ownFeatureLevel } from "../../../../daemon/state/feature-levels.ts";
 import { requestApi, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { contract, type RouteName } from "../../../../daemon/contract.ts";
-import { type KeyScope, keyScopes } from "../../../../daemon/domain/api-key.ts";
+import { type KeyScope, keyScopes } from "../../../../daemon/domain/access/api-key.ts";
 import {
   type Endpoint,
   requestApi,

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { approvalTimeoutMs } from "../../../../daemon/domain/approval.ts";
+import { approvalTimeoutMs } from "../../../../daemon/domain/access/approval.ts";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import { until } from "../../../e2e/box-process.ts";
 import { carryOutApprovedActs } from "../../../fakes/api-parts.ts";

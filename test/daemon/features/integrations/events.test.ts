@@ -2,11 +2,11 @@
 // ledger row that each command writes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isMoneyRow } from "../../../../daemon/domain/ledger.ts";
-import { money } from "../../../../daemon/domain/money.ts";
-import { findMovement, movements } from "../../../../daemon/domain/movement.ts";
+import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import { findMovement, movements } from "../../../../daemon/domain/money/movement.ts";
 import { toWebhookEvent } from "../../../../daemon/features/integrations/webhooks/events.ts";
-import { Bursary, euro, pagePrice } from "../../state/pockets.ts";
+import { Bursary, euro, pagePrice } from "../../state/money/pockets.ts";
 import { operator as by } from "../../state/school.ts";
 
 test("each type of money movement has a unique pair of row kind and account", () => {

@@ -1,7 +1,7 @@
 // Tests that API keys end with their maker's rights, and that another administrator can take them over.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ApiKey } from "../../../../daemon/domain/api-key.ts";
+import type { ApiKey } from "../../../../daemon/domain/access/api-key.ts";
 import { dayMs, minuteMs } from "../../../../daemon/domain/time-units.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { ask, type Caller, must, startWithTwoAdministrators } from "../../http/safeguards-fixture.ts";

@@ -5,7 +5,7 @@ import { createHash } from "node:crypto";
 import { test } from "node:test";
 import { defined } from "../../../../daemon/domain/defined.ts";
 import type { PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
 import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
 import { myJobHandlers } from "../../../../daemon/features/jobs/handlers/my-jobs.ts";
 import {

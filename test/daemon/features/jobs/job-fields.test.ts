@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
-import type { User } from "../../../../daemon/domain/user.ts";
+import type { User } from "../../../../daemon/domain/people/user.ts";
 import { requestApi, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 
 const fields = [

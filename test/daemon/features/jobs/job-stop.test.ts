@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommandId, PrinterName, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
 import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
 import { deleteSoon, keepJob } from "../../../../daemon/features/jobs/job-stop.ts";
 import { PendingJobDeletions } from "../../../../daemon/printing/jobs/undoable-deletion.ts";

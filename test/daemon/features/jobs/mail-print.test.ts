@@ -9,7 +9,7 @@ import type Mail from "nodemailer/lib/mailer/index.js";
 import type { Options as SMTPOptions } from "nodemailer/lib/smtp-transport/index.js";
 import type { ScannerName, UserId } from "../../../../daemon/domain/ids.ts";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
-import { noScanning } from "../../../../daemon/domain/scan.ts";
+import { noScanning } from "../../../../daemon/domain/jobs/scan.ts";
 import type { Upload } from "../../../../daemon/features/jobs/listeners/uploads.ts";
 import { printMail } from "../../../../daemon/features/jobs/mail-print.ts";
 import {
@@ -34,7 +34,7 @@ import { mailboxAt, mailSettings } from "../../../fakes/mail-settings.ts";
 import { type SmtpServer, startSmtpServer } from "../../../fakes/smtp-server.ts";
 import { attachedPart, mailWith, multipart, textPart } from "../../../fixtures/mails.ts";
 import { needs } from "../../../setup/tools.ts";
-import { setQuota } from "../../state/counted-jobs.ts";
+import { setQuota } from "../../state/limits/counted-jobs.ts";
 import { amelie, colorCapabilities, createSchool, hall, operator, pages } from "../../state/school.ts";
 
 const address = "documents@school.example";

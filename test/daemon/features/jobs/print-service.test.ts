@@ -2,9 +2,9 @@
 // printer is busy.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { plainTicket } from "../../../../daemon/domain/document.ts";
+import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
 import type { BoxId, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
 import type { Refusal } from "../../../../daemon/domain/refusal.ts";
 import {
   createPrintService,
@@ -13,7 +13,7 @@ import {
 import { Arrivals } from "../../../../daemon/printing/jobs/accepted-jobs.ts";
 import type { RunningRelease } from "../../../../daemon/printing/jobs/release.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
-import type { SettlementAnswer } from "../../../../daemon/state/decide/settle.ts";
+import type { SettlementAnswer } from "../../../../daemon/state/decide/jobs/settle.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 

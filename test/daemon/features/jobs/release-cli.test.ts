@@ -1,14 +1,14 @@
 // Tests `job release --pay`, which accepts a price that a cut has raised.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../../../daemon/domain/money.ts";
-import type { User } from "../../../../daemon/domain/user.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import type { User } from "../../../../daemon/domain/people/user.ts";
 import { quotaAccountOf, quotaLimitsFor } from "../../../../daemon/state/remaining-quota.ts";
 import type { View } from "../../../../daemon/state/transaction-view.ts";
 import { runQuoinInProcess } from "../../cli/quoin.ts";
 import { startFurnishedApi } from "../../http/api-fixture.ts";
 import { must } from "../../http/safeguards-fixture.ts";
-import { setQuota } from "../../state/counted-jobs.ts";
+import { setQuota } from "../../state/limits/counted-jobs.ts";
 import { byBox } from "../../state/school.ts";
 
 test("`job release` needs --pay to charge for free pages that an offline box is holding", async (t) => {

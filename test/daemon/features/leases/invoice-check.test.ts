@@ -1,12 +1,12 @@
 // Tests the comparison of invoices with readings: above all, that an honest invoice is never accused.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkInvoice } from "../../../../daemon/domain/invoice-check.ts";
-import { checkPrices } from "../../../../daemon/domain/invoice-prices.ts";
-import { a3Rules, type Invoice, type LeaseTerms } from "../../../../daemon/domain/lease.ts";
-import type { MeterReading } from "../../../../daemon/domain/meter-reading.ts";
+import { checkInvoice } from "../../../../daemon/domain/printers/invoice-check.ts";
+import { checkPrices } from "../../../../daemon/domain/printers/invoice-prices.ts";
+import { a3Rules, type Invoice, type LeaseTerms } from "../../../../daemon/domain/printers/lease.ts";
+import type { MeterReading } from "../../../../daemon/domain/printers/meter-reading.ts";
 import { fc } from "../../../runner/properties.ts";
-import { money, zero } from "../../../../daemon/domain/money.ts";
+import { money, zero } from "../../../../daemon/domain/money/money.ts";
 import { dailyReadings, midnightOf, quarter, readingOn, terms } from "./lease-fixture.ts";
 
 const tooMany = { color: { clicks: 4_210 } };

@@ -1,9 +1,9 @@
 // Tests the calendar of a lease, the true cost of a page, and the forecast of included pages.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { computePageCost, measureIncludedUse } from "../../../../daemon/domain/lease-cost.ts";
-import { countPeriods, includedPeriodOn, leaseStageOn } from "../../../../daemon/domain/lease.ts";
-import { money } from "../../../../daemon/domain/money.ts";
+import { computePageCost, measureIncludedUse } from "../../../../daemon/domain/printers/lease-cost.ts";
+import { countPeriods, includedPeriodOn, leaseStageOn } from "../../../../daemon/domain/printers/lease.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
 import { readClickPrice, readClicks } from "../../../../daemon/words/clicks.ts";
 import { quarter, terms } from "./lease-fixture.ts";
 

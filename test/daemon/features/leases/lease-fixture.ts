@@ -1,8 +1,8 @@
 // A lease, readings and an invoice for the tests of leases.
 import { addDays } from "../../../../daemon/domain/calendar.ts";
-import type { LeaseTerms } from "../../../../daemon/domain/lease.ts";
-import type { MeterReading } from "../../../../daemon/domain/meter-reading.ts";
-import { money, zero } from "../../../../daemon/domain/money.ts";
+import type { LeaseTerms } from "../../../../daemon/domain/printers/lease.ts";
+import type { MeterReading } from "../../../../daemon/domain/printers/meter-reading.ts";
+import { money, zero } from "../../../../daemon/domain/money/money.ts";
 import { beginningOf } from "../../../../daemon/runtime/days.ts";
 
 export const terms: LeaseTerms = {

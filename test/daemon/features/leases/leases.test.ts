@@ -5,7 +5,7 @@ import { writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import writeXlsxFile from "write-excel-file/node";
 import { addDays } from "../../../../daemon/domain/calendar.ts";
-import { noSums, type PeriodsQuery } from "../../../../daemon/domain/report.ts";
+import { noSums, type PeriodsQuery } from "../../../../daemon/domain/reports/report.ts";
 import { renderPdf } from "../../../../daemon/runtime/pdf.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { needs } from "../../../setup/tools.ts";

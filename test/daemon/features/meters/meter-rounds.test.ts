@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { CopierName, PrinterName } from "../../../../daemon/domain/ids.ts";
-import type { MeterReading } from "../../../../daemon/domain/meter-reading.ts";
+import type { MeterReading } from "../../../../daemon/domain/printers/meter-reading.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { dayMs, minuteMs } from "../../../../daemon/domain/time-units.ts";
 import { MeterRounds } from "../../../../daemon/features/meters/meter-rounds.ts";

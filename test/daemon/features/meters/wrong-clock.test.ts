@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openBooks } from "../../../../daemon/books/index.ts";
-import { createClockCheck } from "../../../../daemon/clock-check.ts";
+import { createClockCheck } from "../../../../daemon/upkeep/clock-check.ts";
 import type { PrinterName } from "../../../../daemon/domain/ids.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";

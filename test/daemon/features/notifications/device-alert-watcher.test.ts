@@ -8,7 +8,7 @@ import { listAlerts, sumDeviceAlerts } from "../../../../daemon/books/alerts.ts"
 import { BooksFile } from "../../../../daemon/books/ledger-database.ts";
 import { defined } from "../../../../daemon/domain/defined.ts";
 import type { BoxId, CommandId } from "../../../../daemon/domain/ids.ts";
-import type { AlertRow } from "../../../../daemon/domain/ledger.ts";
+import type { AlertRow } from "../../../../daemon/domain/money/ledger.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { AlertWatch, watchAlerts } from "../../../../daemon/features/notifications/device-alert-watcher.ts";
 import { reportHandlers } from "../../../../daemon/features/reports/handlers/reports.ts";

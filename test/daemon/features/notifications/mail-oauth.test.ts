@@ -8,7 +8,7 @@ import { type TestContext, test } from "node:test";
 import { type Config, defaultConfig } from "../../../../config/index.ts";
 import type { Core } from "../../../../daemon/core.ts";
 import { minuteMs } from "../../../../daemon/domain/time-units.ts";
-import { checkMail } from "../../../../daemon/features/system/findings/mail.ts";
+import { checkMail } from "../../../../daemon/features/diagnosis/findings/mail.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { CloudTokens } from "../../../../daemon/runtime/clouds/cloud-tokens.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";

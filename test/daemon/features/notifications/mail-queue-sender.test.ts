@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { sendQueuedMessages } from "../../../../daemon/features/notifications/mail-queue-sender.ts";
-import { reportIncidents } from "../../../../daemon/features/system/incidents.ts";
+import { reportIncidents } from "../../../../daemon/features/diagnosis/incidents.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";

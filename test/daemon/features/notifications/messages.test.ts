@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money.ts";
-import type { User } from "../../../../daemon/domain/user.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import type { User } from "../../../../daemon/domain/people/user.ts";
 import { requestApi, type ServedBox, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 
 const by = { kind: "operator", name: "cli" } as const;

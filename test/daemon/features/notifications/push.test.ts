@@ -6,10 +6,10 @@ import { once } from "node:events";
 import { createServer, type IncomingHttpHeaders } from "node:http";
 import type { AddressInfo } from "node:net";
 import { type TestContext, test } from "node:test";
-import { money } from "../../../../daemon/domain/money.ts";
-import { isPushService } from "../../../../daemon/domain/push-address.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import { isPushService } from "../../../../daemon/domain/reports/push-address.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { NoticeDefaults } from "../../../../daemon/domain/user-notification.ts";
+import type { NoticeDefaults } from "../../../../daemon/domain/reports/user-notification.ts";
 import { sendQueuedMessages } from "../../../../daemon/features/notifications/mail-queue-sender.ts";
 import { encryptPushMessage } from "../../../../daemon/features/notifications/push/encryption.ts";
 import {

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { Keeper } from "../../../../daemon/books/index.ts";
-import { reversalRound } from "../../../../daemon/domain/booked-payment.ts";
+import { reversalRound } from "../../../../daemon/domain/money/booked-payment.ts";
 import {
   type BoxId,
   type ContractName,
@@ -16,10 +16,10 @@ import {
   paymentPrefixAt,
   reversalCommandId,
 } from "../../../../daemon/domain/ids.ts";
-import { type Actor, isMoneyRow } from "../../../../daemon/domain/ledger.ts";
-import { money } from "../../../../daemon/domain/money.ts";
+import { type Actor, isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { trimStore } from "../../../../daemon/expired-record-cleanup.ts";
+import { trimStore } from "../../../../daemon/upkeep/expired-record-cleanup.ts";
 import { PaymentRecords } from "../../../../daemon/features/payments/payment-records.ts";
 import type { Log } from "../../../../daemon/runtime/log.ts";
 import { ManualClock } from "../../../fakes/clock.ts";

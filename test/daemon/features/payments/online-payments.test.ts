@@ -5,7 +5,7 @@ import { test } from "node:test";
 import type { SentNotification } from "../../../../daemon/demo/payments/provider-server.ts";
 import { startStripe, stripeWebhookSecret } from "../../../../daemon/demo/payments/stripe-server.ts";
 import type { PaymentId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { Fault } from "../../../../daemon/runtime/faults.ts";
 import { until } from "../../../cluster/until.ts";

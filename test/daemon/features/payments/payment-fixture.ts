@@ -8,7 +8,7 @@ import type { Accounting } from "../../../../daemon/accounting.ts";
 import type { ProviderServer, SentNotification } from "../../../../daemon/demo/payments/provider-server.ts";
 import { stripeKey, stripeWebhookSecret } from "../../../../daemon/demo/payments/stripe-server.ts";
 import type { BoxId, ContractName, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { OnlinePayments } from "../../../../daemon/features/payments/online-payments.ts";
 import type { PaymentNotification } from "../../../../daemon/features/payments/provider-interface.ts";

@@ -14,8 +14,8 @@ import {
   stripeWebhookSecret,
 } from "../../../../daemon/demo/payments/stripe-server.ts";
 import type { ContractName, PaymentId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money.ts";
-import type { PaymentReport } from "../../../../daemon/domain/payment.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import type { PaymentReport } from "../../../../daemon/domain/money/payment.ts";
 import { testContract } from "../../../../daemon/features/payments/contract-trial.ts";
 import {
   type CheckoutRequest,

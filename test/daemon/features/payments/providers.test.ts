@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PaymentId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money.ts";
-import { judgePayment, type PaymentReport } from "../../../../daemon/domain/payment.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import { judgePayment, type PaymentReport } from "../../../../daemon/domain/money/payment.ts";
 import type { NotificationResult } from "../../../../daemon/features/payments/provider-interface.ts";
 import { payfip } from "../../../../daemon/features/payments/providers/payfip.ts";
 import { payzen } from "../../../../daemon/features/payments/providers/payzen.ts";

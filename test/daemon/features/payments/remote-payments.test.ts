@@ -13,7 +13,7 @@ import {
   stripeWebhookSecret,
 } from "../../../../daemon/demo/payments/stripe-server.ts";
 import type { BoxId, ContractName, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { OnlinePayments } from "../../../../daemon/features/payments/online-payments.ts";
 import {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PaymentId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
 import { readStatement } from "../../../../daemon/features/payments/statement-parser.ts";
 import { compareStatement } from "../../../../daemon/features/payments/statement-reconciliation.ts";
 

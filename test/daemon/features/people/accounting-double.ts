@@ -2,9 +2,9 @@
 // executor.
 import type { Accounting } from "../../../../daemon/accounting.ts";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { findPersonByName } from "../../../../daemon/domain/login.ts";
-import { type Lock, type TryCount, withWrongTry } from "../../../../daemon/domain/sign-in-lockout.ts";
-import type { User } from "../../../../daemon/domain/user.ts";
+import { findPersonByName } from "../../../../daemon/domain/people/login.ts";
+import { type Lock, type TryCount, withWrongTry } from "../../../../daemon/domain/access/sign-in-lockout.ts";
+import type { User } from "../../../../daemon/domain/people/user.ts";
 import type { Clock } from "../../../../daemon/runtime/clock.ts";
 import { Fault } from "../../../../daemon/runtime/faults.ts";
 

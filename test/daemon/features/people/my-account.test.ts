@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TerminalName } from "../../../../daemon/domain/ids.ts";
-import type { User } from "../../../../daemon/domain/user.ts";
+import type { User } from "../../../../daemon/domain/people/user.ts";
 import { requestApi, type ServedBox, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 
 const userOf = ({ box }: ServedBox, login: string): User =>

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { defined } from "../../../../daemon/domain/defined.ts";
 import type { PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
-import type { User } from "../../../../daemon/domain/user.ts";
+import type { User } from "../../../../daemon/domain/people/user.ts";
 import { isValidPresenceCode } from "../../../../daemon/features/terminals/rotating-qr-code.ts";
 import {
   bindScreen,

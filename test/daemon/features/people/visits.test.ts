@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommandId, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { maxVisits } from "../../../../daemon/domain/visit.ts";
+import { maxVisits } from "../../../../daemon/domain/people/visit.ts";
 import { closeEndedUsersOnce } from "../../../../daemon/features/people/account-closing.ts";
 import { createSignIn } from "../../../../daemon/features/sign-in/credential-check.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";

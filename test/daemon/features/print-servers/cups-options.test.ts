@@ -1,7 +1,7 @@
 // Tests parsing the job options that CUPS passes to a backend.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { plainTicket } from "../../../../daemon/domain/document.ts";
+import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
 import { withCupsOptions } from "../../../../daemon/features/print-servers/cups-options.ts";
 
 const usual =

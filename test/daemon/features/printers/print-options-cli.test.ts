@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PrinterName } from "../../../../daemon/domain/ids.ts";
-import { defaultCapabilities } from "../../../../daemon/domain/printer-capabilities.ts";
+import { defaultCapabilities } from "../../../../daemon/domain/printers/printer-capabilities.ts";
 import { runQuoinInProcess } from "../../cli/quoin.ts";
 import { startFurnishedApi } from "../../http/api-fixture.ts";
 

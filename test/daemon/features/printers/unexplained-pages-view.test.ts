@@ -2,7 +2,7 @@
 // pages of known jobs are not.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../../../daemon/domain/money.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
 import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
 const by = { kind: "operator", name: "cli" } as const;

@@ -20,11 +20,11 @@ import {
   Keeper,
 } from "../../../../daemon/books/index.ts";
 import { type BoxId, type CommandId, type UserId, uuidTimeOf } from "../../../../daemon/domain/ids.ts";
-import type { Actor, Row } from "../../../../daemon/domain/ledger.ts";
-import { money } from "../../../../daemon/domain/money.ts";
-import { defaultRetention } from "../../../../daemon/domain/personal-data-retention.ts";
+import type { Actor, Row } from "../../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import { defaultRetention } from "../../../../daemon/domain/people/personal-data-retention.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { trimStore } from "../../../../daemon/expired-record-cleanup.ts";
+import { trimStore } from "../../../../daemon/upkeep/expired-record-cleanup.ts";
 import {
   eraseUser,
   readErasedList,

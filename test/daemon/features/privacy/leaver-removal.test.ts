@@ -15,8 +15,8 @@ import {
   type UserId,
   userAccount,
 } from "../../../../daemon/domain/ids.ts";
-import type { Actor } from "../../../../daemon/domain/ledger.ts";
-import { money } from "../../../../daemon/domain/money.ts";
+import type { Actor } from "../../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { deriveUserId } from "../../../../daemon/features/directories/sources/person-id.ts";
 import { removeLeavers } from "../../../../daemon/features/privacy/leaver-removal.ts";

@@ -1,10 +1,10 @@
 // Tests that a user's data export includes their copies, scans, budgets and approvals.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { JobRow } from "../../../../daemon/domain/ledger.ts";
-import { money } from "../../../../daemon/domain/money.ts";
-import { maxExportedRows } from "../../../../daemon/domain/personal-data-retention.ts";
-import type { User } from "../../../../daemon/domain/user.ts";
+import type { JobRow } from "../../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import { maxExportedRows } from "../../../../daemon/domain/people/personal-data-retention.ts";
+import type { User } from "../../../../daemon/domain/people/user.ts";
 import {
   type PersonData,
   renderPersonalDataPage,

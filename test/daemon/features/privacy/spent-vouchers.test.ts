@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { dayMs } from "../../../../daemon/domain/time-units.ts";
-import type { Voucher, VoucherBatch } from "../../../../daemon/domain/voucher.ts";
+import type { Voucher, VoucherBatch } from "../../../../daemon/domain/money/voucher.ts";
 import { removeSpentVouchers } from "../../../../daemon/features/privacy/spent-vouchers.ts";
 
 const now = 1_000 * dayMs;

@@ -8,7 +8,7 @@ import {
   type ReportLine,
   type ReportResult,
   type SumsQuery,
-} from "../../../../daemon/domain/report.ts";
+} from "../../../../daemon/domain/reports/report.ts";
 import { generateReportFile, streamReportFile } from "../../../../daemon/features/reports/files.ts";
 import { jobReportDefinitions } from "../../../../daemon/features/reports/job-report-definitions.ts";
 import { buildReportMail } from "../../../../daemon/features/reports/mail-texts.ts";

@@ -1,8 +1,8 @@
 // Tests closed months and moved charges over the command line and the API: what they say, and who may see what.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { previousMonth } from "../../../../daemon/domain/closed-month.ts";
-import type { User } from "../../../../daemon/domain/user.ts";
+import { previousMonth } from "../../../../daemon/domain/money/closed-month.ts";
+import type { User } from "../../../../daemon/domain/people/user.ts";
 import type { BudgetStatementView } from "../../../../daemon/features/reports/routes/budget-statements.ts";
 import { runQuoinInProcess } from "../../cli/quoin.ts";
 import { signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";

@@ -3,7 +3,12 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { costOf, noSums, type PeriodsQuery, type SumsQuery } from "../../../../daemon/domain/report.ts";
+import {
+  costOf,
+  noSums,
+  type PeriodsQuery,
+  type SumsQuery,
+} from "../../../../daemon/domain/reports/report.ts";
 import type { ReportView } from "../../../../daemon/features/reports/routes/reports.ts";
 import { computeCostTrend } from "../../../../daemon/features/reports/cost-trend.ts";
 import { forecastRunningOut } from "../../../../daemon/features/reports/cost-report.ts";

@@ -2,7 +2,7 @@
 // internal ledger account.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { movements } from "../../../../daemon/domain/movement.ts";
+import { movements } from "../../../../daemon/domain/money/movement.ts";
 import { transactionsTable } from "../../../../daemon/features/reports/money-tables.ts";
 
 test("each source of credit has its own label in reports, in both languages", () => {

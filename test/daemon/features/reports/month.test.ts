@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Core } from "../../../../daemon/core.ts";
-import { noSums } from "../../../../daemon/domain/report.ts";
+import { noSums } from "../../../../daemon/domain/reports/report.ts";
 import { Overview } from "../../../../daemon/features/reports/overview.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { jobReports, noSums, type ReportLine } from "../../../../daemon/domain/report.ts";
+import { jobReports, noSums, type ReportLine } from "../../../../daemon/domain/reports/report.ts";
 import { generateReportFile } from "../../../../daemon/features/reports/files.ts";
 import { jobReportDefinitions } from "../../../../daemon/features/reports/job-report-definitions.ts";
 import { renderReportPdf } from "../../../../daemon/features/reports/pdf.ts";

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { noSums } from "../../../../daemon/domain/report.ts";
-import type { ReportMail } from "../../../../daemon/domain/report-mail.ts";
+import { noSums } from "../../../../daemon/domain/reports/report.ts";
+import type { ReportMail } from "../../../../daemon/domain/reports/report-mail.ts";
 import { sendDueReports, sendReportNow } from "../../../../daemon/features/reports/report-mails.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import type { ScannerName, UserId } from "../../../../daemon/domain/ids.ts";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
-import { noScanning } from "../../../../daemon/domain/scan.ts";
+import { noScanning } from "../../../../daemon/domain/jobs/scan.ts";
 import { EsclScanner } from "../../../../daemon/features/scans/escl-client.ts";
 import { ScanBookings, type ScanBookingsParts } from "../../../../daemon/features/scans/scan-charging.ts";
 import { type Scan, ScanStore } from "../../../../daemon/features/scans/scan-store.ts";

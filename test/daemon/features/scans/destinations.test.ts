@@ -9,7 +9,7 @@ import {
   isCloudServerAllowed,
   isRecipientAllowed,
   maxScanRecipients,
-} from "../../../../daemon/domain/scan-preferences.ts";
+} from "../../../../daemon/domain/jobs/scan-preferences.ts";
 import {
   parseCloudServers,
   parseNextcloudFolder,

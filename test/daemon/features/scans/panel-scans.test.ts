@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { type TestContext, test } from "node:test";
-import type { Copier } from "../../../../daemon/domain/copier.ts";
-import { panelPlaceOf } from "../../../../daemon/domain/copier-panel.ts";
+import type { Copier } from "../../../../daemon/domain/printers/copier.ts";
+import { panelPlaceOf } from "../../../../daemon/domain/printers/copier-panel.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { amelie, createScanFixture, hall, hugo, pdf, scanner } from "./scan-fixture.ts";
 

@@ -2,7 +2,7 @@
 // the scan arrives at the box.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Copier } from "../../../../daemon/domain/copier.ts";
+import type { Copier } from "../../../../daemon/domain/printers/copier.ts";
 import { ScanBookings, type ScanBookingsParts } from "../../../../daemon/features/scans/scan-charging.ts";
 import type { Scan } from "../../../../daemon/features/scans/scan-store.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
-import type { Scanner } from "../../../../daemon/domain/scan.ts";
+import type { Scanner } from "../../../../daemon/domain/jobs/scan.ts";
 import { takeMailedScans } from "../../../../daemon/features/scans/mail-scans.ts";
 import type { BoxParts } from "../../../fakes/api-parts.ts";
 import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";

@@ -15,7 +15,7 @@ import { createLog } from "../../../../daemon/runtime/log.ts";
 import { startEsclScanner } from "../../../fakes/escl-scanner.ts";
 import { scannedPage } from "../../../fakes/scanned-page.ts";
 import { type FileServer, startFileServer } from "../../../fakes/smbd.ts";
-import { serverOf } from "../../../../daemon/domain/scan.ts";
+import { serverOf } from "../../../../daemon/domain/jobs/scan.ts";
 import { freePort } from "../../../fakes/free-port.ts";
 import { needs } from "../../../setup/tools.ts";
 import {

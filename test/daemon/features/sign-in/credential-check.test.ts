@@ -11,8 +11,8 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import type { BoxId } from "../../../../daemon/domain/ids.ts";
 import { isRefusal, type Refusal } from "../../../../daemon/domain/refusal.ts";
-import { lockedUntil, withWrongTry } from "../../../../daemon/domain/sign-in-lockout.ts";
-import type { User } from "../../../../daemon/domain/user.ts";
+import { lockedUntil, withWrongTry } from "../../../../daemon/domain/access/sign-in-lockout.ts";
+import type { User } from "../../../../daemon/domain/people/user.ts";
 import {
   createSignIn,
   type SignIn,

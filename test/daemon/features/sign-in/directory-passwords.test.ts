@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import type { BoxId } from "../../../../daemon/domain/ids.ts";
 import { isRefusal, type Refusal } from "../../../../daemon/domain/refusal.ts";
-import type { User } from "../../../../daemon/domain/user.ts";
+import type { User } from "../../../../daemon/domain/people/user.ts";
 import { createPasswordDirectories } from "../../../../daemon/features/directories/ldap-password-check.ts";
 import { createSignIn, type SignIn } from "../../../../daemon/features/sign-in/credential-check.ts";
 import {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { challengeValidMs } from "../../../../daemon/domain/passkey.ts";
+import { challengeValidMs } from "../../../../daemon/domain/access/passkey.ts";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
 import { listTrustedOrigins } from "../../../../daemon/features/sign-in/passkeys/trusted-origin.ts";
 import { reauthenticationValidMs } from "../../../../daemon/features/sign-in/recent-reauthentication.ts";

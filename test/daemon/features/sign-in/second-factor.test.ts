@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { defined } from "../../../../daemon/domain/defined.ts";
-import type { User } from "../../../../daemon/domain/user.ts";
+import type { User } from "../../../../daemon/domain/people/user.ts";
 import { reauthenticationValidMs } from "../../../../daemon/features/sign-in/recent-reauthentication.ts";
 import { withoutProtectedRoles } from "../../../../daemon/features/sign-in/second-factor.ts";
 import { fromBase32, toBase32, totpCodeAt, totpPeriodAt } from "../../../../daemon/features/sign-in/totp.ts";

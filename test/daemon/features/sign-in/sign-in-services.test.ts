@@ -2,9 +2,9 @@
 // every response that must be rejected.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { providerSignInTimeoutMs } from "../../../../daemon/domain/identity-provider.ts";
+import { providerSignInTimeoutMs } from "../../../../daemon/domain/access/identity-provider.ts";
 import type { ProviderName, SourceName, UserId } from "../../../../daemon/domain/ids.ts";
-import type { User } from "../../../../daemon/domain/user.ts";
+import type { User } from "../../../../daemon/domain/people/user.ts";
 import { encodeSignInState } from "../../../../daemon/features/sign-in/providers/state.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { macOf } from "../../../fakes/api-box.ts";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { unknownAddress } from "../../../../daemon/domain/network-address.ts";
+import { unknownAddress } from "../../../../daemon/domain/access/network-address.ts";
 import { SignedInPeople } from "../../../../daemon/features/sign-in/signed-in-addresses.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PrinterName, TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
-import type { Printer, Terminal } from "../../../../daemon/domain/printing.ts";
-import type { User } from "../../../../daemon/domain/user.ts";
+import type { Printer, Terminal } from "../../../../daemon/domain/printers/printing.ts";
+import type { User } from "../../../../daemon/domain/people/user.ts";
 import { createTerminalService } from "../../../../daemon/features/terminals/terminal-backend.ts";
 import { signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 

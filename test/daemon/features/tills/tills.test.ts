@@ -9,7 +9,7 @@ import type { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
 import { openBooks } from "../../../../daemon/books/index.ts";
-import type { Row } from "../../../../daemon/domain/ledger.ts";
+import type { Row } from "../../../../daemon/domain/money/ledger.ts";
 import { buildYearArchive } from "../../../../daemon/features/credit/yearly-ledger-archive.ts";
 import { closeEndedTillPeriods } from "../../../../daemon/features/tills/period-closing.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";

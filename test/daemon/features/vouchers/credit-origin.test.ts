@@ -1,14 +1,14 @@
 // Tests that a batch says whether its vouchers are sold, offered or carried over, and how each is booked.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { defaultLastDay } from "../../../../daemon/domain/credit-origin.ts";
+import { defaultLastDay } from "../../../../daemon/domain/money/credit-origin.ts";
 import { firstDayOfNextSpan } from "../../../../daemon/domain/calendar.ts";
-import { isMoneyRow, movementOfRow } from "../../../../daemon/domain/ledger.ts";
+import { isMoneyRow, movementOfRow } from "../../../../daemon/domain/money/ledger.ts";
 import { hourMs } from "../../../../daemon/domain/time-units.ts";
 import { runQuoinInProcess } from "../../cli/quoin.ts";
 import { signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 import { ask, must, startWithTwoAdministrators } from "../../http/safeguards-fixture.ts";
-import { beforeUpgrade } from "../../state/counted-jobs.ts";
+import { beforeUpgrade } from "../../state/limits/counted-jobs.ts";
 
 test("a voucher is booked as a payment with VAT, a grant or a carry-over, depending on its origin", async () => {
   await using it = await startFurnishedApi();

@@ -1,7 +1,7 @@
 // Judges a whole sequence: people whose credentials the caller set are given powers afterwards, and none that
 // the caller lacks may open.
 import type { PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
-import type { User } from "../../../../daemon/domain/user.ts";
+import type { User } from "../../../../daemon/domain/people/user.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import type { LesserCaller } from "./callers.ts";
 import type { Records } from "./oracle.ts";

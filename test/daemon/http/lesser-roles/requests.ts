@@ -6,8 +6,8 @@ import {
   hasPermission,
   type Permission,
   scopesGrantPermission,
-} from "../../../../daemon/domain/role-permissions.ts";
-import type { User } from "../../../../daemon/domain/user.ts";
+} from "../../../../daemon/domain/access/role-permissions.ts";
+import type { User } from "../../../../daemon/domain/people/user.ts";
 import type { Route } from "../../../../daemon/http/route.ts";
 import type { LesserCaller } from "./callers.ts";
 import { logins, type School } from "./school.ts";

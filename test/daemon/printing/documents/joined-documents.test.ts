@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
-import type { DocumentFormat } from "../../../../daemon/domain/document.ts";
+import type { DocumentFormat } from "../../../../daemon/domain/jobs/document.ts";
 import { separateDocuments } from "../../../../daemon/printing/documents/banner-pages.ts";
 
 const uel = "\x1b%-12345X";

@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { PriceName, PrinterName } from "../../../../daemon/domain/ids.ts";
-import { judgeEvidence } from "../../../../daemon/domain/page-count-evidence.ts";
-import type { Capabilities } from "../../../../daemon/domain/printer-capabilities.ts";
-import type { Printer } from "../../../../daemon/domain/printing.ts";
+import { judgeEvidence } from "../../../../daemon/domain/jobs/page-count-evidence.ts";
+import type { Capabilities } from "../../../../daemon/domain/printers/printer-capabilities.ts";
+import type { Printer } from "../../../../daemon/domain/printers/printing.ts";
 import { withCopyRounds } from "../../../../daemon/printing/jobs/copy-rounds.ts";
 import { createIppPrinter } from "../../../../daemon/printing/printers/drivers/ipp.ts";
 import { type FakePrinterOptions, startFakePrinter } from "../../../fakes/printer.ts";

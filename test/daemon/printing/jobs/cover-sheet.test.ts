@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/job.ts";
+import type { Job } from "../../../../daemon/domain/jobs/job.ts";
 import { createCoverSheets } from "../../../../daemon/printing/jobs/cover-sheet.ts";
 import { createDelivery } from "../../../../daemon/printing/jobs/delivery.ts";
 import type {

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId, PrinterName, ReservationId } from "../../../../daemon/domain/ids.ts";
-import type { Evidence } from "../../../../daemon/domain/page-count-evidence.ts";
-import type { Quote } from "../../../../daemon/domain/price.ts";
+import type { Evidence } from "../../../../daemon/domain/jobs/page-count-evidence.ts";
+import type { Quote } from "../../../../daemon/domain/jobs/price.ts";
 import { createDelivery, type DeliveryObserver } from "../../../../daemon/printing/jobs/delivery.ts";
 import type {
   JobWatcher,

@@ -1,10 +1,10 @@
 // Tests telling a document sent twice by mistake from an intended repeat.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { plainTicket } from "../../../../daemon/domain/document.ts";
-import { duplicateWindowMs, isSentTwice } from "../../../../daemon/domain/duplicate-job.ts";
+import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
+import { duplicateWindowMs, isSentTwice } from "../../../../daemon/domain/jobs/duplicate-job.ts";
 import type { BoxId, JobId, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/job.ts";
+import type { Job } from "../../../../daemon/domain/jobs/job.ts";
 import { DuplicateDetector } from "../../../../daemon/printing/jobs/duplicate-detection.ts";
 
 const document = { format: "application/pdf", bytes: 1, hash: "aa" } as const;

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import type { Job } from "../../../../daemon/domain/job.ts";
+import type { Job } from "../../../../daemon/domain/jobs/job.ts";
 import { dayMs, hourMs, minuteMs } from "../../../../daemon/domain/time-units.ts";
 import { HoldTimes } from "../../../../daemon/printing/jobs/held-time-counter.ts";
 import { createRetention, type Retention } from "../../../../daemon/printing/jobs/job-expiry.ts";

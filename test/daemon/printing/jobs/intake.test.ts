@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId, JobId, UserId } from "../../../../daemon/domain/ids.ts";
-import type { Job, Sender } from "../../../../daemon/domain/job.ts";
+import type { Job, Sender } from "../../../../daemon/domain/jobs/job.ts";
 import { createIntake } from "../../../../daemon/printing/jobs/intake.ts";
 import type { Submission } from "../../../../daemon/printing/jobs/submission.ts";
 import { isFault } from "../../../../daemon/runtime/faults.ts";

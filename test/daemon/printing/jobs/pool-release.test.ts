@@ -1,11 +1,11 @@
 // Tests printer pools and the order of documents, with real decisions and releases and simulated printers.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { DocumentFacts } from "../../../../daemon/domain/document.ts";
+import type { DocumentFacts } from "../../../../daemon/domain/jobs/document.ts";
 import type { JobId, PrinterName } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/job.ts";
-import type { Evidence } from "../../../../daemon/domain/page-count-evidence.ts";
-import { isPrinterStalled } from "../../../../daemon/domain/pool.ts";
+import type { Job } from "../../../../daemon/domain/jobs/job.ts";
+import type { Evidence } from "../../../../daemon/domain/jobs/page-count-evidence.ts";
+import { isPrinterStalled } from "../../../../daemon/domain/printers/pool.ts";
 import { Arrivals } from "../../../../daemon/printing/jobs/accepted-jobs.ts";
 import { Pools } from "../../../../daemon/printing/jobs/pool-release.ts";
 import { type Deliver, Releases } from "../../../../daemon/printing/jobs/release.ts";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { BoxId, ReservationId } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/job.ts";
+import type { Job } from "../../../../daemon/domain/jobs/job.ts";
 import { type DocumentPeers, RemoteDocuments } from "../../../../daemon/printing/jobs/remote-documents.ts";
 import type { Spool } from "../../../../daemon/printing/spool/spool.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";

@@ -1,13 +1,13 @@
 // Tests stopping a job at whichever box prints it, and the reported pages and charge.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { plainTicket } from "../../../../daemon/domain/document.ts";
+import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
 import type { BoxId, CommandId, PrinterName, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
-import { money } from "../../../../daemon/domain/money.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
 import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
 import type { DocumentPeers } from "../../../../daemon/printing/jobs/remote-documents.ts";
 import { Stops, type StopsDeps } from "../../../../daemon/printing/jobs/stop-printing.ts";
-import type { SettlementAnswer } from "../../../../daemon/state/decide/settle.ts";
+import type { SettlementAnswer } from "../../../../daemon/state/decide/jobs/settle.ts";
 import { stoppedSentence } from "../../../../daemon/words/stopped.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";

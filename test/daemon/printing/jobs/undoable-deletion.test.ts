@@ -2,7 +2,7 @@
 // undoes them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Actor } from "../../../../daemon/domain/actor.ts";
+import type { Actor } from "../../../../daemon/domain/access/actor.ts";
 import type { JobId } from "../../../../daemon/domain/ids.ts";
 import { PendingJobDeletions } from "../../../../daemon/printing/jobs/undoable-deletion.ts";
 import { ManualClock } from "../../../fakes/clock.ts";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { defined } from "../../../../daemon/domain/defined.ts";
 import type { ReservationId } from "../../../../daemon/domain/ids.ts";
-import { type Evidence, judgeEvidence } from "../../../../daemon/domain/page-count-evidence.ts";
+import { type Evidence, judgeEvidence } from "../../../../daemon/domain/jobs/page-count-evidence.ts";
 import {
   buildCalibrationPdf,
   type Calibration,

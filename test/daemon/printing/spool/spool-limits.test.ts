@@ -5,7 +5,7 @@ import { appendFile, readdir, readFile, truncate, writeFile } from "node:fs/prom
 import { join } from "node:path";
 import { test } from "node:test";
 import type { JobId, ReservationId, UserId } from "../../../../daemon/domain/ids.ts";
-import type { Sender } from "../../../../daemon/domain/job.ts";
+import type { Sender } from "../../../../daemon/domain/jobs/job.ts";
 import { isFault } from "../../../../daemon/runtime/faults.ts";
 import { isSweep } from "../../../runner/sweeps.ts";
 import {

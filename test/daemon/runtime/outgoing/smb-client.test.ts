@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { resolveScanFolder } from "../../../../daemon/domain/scan.ts";
+import { resolveScanFolder } from "../../../../daemon/domain/jobs/scan.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import {
   deliverToFolder,

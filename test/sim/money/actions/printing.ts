@@ -1,11 +1,11 @@
 // Simulated prints, copies and print room orders. The auditor is told of all paper as it comes out.
 import { defined } from "../../../../daemon/domain/defined.ts";
-import { packFacts, plainTicket } from "../../../../daemon/domain/document.ts";
+import { packFacts, plainTicket } from "../../../../daemon/domain/jobs/document.ts";
 import type { JobId, OrderId, ReservationId } from "../../../../daemon/domain/ids.ts";
-import { restIdOf } from "../../../../daemon/domain/job-parts.ts";
-import type { Job } from "../../../../daemon/domain/job.ts";
-import type { Actor } from "../../../../daemon/domain/ledger.ts";
-import type { Purse } from "../../../../daemon/domain/purse.ts";
+import { restIdOf } from "../../../../daemon/domain/jobs/job-parts.ts";
+import type { Job } from "../../../../daemon/domain/jobs/job.ts";
+import type { Actor } from "../../../../daemon/domain/money/ledger.ts";
+import type { Purse } from "../../../../daemon/domain/limits/purse.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import type { Command, CommandName, Outcome } from "../../../../daemon/state/commands.ts";
 import { newJob } from "../../boxes/jobs.ts";

@@ -7,8 +7,8 @@ import {
   refundCommandId,
   type UserId,
 } from "../../../../daemon/domain/ids.ts";
-import type { JobRow, MoneyRow } from "../../../../daemon/domain/ledger.ts";
-import { money } from "../../../../daemon/domain/money.ts";
+import type { JobRow, MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { commandIdOf, moneyRows } from "../audit/observations.ts";
 import { applyMove } from "../audit/records.ts";

@@ -1,7 +1,7 @@
 // Checks that a budget receives only allocations, refills and refunds, pays only charges, and never pays more
 // than it has unless it is without limit. Each period is refilled once.
-import type { Refill } from "../../../../daemon/domain/budget.ts";
-import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
+import type { Refill } from "../../../../daemon/domain/limits/budget.ts";
+import type { MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
 import type { Command } from "../../../../daemon/state/commands.ts";
 import { periodAt } from "./calendar.ts";
 import {

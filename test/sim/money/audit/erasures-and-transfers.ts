@@ -3,7 +3,7 @@
 // first takes that credit back from connected boxes, and never gives away credit that a cut-off box still
 // holds.
 import type { UserId } from "../../../../daemon/domain/ids.ts";
-import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
+import type { MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
 import {
   type Answer,
   type Check,

@@ -1,9 +1,9 @@
 // Types of everything that the auditor observes: requests and responses, paper, and ledger rows. It imports
 // only types from the product.
 import type { Accounting } from "../../../../daemon/accounting.ts";
-import type { ClosedMonth } from "../../../../daemon/domain/closed-month.ts";
+import type { ClosedMonth } from "../../../../daemon/domain/money/closed-month.ts";
 import type { BoxId, JobId, UserId } from "../../../../daemon/domain/ids.ts";
-import type { MoneyRow, Row } from "../../../../daemon/domain/ledger.ts";
+import type { MoneyRow, Row } from "../../../../daemon/domain/money/ledger.ts";
 import type { Refusal } from "../../../../daemon/domain/refusal.ts";
 import type { Command, Outcome } from "../../../../daemon/state/commands.ts";
 

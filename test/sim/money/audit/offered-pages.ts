@@ -1,7 +1,7 @@
 // Checks that a job's list price is split exactly into what was offered and what was paid, that only a quota
 // offers pages, and that a refund of money returns paid pages before offered ones.
 import type { JobId } from "../../../../daemon/domain/ids.ts";
-import type { JobRow, MoneyRow } from "../../../../daemon/domain/ledger.ts";
+import type { JobRow, MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
 import { type Check, changeOfPurse, type Observation, type Paper, type Report } from "./observations.ts";
 import { termsDuring } from "./quota-terms.ts";
 import type { Records } from "./records.ts";

@@ -3,7 +3,7 @@
 // that is best for the person. This gives an upper bound on the own money that a correct product can show or
 // pay out.
 import type { UserId } from "../../../../daemon/domain/ids.ts";
-import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
+import type { MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
 import {
   type Check,
   creditIn,

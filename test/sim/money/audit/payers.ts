@@ -1,9 +1,9 @@
 // Checks that each job is paid by one purse, and by the right one: the job's choice, the budget of its activity,
 // the person's payer, that of their groups, their department's budget, or else their credit.
 import type { UserId } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/job.ts";
-import type { JobRow, MoneyRow } from "../../../../daemon/domain/ledger.ts";
-import type { PayerSetting } from "../../../../daemon/domain/purse.ts";
+import type { Job } from "../../../../daemon/domain/jobs/job.ts";
+import type { JobRow, MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import type { PayerSetting } from "../../../../daemon/domain/limits/purse.ts";
 import { accountOfPurse, type Check, type Observation, type Report } from "./observations.ts";
 import type { Profile, Records } from "./records.ts";
 import type { Timeline } from "./timeline.ts";

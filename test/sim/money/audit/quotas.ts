@@ -1,7 +1,7 @@
 // Checks three rules about quotas. A person's quota follows that person. The limits shown are ones that an
 // administrator set. Each page printed in the quota's period is counted once, minus refunded pages.
-import type { Quota, QuotaLine, QuotaOwner, QuotaUnit } from "../../../../daemon/domain/quota.ts";
-import type { ReservationAnswer } from "../../../../daemon/domain/reservation.ts";
+import type { Quota, QuotaLine, QuotaOwner, QuotaUnit } from "../../../../daemon/domain/limits/quota.ts";
+import type { ReservationAnswer } from "../../../../daemon/domain/jobs/reservation.ts";
 import { dateOf, periodAt } from "./calendar.ts";
 import {
   type Answer,

@@ -1,12 +1,12 @@
 // The auditor's records, shared by all its checks: the settings that administrators made, and the balances
 // that the ledger rows add up to.
-import type { Refill } from "../../../../daemon/domain/budget.ts";
-import type { GrantPlan } from "../../../../daemon/domain/grant-plan.ts";
+import type { Refill } from "../../../../daemon/domain/limits/budget.ts";
+import type { GrantPlan } from "../../../../daemon/domain/money/grant-plan.ts";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
-import type { JobRow, MoneyRow, Row } from "../../../../daemon/domain/ledger.ts";
-import type { PayerSetting } from "../../../../daemon/domain/purse.ts";
-import type { Quota } from "../../../../daemon/domain/quota.ts";
-import type { QuotaUse } from "../../../../daemon/domain/quota-usage.ts";
+import type { JobRow, MoneyRow, Row } from "../../../../daemon/domain/money/ledger.ts";
+import type { PayerSetting } from "../../../../daemon/domain/limits/purse.ts";
+import type { Quota } from "../../../../daemon/domain/limits/quota.ts";
+import type { QuotaUse } from "../../../../daemon/domain/limits/quota-usage.ts";
 import type { Command } from "../../../../daemon/state/commands.ts";
 import {
   type Check,

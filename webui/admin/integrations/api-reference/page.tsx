@@ -12,7 +12,7 @@ import { useAside } from "../../parts/drawer.tsx";
 import { LoadError } from "../../parts/load-error.tsx";
 import { PageHead } from "../../parts/page-head.tsx";
 import { Section } from "../../parts/section.tsx";
-import { aboutQuery } from "../../system/queries.ts";
+import { aboutQuery } from "../../diagnosis/queries.ts";
 import classes from "./api.module.css";
 import { CallDetail } from "./detail.tsx";
 import { type Call, findCallsBySubject, type SubjectCalls } from "./openapi.ts";

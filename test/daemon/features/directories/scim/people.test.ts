@@ -1,7 +1,7 @@
 // Tests what pushes by SCIM do to people, and what the token may do.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { addRecentLeavers } from "../../../../../daemon/domain/user-source.ts";
+import { addRecentLeavers } from "../../../../../daemon/domain/people/user-source.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { requestApi } from "../../../http/api-fixture.ts";
 import { ask, must } from "../../../http/safeguards-fixture.ts";

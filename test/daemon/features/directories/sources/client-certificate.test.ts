@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { X509Certificate } from "node:crypto";
 import { test } from "node:test";
 import { dayMs } from "../../../../../daemon/domain/time-units.ts";
-import { checkUserSources } from "../../../../../daemon/features/system/findings/people.ts";
+import { checkUserSources } from "../../../../../daemon/features/diagnosis/findings/people.ts";
 import { createSelfSigned } from "../../../../fakes/clouds/self-signed.ts";
 import { needs } from "../../../../setup/tools.ts";
 

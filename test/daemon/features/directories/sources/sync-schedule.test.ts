@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId, SourceName } from "../../../../../daemon/domain/ids.ts";
-import type { SourceRun } from "../../../../../daemon/domain/user-source.ts";
+import type { SourceRun } from "../../../../../daemon/domain/people/user-source.ts";
 import { dueRun } from "../../../../../daemon/features/directories/sources/sync-schedule.ts";
 
 const hour = 60 * 60_000;

@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommandId, UserId } from "../../../../../daemon/domain/ids.ts";
-import { type Money, money } from "../../../../../daemon/domain/money.ts";
+import { type Money, money } from "../../../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import type { User } from "../../../../../daemon/domain/user.ts";
+import type { User } from "../../../../../daemon/domain/people/user.ts";
 import { Visits } from "../../../../../daemon/features/people/visits.ts";
 import { CardSales, cardReadTimeoutMs } from "../../../../../daemon/features/tills/devices/card-sale.ts";
 import type { CashRecord } from "../../../../../daemon/features/tills/devices/device-state-file.ts";

@@ -3,7 +3,7 @@
 // the bank card must equal the amount credited to the user or spent on printing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../../../../daemon/domain/money.ts";
+import { money } from "../../../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import {
   type CardPayment,

@@ -2,7 +2,7 @@
 // came out, and coins inserted later must still be accepted.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../../../../daemon/domain/money.ts";
+import { money } from "../../../../../daemon/domain/money/money.ts";
 import { CashPoint } from "../../../../../daemon/features/tills/devices/coin-acceptor.ts";
 import type { Hopper } from "../../../../../devices/index.ts";
 import { PaymentTerminal, user } from "./payment-terminal.ts";

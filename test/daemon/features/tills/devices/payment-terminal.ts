@@ -2,7 +2,7 @@
 // payment adapter survive simulated restarts of the box.
 
 import type { CommandId, TillName, UserId } from "../../../../../daemon/domain/ids.ts";
-import { money } from "../../../../../daemon/domain/money.ts";
+import { money } from "../../../../../daemon/domain/money/money.ts";
 import type { CashRecord } from "../../../../../daemon/features/tills/devices/device-state-file.ts";
 import type { CashlessParts } from "../../../../../daemon/features/tills/devices/interrupted.ts";
 import type { Closable, Driver, Timers } from "../../../../../devices/driver-interface.ts";

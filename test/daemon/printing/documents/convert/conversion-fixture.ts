@@ -4,7 +4,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
-import type { ConversionSpec } from "../../../../../daemon/domain/conversion-plan.ts";
+import type { ConversionSpec } from "../../../../../daemon/domain/jobs/conversion-plan.ts";
 import {
   type Conversion,
   type ConversionOptions,

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { createReadStream } from "node:fs";
 import { after, test } from "node:test";
-import { packFacts, plainTicket } from "../../../../../daemon/domain/document.ts";
-import type { Evidence } from "../../../../../daemon/domain/page-count-evidence.ts";
+import { packFacts, plainTicket } from "../../../../../daemon/domain/jobs/document.ts";
+import type { Evidence } from "../../../../../daemon/domain/jobs/page-count-evidence.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { deliverAsPdf } from "../../../../../daemon/printing/documents/convert/convert-at-release.ts";
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";

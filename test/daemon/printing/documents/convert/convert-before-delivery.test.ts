@@ -3,11 +3,11 @@
 import assert from "node:assert/strict";
 import { createReadStream, statSync } from "node:fs";
 import { test } from "node:test";
-import type { ConversionEngine } from "../../../../../daemon/domain/conversion-plan.ts";
-import { packFacts, plainTicket } from "../../../../../daemon/domain/document.ts";
+import type { ConversionEngine } from "../../../../../daemon/domain/jobs/conversion-plan.ts";
+import { packFacts, plainTicket } from "../../../../../daemon/domain/jobs/document.ts";
 import type { PrinterName, QueueName, UserId } from "../../../../../daemon/domain/ids.ts";
-import { money } from "../../../../../daemon/domain/money.ts";
-import type { Evidence } from "../../../../../daemon/domain/page-count-evidence.ts";
+import { money } from "../../../../../daemon/domain/money/money.ts";
+import type { Evidence } from "../../../../../daemon/domain/jobs/page-count-evidence.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import type { Conversion } from "../../../../../daemon/printing/documents/convert/conversion.ts";
 import { withConversion } from "../../../../../daemon/printing/documents/convert/convert-before-delivery.ts";

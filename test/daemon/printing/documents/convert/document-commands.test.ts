@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { Readable } from "node:stream";
 import { test } from "node:test";
-import { planPrint } from "../../../../../daemon/domain/conversion-plan.ts";
+import { planPrint } from "../../../../../daemon/domain/jobs/conversion-plan.ts";
 import {
   type DocumentFormat,
   mergeDocumentSettings,
@@ -13,8 +13,8 @@ import {
   passThroughFormats,
   plainTicket,
   type Ticket,
-} from "../../../../../daemon/domain/document.ts";
-import type { Capabilities } from "../../../../../daemon/domain/printer-capabilities.ts";
+} from "../../../../../daemon/domain/jobs/document.ts";
+import type { Capabilities } from "../../../../../daemon/domain/printers/printer-capabilities.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { withConversion } from "../../../../../daemon/printing/documents/convert/convert-before-delivery.ts";
 import { readCommentSettings } from "../../../../../daemon/printing/documents/driver-files/postscript-settings.ts";

@@ -2,8 +2,8 @@
 // document format, converted to the printer's format, and read back.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import type { TargetFormat } from "../../../../../daemon/domain/conversion-plan.ts";
-import type { DocumentFormat, officeFormats } from "../../../../../daemon/domain/document.ts";
+import type { TargetFormat } from "../../../../../daemon/domain/jobs/conversion-plan.ts";
+import type { DocumentFormat, officeFormats } from "../../../../../daemon/domain/jobs/document.ts";
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import {

@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import type { officeFormats } from "../../../../../daemon/domain/document.ts";
+import type { officeFormats } from "../../../../../daemon/domain/jobs/document.ts";
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { blocks, colourOf } from "../../../../fixtures/blocks.ts";

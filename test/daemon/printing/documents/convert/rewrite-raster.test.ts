@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { Readable } from "node:stream";
 import { type TestContext, test } from "node:test";
-import type { ConversionSpec } from "../../../../../daemon/domain/conversion-plan.ts";
+import type { ConversionSpec } from "../../../../../daemon/domain/jobs/conversion-plan.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { pwgFile, type RasterPageToWrite, urfFile } from "../../../../fixtures/raster-bytes.ts";
 import { fc } from "../../../../runner/properties.ts";

@@ -6,18 +6,21 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { after, type TestContext, test } from "node:test";
-import { producibleFormats, type TargetFormat } from "../../../../../daemon/domain/conversion-plan.ts";
+import { producibleFormats, type TargetFormat } from "../../../../../daemon/domain/jobs/conversion-plan.ts";
 import {
   asBooklet,
   type PackedFacts,
   packFacts,
   plainTicket,
   type Ticket,
-} from "../../../../../daemon/domain/document.ts";
+} from "../../../../../daemon/domain/jobs/document.ts";
 import type { JobId } from "../../../../../daemon/domain/ids.ts";
-import { type Capabilities, defaultCapabilities } from "../../../../../daemon/domain/printer-capabilities.ts";
+import {
+  type Capabilities,
+  defaultCapabilities,
+} from "../../../../../daemon/domain/printers/printer-capabilities.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { type Watermark, watermarkNumberOf } from "../../../../../daemon/domain/watermark.ts";
+import { type Watermark, watermarkNumberOf } from "../../../../../daemon/domain/jobs/watermark.ts";
 import { group, integer } from "../../../../../daemon/ipp-protocol/build.ts";
 import { type Message, tags } from "../../../../../daemon/ipp-protocol/message.ts";
 import { deliverAsPdf } from "../../../../../daemon/printing/documents/convert/convert-at-release.ts";

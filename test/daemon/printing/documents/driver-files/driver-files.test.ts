@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
-import type { DocumentFacts, DocumentFormat } from "../../../../../daemon/domain/document.ts";
+import type { DocumentFacts, DocumentFormat } from "../../../../../daemon/domain/jobs/document.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { DriverFileReader } from "../../../../../daemon/printing/documents/driver-files/file-reader.ts";
 import {

@@ -9,7 +9,7 @@ import {
   type DocumentFormat,
   packFacts,
   plainTicket,
-} from "../../../../../daemon/domain/document.ts";
+} from "../../../../../daemon/domain/jobs/document.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { withConversion } from "../../../../../daemon/printing/documents/convert/convert-before-delivery.ts";
 import {

@@ -1,7 +1,7 @@
 // Shared helpers of the inspection tests: inspect a generated document, wait for a condition, examine
 // processes.
 import { createReadStream, readdirSync, readFileSync, readlinkSync, statSync } from "node:fs";
-import type { DocumentFacts } from "../../../../../daemon/domain/document.ts";
+import type { DocumentFacts } from "../../../../../daemon/domain/jobs/document.ts";
 import type { Refusal } from "../../../../../daemon/domain/refusal.ts";
 import type { Inspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";

@@ -5,7 +5,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { type DocumentFacts, packFacts } from "../../../../../daemon/domain/document.ts";
+import { type DocumentFacts, packFacts } from "../../../../../daemon/domain/jobs/document.ts";
 import { isRefusal, type Refusal } from "../../../../../daemon/domain/refusal.ts";
 import { createPclDecoder } from "../../../../../daemon/printing/documents/inspect/pcl.ts";
 import { fixture } from "../../../../fixtures/make.ts";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import type { DocumentFacts } from "../../../../../daemon/domain/document.ts";
+import type { DocumentFacts } from "../../../../../daemon/domain/jobs/document.ts";
 import { isRefusal, type Refusal } from "../../../../../daemon/domain/refusal.ts";
 import { inspectDefaults } from "../../../../../daemon/printing/documents/inspect/inspection-limits.ts";
 import { createPwgDecoder, pwgOffsets } from "../../../../../daemon/printing/documents/inspect/pwg.ts";

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId } from "../../../../../daemon/domain/ids.ts";
-import { judgeEvidence } from "../../../../../daemon/domain/page-count-evidence.ts";
+import { judgeEvidence } from "../../../../../daemon/domain/jobs/page-count-evidence.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { text } from "../../../../../daemon/ipp-protocol/build.ts";
 import { buildCalibrationPdf, calibrate } from "../../../../../daemon/printing/printers/calibration.ts";

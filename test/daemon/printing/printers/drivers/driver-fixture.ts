@@ -1,6 +1,6 @@
 // Shared helpers of the printer driver tests: a print order like the one a driver gets when a job is
 // released, and a sped-up clock that turns timeouts of minutes into seconds.
-import { plainTicket, type Ticket } from "../../../../../daemon/domain/document.ts";
+import { plainTicket, type Ticket } from "../../../../../daemon/domain/jobs/document.ts";
 import type { ReservationId } from "../../../../../daemon/domain/ids.ts";
 import type {
   JobWatcher,

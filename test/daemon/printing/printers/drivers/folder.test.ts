@@ -5,7 +5,7 @@ import { appendFile, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/p
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { type TestContext, test } from "node:test";
-import { judgeEvidence } from "../../../../../daemon/domain/page-count-evidence.ts";
+import { judgeEvidence } from "../../../../../daemon/domain/jobs/page-count-evidence.ts";
 import { createFolderPrinter } from "../../../../../daemon/printing/printers/drivers/folder.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";

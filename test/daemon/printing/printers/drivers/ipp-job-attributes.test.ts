@@ -1,8 +1,8 @@
 // Tests converting a job's print options (its ticket) into the attributes sent to a printer.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { plainTicket, type Ticket } from "../../../../../daemon/domain/document.ts";
-import type { Capabilities } from "../../../../../daemon/domain/printer-capabilities.ts";
+import { plainTicket, type Ticket } from "../../../../../daemon/domain/jobs/document.ts";
+import type { Capabilities } from "../../../../../daemon/domain/printers/printer-capabilities.ts";
 import { ticketAttributes } from "../../../../../daemon/printing/printers/drivers/ipp-job-attributes.ts";
 
 const everything: Capabilities = {

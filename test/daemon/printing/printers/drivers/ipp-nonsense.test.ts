@@ -2,7 +2,7 @@
 // fault; otherwise it reports what it knows was printed. It never crashes or hangs.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { judgeEvidence } from "../../../../../daemon/domain/page-count-evidence.ts";
+import { judgeEvidence } from "../../../../../daemon/domain/jobs/page-count-evidence.ts";
 import { operations } from "../../../../../daemon/ipp-protocol/codes.ts";
 import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
-import { judgeEvidence } from "../../../../../daemon/domain/page-count-evidence.ts";
+import { judgeEvidence } from "../../../../../daemon/domain/jobs/page-count-evidence.ts";
 import { buildCalibrationPdf } from "../../../../../daemon/printing/printers/calibration.ts";
 import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";

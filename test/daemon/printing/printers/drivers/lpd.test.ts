@@ -2,7 +2,7 @@
 // than the server has said.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { judgeEvidence } from "../../../../../daemon/domain/page-count-evidence.ts";
+import { judgeEvidence } from "../../../../../daemon/domain/jobs/page-count-evidence.ts";
 import { buildCalibrationPdf } from "../../../../../daemon/printing/printers/calibration.ts";
 import { createLpdPrinter } from "../../../../../daemon/printing/printers/drivers/lpd.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";

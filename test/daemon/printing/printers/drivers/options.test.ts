@@ -2,11 +2,11 @@
 // PJL.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { plainTicket, type Ticket } from "../../../../../daemon/domain/document.ts";
+import { plainTicket, type Ticket } from "../../../../../daemon/domain/jobs/document.ts";
 import {
   defaultCapabilities,
   listUnsupportedFeatures,
-} from "../../../../../daemon/domain/printer-capabilities.ts";
+} from "../../../../../daemon/domain/printers/printer-capabilities.ts";
 import {
   attribute,
   collection,

@@ -2,7 +2,7 @@
 // really printed.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { judgeEvidence } from "../../../../../daemon/domain/page-count-evidence.ts";
+import { judgeEvidence } from "../../../../../daemon/domain/jobs/page-count-evidence.ts";
 import { createRawPrinter } from "../../../../../daemon/printing/printers/drivers/raw.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { type PjlPrinter, type PjlPrinterOptions, startPjlPrinter } from "../../../../fakes/pjl-printer.ts";

@@ -2,8 +2,8 @@
 // count pages. The simulated printer prints one side per second and can jam after any side.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type ExpectedPages, judgeEvidence } from "../../../../../daemon/domain/page-count-evidence.ts";
-import type { LifeCount } from "../../../../../daemon/domain/printing.ts";
+import { type ExpectedPages, judgeEvidence } from "../../../../../daemon/domain/jobs/page-count-evidence.ts";
+import type { LifeCount } from "../../../../../daemon/domain/printers/printing.ts";
 import { LifeCountEvidence } from "../../../../../daemon/printing/printers/snmp/page-evidence.ts";
 import { type Clock, systemClock } from "../../../../../daemon/runtime/clock.ts";
 

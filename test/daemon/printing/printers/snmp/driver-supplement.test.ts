@@ -1,7 +1,7 @@
 // Tests supplementing a printer's driver with SNMP data, against Debian's snmpd.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { Capabilities } from "../../../../../daemon/domain/printer-capabilities.ts";
+import type { Capabilities } from "../../../../../daemon/domain/printers/printer-capabilities.ts";
 import type {
   PrinterDevice,
   PrinterStatus,

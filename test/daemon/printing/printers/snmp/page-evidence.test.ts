@@ -2,7 +2,7 @@
 // no count. The SNMP agent is Debian's snmpd; the driver and the paper are simulated.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { Evidence } from "../../../../../daemon/domain/page-count-evidence.ts";
+import type { Evidence } from "../../../../../daemon/domain/jobs/page-count-evidence.ts";
 import type { PrinterDevice } from "../../../../../daemon/printing/printers/drivers/driver-interface.ts";
 import { withSnmpAgent } from "../../../../../daemon/printing/printers/snmp/driver-supplement.ts";
 import { systemRandom } from "../../../../../daemon/runtime/random.ts";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { createSocket } from "node:dgram";
 import { type TestContext, test } from "node:test";
-import type { LifeCount } from "../../../../../daemon/domain/printing.ts";
+import type { LifeCount } from "../../../../../daemon/domain/printers/printing.ts";
 import { SnmpAgent } from "../../../../../daemon/printing/printers/snmp/agent.ts";
 import { snmpVersions } from "../../../../../daemon/printing/printers/snmp/codec.ts";
 import { SnmpConnection } from "../../../../../daemon/printing/printers/snmp/connection.ts";

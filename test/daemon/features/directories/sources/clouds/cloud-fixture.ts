@@ -9,7 +9,7 @@ import { ProxyAgent, request as send } from "undici";
 import { defined } from "../../../../../../daemon/domain/defined.ts";
 import type { BoxId, SourceName } from "../../../../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../../../../daemon/domain/refusal.ts";
-import type { SourceRun } from "../../../../../../daemon/domain/user-source.ts";
+import type { SourceRun } from "../../../../../../daemon/domain/people/user-source.ts";
 import {
   type CloudPreset,
   cloudOptions,

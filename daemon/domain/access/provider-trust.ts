@@ -1,0 +1,14 @@
+// Decides whom a sign-in service may sign in.
+import { opens, rolesOf } from "./credential-trust.ts";
+import type { IdentityProvider } from "./identity-provider.ts";
+import type { User } from "../people/user.ts";
+
+/**
+ * Whether a service may sign this user in. One who has a role needs a service that is trusted for operators,
+ * and must not be found by an address or login that somebody with fewer rights gave them.
+ */
+export const maySignInAt = (provider: IdentityProvider | undefined, user: User): boolean =>
+  !user.roles?.length ||
+  (provider !== undefined &&
+    provider.operators !== "refused" &&
+    opens(user.setWith?.[provider.finds === "email" ? "email" : "logins"], rolesOf(user)));

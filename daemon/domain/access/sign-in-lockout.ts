@@ -1,0 +1,172 @@
+// What wrong tries are counted against, how many of them lock it, and for how long.
+import type { UserId } from "../ids.ts";
+
+/** Failed attempts within a sliding window. Replicated, so that a restart does not reset them. */
+export interface Lock {
+  /** Times of wrong tries, ms since 1970, oldest first; never more than the limit. */
+  readonly tries: readonly number[];
+  /** For each try, a short keyed hash of the unknown login or card that was tried, or "". */
+  readonly marks?: readonly string[];
+  /** The end of the record's key, by which locks are listed. */
+  readonly subject?: string;
+}
+
+export interface TryLimit {
+  readonly most: number;
+  readonly withinMs: number;
+}
+
+const quarterHourMs = 15 * 60_000;
+const triesPerAccount: TryLimit = { most: 5, withinMs: quarterHourMs };
+export const triesPerReader: TryLimit = { most: 20, withinMs: quarterHourMs };
+const triesPerBox: TryLimit = { most: 100, withinMs: 4 * quarterHourMs };
+/** Leaves room for a class behind one address, which alone cannot reach the limit of the box. */
+const requestsPerAddress: TryLimit = { most: 40, withinMs: quarterHourMs };
+const requestsPerBox: TryLimit = { most: 400, withinMs: 4 * quarterHourMs };
+
+/**
+ * Everything that can be locked. `prefix` begins the key of the stored record, and `of` says what the rest of
+ * the key names. A user has one count for each way in, so that whoever can reach one way cannot close the
+ * others.
+ */
+const lockTable = {
+  /** A login with a password or PIN: at a terminal, from a print client, or in a browser that is not known. */
+  login: { prefix: "user", of: "user", limit: triesPerAccount },
+  "known-browsers": { prefix: "browsers", of: "user", limit: triesPerAccount },
+  /** The PIN or password that follows the user's card or code. */
+  pin: { prefix: "pin", of: "user", limit: triesPerAccount },
+  "second-factor": { prefix: "factor", of: "user", limit: triesPerAccount },
+  "known-browsers-second-factor": { prefix: "browsers-factor", of: "user", limit: triesPerAccount },
+  "job-secrets": { prefix: "jobs", of: "user", limit: triesPerAccount },
+  vouchers: { prefix: "vouchers", of: "user", limit: triesPerAccount },
+  /** Card numbers typed on the user's page, which says whether a number is somebody's. */
+  "card-numbers": { prefix: "cards", of: "user", limit: triesPerAccount },
+  /** Unknown cards and codes at one terminal, and at all terminals of a box. */
+  reader: { prefix: "place", of: "place", limit: triesPerReader },
+  readers: { prefix: "box", of: "place", limit: triesPerBox },
+  /** Codes that name nobody and come over the web: vouchers, card numbers and the set-up code. */
+  "web-codes": { prefix: "web", of: "place", limit: triesPerBox },
+  "setup-code": { prefix: "setup", of: "place", limit: triesPerReader },
+  scanner: { prefix: "scanner", of: "place", limit: triesPerReader },
+  "visits-of-address": { prefix: "visit", of: "place", limit: requestsPerAddress },
+  visits: { prefix: "visits", of: "place", limit: requestsPerBox },
+  "registrations-of-address": { prefix: "registering", of: "place", limit: requestsPerAddress },
+  registrations: { prefix: "registrations", of: "place", limit: requestsPerBox },
+} as const satisfies Record<string, { prefix: string; of: "user" | "place"; limit: TryLimit }>;
+
+export type LockKind = keyof typeof lockTable;
+export const lockKinds = Object.keys(lockTable) as readonly LockKind[];
+
+/** Says whether locks of this kind are a user's, as opposed to a terminal's, a box's or an address's. */
+export const isUserLock = (kind: LockKind): boolean => lockTable[kind].of === "user";
+
+/** A count of wrong tries: the key of its record, and its limit. */
+export interface TryCount {
+  readonly subject: string;
+  readonly limit: TryLimit;
+  /** A short keyed hash of what was tried. `marked` says what it is for. */
+  readonly mark?: string;
+  /**
+   * `once`: tries with the same mark count as one. `apart`: many marks share the record, and each has a count
+   * of its own.
+   */
+  readonly marked?: "once" | "apart";
+}
+
+/** Returns the count of one kind for a user's id, or for the name of a terminal, box, scanner or address. */
+export const countOf = (kind: LockKind, name: string): TryCount => ({
+  subject: `${lockTable[kind].prefix}.${encodeURIComponent(name)}`,
+  limit: lockTable[kind].limit,
+});
+
+/**
+ * Returns the count of a login, card or mailbox that belongs to no user. It locks like a user's, so a lock does
+ * not reveal who exists. All such counts share 256 records, one for each `bucket`, so that strangers cannot
+ * fill the state.
+ */
+export const countOfStranger = (bucket: string, mark: string): TryCount => ({
+  subject: `nobody.${bucket}`,
+  limit: triesPerAccount,
+  mark,
+  marked: "apart",
+});
+
+/** The size of a shared record: more than twice its share of the passwords that a box hashes in 15 minutes. */
+const maxSharedTries = 100;
+
+/** Lists the counts that a user has. */
+export const listUserCounts = (user: UserId): readonly TryCount[] =>
+  lockKinds.filter(isUserLock).map((kind) => countOf(kind, user));
+
+interface LockSubject {
+  readonly kind: LockKind;
+  readonly name: string;
+  readonly limit: TryLimit;
+}
+
+/** Reads the key of a stored record. Returns undefined for the records that strangers share. */
+export function parseLockSubject(subject: string): LockSubject | undefined {
+  const kind = lockKinds.find((each) => subject.startsWith(`${lockTable[each].prefix}.`));
+  if (!kind) return undefined;
+  const { prefix, limit } = lockTable[kind];
+  return { kind, limit, name: decodeURIComponent(subject.slice(prefix.length + 1)) };
+}
+
+/**
+ * Says whether a try is within the window. One far in the future is not, so that setting the clock back a day
+ * does not lock users out for a day.
+ */
+const isRecent = (at: number, { withinMs }: TryLimit, now: number): boolean => Math.abs(now - at) < withinMs;
+
+/** Returns the times of the tries in a record that belong to a count. A record without marks has only one. */
+export function listTries(
+  lock: Lock | undefined,
+  count: Pick<TryCount, "mark" | "marked">,
+): readonly number[] {
+  const { tries = [], marks } = lock ?? {};
+  return count.marked === "apart" && marks ? tries.filter((_, i) => marks[i] === count.mark) : tries;
+}
+
+/** Returns when the lockout ends, in ms since 1970, or undefined if another attempt is allowed now. */
+export function lockedUntil(lock: Lock | undefined, limit: TryLimit, now: number): number | undefined {
+  const oldest = lock?.tries.filter((at) => isRecent(at, limit, now)).at(-limit.most);
+  return oldest === undefined ? undefined : oldest + limit.withinMs;
+}
+
+interface WrongTry {
+  readonly at: number;
+  readonly mark: string;
+}
+
+const listWrongTries = (lock: Lock | undefined): WrongTry[] =>
+  (lock?.tries ?? []).map((at, i) => ({ at, mark: lock?.marks?.[i] ?? "" }));
+
+function withTries(lock: Lock | undefined, kept: readonly WrongTry[]): Lock {
+  const tries = kept.map(({ at }) => at);
+  const { marks: _marks, ...rest } = lock ?? { tries };
+  const marks = kept.map((each) => each.mark);
+  return { ...rest, tries, ...(marks.some((each) => each !== "") ? { marks } : {}) };
+}
+
+/**
+ * Adds a wrong try to a lock, keeping only the tries that count for its limit `now`. `at` is the time of the
+ * try, which is earlier if a box reports it after an outage.
+ */
+export function withWrongTry(
+  lock: Lock | undefined,
+  limit: TryLimit,
+  now: number,
+  { mark = "", marked, at = now }: Pick<TryCount, "mark" | "marked"> & { readonly at?: number } = {},
+): Lock {
+  const recent = listWrongTries(lock).filter((each) => isRecent(each.at, limit, now));
+  const isRepeated = marked === "once" && recent.some((each) => each.mark === mark);
+  const all = isRepeated || !isRecent(at, limit, now) ? recent : [...recent, { at, mark }];
+  const most = marked === "apart" ? maxSharedTries : limit.most;
+  return withTries(lock, all.sort((a, b) => a.at - b.at).slice(-most));
+}
+
+/** Returns the lock with only the tries that were made after `at`, or undefined if there are none. */
+export function keepTriesAfter(lock: Lock, at: number): Lock | undefined {
+  const later = listWrongTries(lock).filter((each) => each.at > at);
+  return later.length === 0 ? undefined : withTries(lock, later);
+}

@@ -1,0 +1,94 @@
+// Decides whether the box's clock is reliable enough to close a day, month or quota period. It is trusted
+// once an outside source confirms it, and for as long as it then advances in step with the machine's uptime.
+import { type Refusal, refuse } from "../refusal.ts";
+
+/** The wall clock and the uptime, read at the same moment. */
+export interface ClockReading {
+  /** Wall-clock time in ms since 1970. */
+  readonly now: number;
+  /** Uptime in ms, including sleep. Unlike the wall clock, it cannot be set. */
+  readonly up: number;
+}
+
+/** What confirmed the clock: a time server, the battery-backed hardware clock (`chip`), or a person. */
+export type ClockSource = "network" | "chip" | "person";
+
+/** A reading since the last boot at which the clock was confirmed to be right. */
+export interface ClockAnchor extends ClockReading {
+  readonly by: ClockSource;
+}
+
+export interface ClockFacts {
+  readonly reading: ClockReading;
+  /** Whether the system's time service is currently synchronised with a server. */
+  readonly synchronised: boolean;
+  /** Whether the clock was set from a battery-backed hardware clock at boot. */
+  readonly chip: boolean;
+  readonly anchor?: ClockAnchor;
+  /** The last time at which the clock was known to be right, including earlier boots. */
+  readonly last?: number;
+}
+
+export type ClockTrust =
+  | { readonly trusted: true; readonly by: ClockSource; readonly anchor: ClockAnchor }
+  /**
+   * The clock is not trusted. `why` is "unset" if nothing has confirmed the time since boot, "stepped" if the
+   * clock has jumped by `byMs` since it was confirmed, or "back" if it shows a time before the last trusted
+   * one.
+   */
+  | { readonly trusted: false; readonly why: "unset" | "stepped" | "back"; readonly byMs?: number };
+
+/**
+ * Largest difference at which clocks still agree. Slewing and rounding stay far below five minutes; a wrong
+ * hour or day is well above.
+ */
+export const clockToleranceMs = 5 * 60_000;
+/** A hardware clock that claims the box was off for longer than this is more likely wrong than right. */
+const maxPowerOffMs = 400 * 24 * 60 * 60_000;
+
+/**
+ * Decides whether the clock is trusted, and if not, why. It can be confirmed by a time server, by an earlier
+ * confirmation since boot (`anchor`), or by the hardware clock.
+ */
+export function judgeClock({ reading, synchronised, chip, anchor, last }: ClockFacts): ClockTrust {
+  const trustBy = (by: ClockSource): ClockTrust => ({ trusted: true, by, anchor: { ...reading, by } });
+  if (synchronised) return trustBy("network");
+  if (anchor) {
+    const byMs = reading.now - anchor.now - (reading.up - anchor.up);
+    return Math.abs(byMs) <= clockToleranceMs
+      ? { trusted: true, by: anchor.by, anchor }
+      : { trusted: false, why: "stepped", byMs };
+  }
+  if (last !== undefined && reading.now < last - clockToleranceMs)
+    return { trusted: false, why: "back", byMs: reading.now - last };
+  // Trust the hardware clock only if this box has had the right time before, and not too long ago.
+  return chip && last !== undefined && reading.now - last <= maxPowerOffMs
+    ? trustBy("chip")
+    : { trusted: false, why: "unset" };
+}
+
+/**
+ * Decides which period (such as a day or month) is in effect: the one recorded in the state (`current`), or
+ * the one that the clock shows (`due`). The period never goes back, and advances only if the clock is
+ * trusted. Every change of period goes through this function.
+ */
+export const resolveCurrentPeriod = (current: number, due: number, trust: ClockTrust): number =>
+  due > current && trust.trusted ? due : current;
+
+/**
+ * Whether the clock is reliable enough to delete data by its age. An unconfirmed clock is good enough if it
+ * has not jumped, and the box booted within a plausible time of its last ledger row (`last`).
+ */
+export const mayJudgeAge = (
+  trust: ClockTrust,
+  { now, up }: ClockReading,
+  last: number | undefined,
+): boolean =>
+  trust.trusted || (trust.byMs === undefined && (last === undefined || now - up - last <= maxPowerOffMs));
+
+/**
+ * Returns a refusal while the clock cannot be trusted, so that no day, month or year is closed at the wrong
+ * time.
+ */
+export const requireTrustedClock = (trust: ClockTrust): Refusal | undefined =>
+  trust.trusted ? undefined : refuse("time-untrusted");

@@ -1,0 +1,499 @@
+// Decides whether a document goes to a printer unchanged, converted, or not at all. Pricing, reservation and
+// delivery all use this plan, so that the charge matches the output.
+import { defined } from "../defined.ts";
+import {
+  bookletOrder,
+  copiesOf,
+  type DocumentFormat,
+  impressionsInCopy,
+  isBooklet,
+  maxDocumentPages,
+  type PackedFacts,
+  pagesOf,
+  passThroughFormats,
+  rangesOf,
+  type Sides,
+  type SizeClass,
+  sidesOf,
+  type Ticket,
+} from "./document.ts";
+import { finishesOf } from "./finishings.ts";
+import { capabilitiesForFormat, isStreamed, maxCopiesOf } from "../printers/format-support.ts";
+import {
+  fitsOn,
+  isSameSize,
+  mediaSize,
+  type PaperSize,
+  paperSizes,
+  sizeOfMedia,
+  usualPapers,
+} from "./paper-size.ts";
+import {
+  type Capabilities,
+  defaultCapabilities,
+  type Feature,
+  listUnsupportedFeatures,
+  type SheetBack,
+} from "../printers/printer-capabilities.ts";
+import {
+  chooseDpi,
+  chooseType,
+  fitsPrinter,
+  isColorType,
+  isRaster,
+  prefersUrf,
+  type RasterType,
+  sheetBackFor,
+} from "../printers/raster.ts";
+import { adaptTicketToPrinter } from "./ticket-adaptation.ts";
+
+/** The converters on a box: the built-in raster and image code, Ghostscript, and watermarks. */
+export type ConversionEngine = "rasters" | "ghostscript" | "watermarks";
+
+/**
+ * Formats that a box can convert documents to, best first. PDF is lossless. The raster formats come next,
+ * because IPP Everywhere and AirPrint printers are required to accept them. The rest are slow or coarse.
+ */
+export const producibleFormats = [
+  "application/pdf",
+  "image/pwg-raster",
+  "image/urf",
+  "application/vnd.hp-PCLXL",
+  "application/postscript",
+  "application/PCLm",
+  "application/vnd.hp-PCL",
+] as const;
+
+export type TargetFormat = (typeof producibleFormats)[number];
+
+/** Specifies how to convert a document for one printer. */
+export interface ConversionSpec {
+  readonly target: TargetFormat;
+  /** Convert to greyscale, even if pages have colour. */
+  readonly gray: boolean;
+  /** The pages to print, as ranges in ascending order without overlaps. */
+  readonly pageRanges?: NonNullable<Ticket["pageRanges"]>;
+  /** Layout of several pages on one side. Requires `sheet`. */
+  readonly layout?: Layout;
+  /** Number of copies to write into the document itself, for a printer that cannot make copies. */
+  readonly copies: number;
+  /** Set if each sheet is repeated for all copies before the next sheet. Only for raster output. */
+  readonly uncollated?: true;
+  /** Duplex setting, written into formats that carry one. */
+  readonly sides: Sides;
+  readonly back: SheetBack;
+  /**
+   * Portrait width and height in points of the sheet that every page is placed on. If absent, each page keeps
+   * its size.
+   */
+  readonly sheet?: PaperSize;
+  readonly dpi: number;
+  /** Pixel type of a PWG or Apple raster. Defaults to sGray or sRGB. */
+  readonly rasterType?: RasterType;
+  /** Lines in each strip of PCLm. */
+  readonly stripHeight?: number;
+  /**
+   * The number of printed sides that the converted document must have. Any other number would differ from
+   * what is charged.
+   */
+  readonly impressions: number;
+}
+
+export interface Layout {
+  readonly numberUp: number;
+  /** Number of pages of one copy, empty ones included. */
+  readonly pages: number;
+  /** Set if the pages are landscape. */
+  readonly across?: true;
+  /**
+   * Page numbers in the order in which they are laid out, with 0 for a blank. If absent, the selected pages
+   * are laid out in ascending order.
+   */
+  readonly order?: readonly number[];
+}
+
+export interface PrintPlan {
+  /** The print options with which the job is actually printed and charged. */
+  readonly ticket: Ticket;
+  /**
+   * The print options that are sent to the printer, without those that the conversion has already applied.
+   */
+  readonly told: Ticket;
+  /** The conversion to run. If absent, the printer gets the original document. */
+  readonly making?: ConversionSpec;
+  /** The media type of the document that is sent, spelled as the printer spells it. */
+  readonly format: string;
+}
+
+export interface MissingFeatures {
+  readonly lacks: readonly [Feature, ...Feature[]];
+}
+
+/** A document with its print options, and the capabilities of the printer that is to print it. */
+interface PrintRequest {
+  readonly ticket: Ticket;
+  readonly facts: PackedFacts;
+  readonly format: DocumentFormat;
+  readonly able: Capabilities;
+}
+
+/**
+ * Plans how to print a document with the `requested` print options, or lists the features that neither the
+ * printer nor a conversion can provide. If more copies are requested than the printer can make, they are sent
+ * as several jobs (`daemon/printing/jobs/copy-rounds.ts`).
+ */
+export function planPrint(
+  requested: Ticket,
+  facts: PackedFacts,
+  format: DocumentFormat,
+  capabilities: Capabilities = defaultCapabilities,
+  engines: readonly ConversionEngine[] = [],
+): PrintPlan | MissingFeatures {
+  const formatCapabilities = capabilitiesForFormat(capabilities, format);
+  if (passThroughFormats.includes(format))
+    return planPassThrough(requested, facts, format, formatCapabilities);
+  const ticket = adaptTicketToPrinter(requested, facts, formatCapabilities);
+  const request: PrintRequest = { ticket, facts, format, able: capabilities };
+  const [first, ...rest] = listMissingFeatures(request);
+  if (first === undefined) {
+    const converted = gainsByConversion(request) ? planConversion(request, engines) : undefined;
+    return checkCollation(converted ?? { ticket, told: ticket, format }, capabilities);
+  }
+  const [lack, ...others] = [first, ...rest].filter((feature) => !canConversionProvide(feature, request));
+  if (lack !== undefined) return { lacks: chooseTarget(request) ? [lack, ...others] : [first, ...rest] };
+  const keepsPaper = isRaster(format) && capabilities.formats.includes(format) && ticket.numberUp === 1;
+  const converted = planConversion(
+    keepsPaper ? request : { ...request, ticket: withSinglePaperSize(request) },
+    engines,
+  );
+  return converted ? checkCollation(converted, capabilities) : { lacks: [first, ...rest] };
+}
+
+/**
+ * Lists the missing features that keep the printer from printing the document unconverted. Copies are never
+ * among them.
+ */
+function listMissingFeatures(request: PrintRequest): readonly Feature[] {
+  const { ticket, facts, format, able: capabilities } = request;
+  const lacks = listUnsupportedFeatures(ticket, format, capabilities).filter(
+    (feature) => feature !== "copies",
+  );
+  if (!isRaster(format) || facts.raster === undefined || lacks.includes("document-format")) return lacks;
+  const job = { sides: sidesOf(facts, ticket), isGray: ticket.color === "monochrome" };
+  const isUnsure = format === "image/pwg-raster" && prefersUrf(capabilities, job.sides);
+  return fitsPrinter(facts.raster, format, capabilities, job) && !isUnsure
+    ? lacks
+    : ["document-format", ...lacks];
+}
+
+/** Whether a document that the printer accepts should still be converted if the box can do so. */
+function gainsByConversion(request: PrintRequest): boolean {
+  const { ticket, facts, format, able: capabilities } = request;
+  // Do not convert a JPEG that the printer accepts. Printers scale it to the paper anyway, and it should look
+  // the same whether one copy is printed or several.
+  if (format === "image/jpeg") return false;
+  // Printers crop pages that are larger than the paper, or ask for other paper. Convert unless the user chose
+  // cropping.
+  const isCutOnPurpose =
+    (ticket.scaling === "none" || ticket.scaling === "fill") &&
+    capabilities.scalings?.includes(ticket.scaling) === true;
+  if (isOnOtherPaper(ticket, facts)) return !isCutOnPurpose;
+  // Printers support page ranges and several pages per side only for formats that they render themselves, so
+  // a raster with those options must be converted. So must a raster whose details are unknown, as in job
+  // records from older versions.
+  if (
+    isRaster(format) &&
+    (facts.raster === undefined || ticket.pageRanges !== undefined || ticket.numberUp > 1)
+  )
+    return true;
+  return countEmbeddedCopies(request, format) > 1;
+}
+
+export function planConversion(
+  request: PrintRequest,
+  engines: readonly ConversionEngine[],
+): PrintPlan | undefined {
+  const { ticket, facts, format, able: capabilities } = request;
+  const conversion = buildConversionSpec(request, engines);
+  if (!conversion || !listRequiredEngines(conversion, format).every((engine) => engines.includes(engine)))
+    return undefined;
+  return {
+    ticket,
+    told: buildPrinterTicket(conversion, ticket, facts, capabilities),
+    making: conversion,
+    format: findFormatSpelling(conversion.target, capabilities) ?? conversion.target,
+  };
+}
+
+/** Rejects a plan for uncollated copies that would have to be split into several jobs. */
+export function checkCollation(plan: PrintPlan, capabilities: Capabilities): PrintPlan | MissingFeatures {
+  const { told, format } = plan;
+  return told.uncollated && told.copies > maxCopiesOf(capabilities, format)
+    ? { lacks: ["multiple-document-handling"] }
+    : plan;
+}
+
+/**
+ * Plans printing a document in a printer language (PCL). Such a document carries its own copy count and
+ * duplex setting, so these work even over LPD. The printer makes the copies if it can, so that they come out
+ * together.
+ */
+function planPassThrough(
+  requested: Ticket,
+  facts: PackedFacts,
+  format: DocumentFormat,
+  capabilities: Capabilities,
+): PrintPlan | MissingFeatures {
+  const assumedCapabilities =
+    facts.ownSides === requested.sides ? { ...capabilities, duplex: true } : capabilities;
+  const ticket = adaptTicketToPrinter(requested, facts, assumedCapabilities);
+  const [first, ...rest] = listUnsupportedFeatures({ ...ticket, copies: 1 }, format, assumedCapabilities);
+  if (first !== undefined) return { lacks: [first, ...rest] };
+  // Larger pages would be cropped, because the box cannot scale these formats.
+  const sheet = sizeOfMedia(ticket.media ?? "");
+  if (sheet && pagesOf(facts, ticket).some(({ size }) => !fitsOn(size, facts.odd, sheet)))
+    return { lacks: ["media"] };
+  const copies = copiesOf(facts, ticket);
+  return {
+    ticket,
+    told: {
+      ...ticket,
+      copies: copies > capabilities.copies ? 1 : copies,
+      sides: capabilities.duplex ? ticket.sides : "one-sided",
+    },
+    format,
+  };
+}
+
+/**
+ * Whether any page differs in size from the chosen paper. Irrelevant with several pages per side, which are
+ * scaled anyway.
+ */
+function isOnOtherPaper(ticket: Ticket, facts: PackedFacts): boolean {
+  const sheet = ticket.media === undefined ? undefined : sizeOfMedia(ticket.media);
+  if (sheet === undefined || ticket.numberUp !== 1) return false;
+  return pagesOf(facts, ticket).some(
+    ({ size }) => !isSameSize(paperSizes[size] ?? facts.odd ?? [1, 1], sheet),
+  );
+}
+
+function canConversionProvide(feature: Feature, request: PrintRequest): boolean {
+  const { ticket, able: capabilities } = request;
+  switch (feature) {
+    case "document-format":
+    case "page-ranges":
+    case "number-up":
+    case "imposition-template":
+      return true;
+    case "sides":
+      return capabilities.duplex; // The printer can print duplex in another format.
+    case "multiple-document-handling":
+      return countEmbeddedCopies(request, chooseTarget(request) ?? "") > 1;
+    case "print-color-mode":
+      return ticket.color === "monochrome";
+    default:
+      return false; // Conversion cannot replace missing paper, a duplexer or a stapler.
+  }
+}
+
+/**
+ * Limit on the total number of printed sides when all copies are written into one converted document.
+ * Ghostscript renders every copy before the first is sent. Above this limit, sending one job per copy
+ * therefore starts printing sooner.
+ */
+const maxDrawnRepeats = 500;
+
+/**
+ * Returns how many copies to write into the converted document: all of them, or one. All are written only if
+ * the printer cannot make copies and each copy starts on a new sheet. The job must also have no finishing,
+ * since one staple would bind all copies together.
+ */
+function countEmbeddedCopies({ ticket, facts, able: capabilities }: PrintRequest, format: string): number {
+  const copies = copiesOf(facts, ticket);
+  if (copies === 1 || maxCopiesOf(capabilities, format) > 1 || finishesOf(ticket).length > 0) return 1;
+  const sides = impressionsInCopy(facts, ticket);
+  // In duplex, an odd number of sides would make two copies share a sheet. A document of one side is the
+  // exception, because it is sent one-sided.
+  if (capabilities.duplex && sidesOf(facts, ticket) !== "one-sided" && sides % 2 === 1 && sides > 1) return 1;
+  if (isRaster(format)) return sides * copies <= maxDocumentPages ? copies : 1;
+  return sides * copies <= maxDrawnRepeats && !ticket.uncollated ? copies : 1;
+}
+
+/** Whether the job prints in grey, because the ticket says so or its raster has no colour. */
+const isGrayJob = ({ ticket, facts }: PrintRequest): boolean =>
+  ticket.color === "monochrome" || facts.raster?.types.some(isColorType) === false;
+
+/** Chooses the best format in which this printer can print the job. A raster keeps its format if possible. */
+function chooseTarget(request: PrintRequest): TargetFormat | undefined {
+  const { ticket, facts, format, able: capabilities } = request;
+  const sides = sidesOf(facts, ticket);
+  const usable = [...(isRaster(format) ? [format] : []), ...producibleFormats].filter(
+    (target) =>
+      findFormatSpelling(target, capabilities) !== undefined &&
+      (sides === "one-sided" || capabilitiesForFormat(capabilities, target).duplex === capabilities.duplex) &&
+      (!isRaster(target) || chooseType(target, capabilities, isGrayJob(request)) !== undefined),
+  );
+  return usable[0] === "image/pwg-raster" && usable.includes("image/urf") && prefersUrf(capabilities, sides)
+    ? "image/urf"
+    : usable[0];
+}
+
+/**
+ * Picks one paper size for a document whose pages have mixed or unusual sizes (slides, or Letter on an A4
+ * printer). This applies when several pages share a side, or when the box renders the pages. The job is
+ * printed and charged on its most common page size, or else on the printer's default paper.
+ */
+function withSinglePaperSize(request: PrintRequest): Ticket {
+  const { ticket, facts, able: capabilities } = request;
+  const target = chooseTarget(request) ?? "application/pdf";
+  const isLaidOut = planLayout(request, target) !== undefined;
+  if (ticket.media !== undefined || (!isLaidOut && target === "application/pdf")) return ticket;
+  const defaultSize = mediaSize(capabilities.mediaDefault);
+  const sides = new Map<SizeClass, number>();
+  let hasUnusualSize = false;
+  for (const { size, count } of pagesOf(facts, ticket)) {
+    const sheet =
+      (size === "letter" && defaultSize === "a4") || (size === "a4" && defaultSize === "letter")
+        ? defaultSize
+        : size;
+    hasUnusualSize ||= sheet !== size || size === "other";
+    if (size !== "other") sides.set(sheet, (sides.get(sheet) ?? 0) + count);
+  }
+  // No paper needs choosing if pages of mixed sizes each get their own sheet, or if all pages have the same
+  // standard size.
+  if (sides.size > 1 ? !isLaidOut : !hasUnusualSize) return ticket;
+  const [commonestSize] = [...sides].toSorted(([, a], [, b]) => b - a)[0] ?? [];
+  const usual = [
+    capabilities.mediaDefault ?? "",
+    ...usualPapers.filter((each) => capabilities.media.includes(each)),
+    ...usualPapers,
+  ].filter(sizeOfMedia);
+  return {
+    ...ticket,
+    media:
+      [...usual, ...capabilities.media.filter(sizeOfMedia)].find(
+        (each) => mediaSize(each) === commonestSize,
+      ) ?? (usual[0] as string),
+  };
+}
+
+function buildConversionSpec(
+  request: PrintRequest,
+  engines: readonly ConversionEngine[],
+): ConversionSpec | undefined {
+  const { ticket, facts, format, able: capabilities } = request;
+  const target = chooseTarget(request);
+  if (target === undefined) return undefined; // The printer accepts no format that the box can produce.
+  // Without Ghostscript a picture still becomes a PDF, which is then sent once for each copy.
+  const copies =
+    isRaster(target) || engines.includes("ghostscript") ? countEmbeddedCopies(request, target) : 1;
+  const layout = planLayout(request, target);
+  const keepsSizes = target === "application/pdf" || (isRaster(format) && isRaster(target));
+  const sheet = keepsSizes && !layout && !isOnOtherPaper(ticket, facts) ? undefined : sheetOf(ticket, facts);
+  if (layout && !sheet) return undefined; // A layout needs a single sheet size to print and charge by.
+  const impressions = impressionsInCopy(facts, layout ? ticket : { ...ticket, numberUp: 1 });
+  return {
+    target,
+    gray: ticket.color === "monochrome",
+    ...(ticket.pageRanges ? { pageRanges: rangesOf(facts, ticket) } : {}),
+    copies,
+    sides: capabilities.duplex && !(copies > 1 && impressions === 1) ? sidesOf(facts, ticket) : "one-sided",
+    back: isRaster(target) || target === "application/PCLm" ? sheetBackFor(target, capabilities) : "normal",
+    dpi: chooseDpi(target, capabilities, facts.raster?.dpi),
+    impressions: impressions * copies,
+    ...defined({
+      layout,
+      sheet,
+      uncollated: copies > 1 ? ticket.uncollated : undefined,
+      rasterType: isRaster(target) ? chooseType(target, capabilities, isGrayJob(request)) : undefined,
+      stripHeight: target === "application/PCLm" ? capabilities.pclm?.stripHeight : undefined,
+    }),
+  };
+}
+
+function planLayout(request: PrintRequest, target: TargetFormat): Layout | undefined {
+  const { ticket, facts, able: capabilities } = request;
+  const { numberUp } = ticket;
+  const across = facts.across ? { across: true as const } : {};
+  if (isBooklet(ticket)) {
+    const chosen = rangesOf(facts, ticket).flatMap(([from, to]) =>
+      Array.from({ length: to - from + 1 }, (_, i) => from + i),
+    );
+    const order = bookletOrder(chosen.length).map((n) => chosen[n - 1] ?? 0);
+    return { numberUp, pages: order.length, ...across, order };
+  }
+  // If the copies are written into the document, the box must also place the pages on the sides itself.
+  // Otherwise the printer would fill a copy's last side with the next copy's first pages.
+  const printerLaysOut =
+    capabilitiesForFormat(capabilities, target).numberUp?.includes(numberUp) &&
+    !isStreamed(target) &&
+    countEmbeddedCopies(request, target) === 1;
+  if (numberUp === 1 || printerLaysOut) return undefined;
+  return { numberUp, pages: impressionsInCopy(facts, { ...ticket, numberUp: 1 }), ...across };
+}
+
+/**
+ * Builds the print options to send to the printer, leaving out what the conversion has already done to the
+ * document.
+ */
+function buildPrinterTicket(
+  conversion: ConversionSpec,
+  ticket: Ticket,
+  facts: PackedFacts,
+  capabilities: Capabilities,
+): Ticket {
+  const { pageRanges: _, booklet: __, orientation, ...rest } = ticket;
+  const mayRequestColorMode =
+    !conversion.gray || !capabilities.color || capabilities.colorModes?.includes("monochrome");
+  return {
+    ...rest,
+    // Omit the orientation for sheets laid out or rendered here, so that the printer does not rotate them
+    // again.
+    ...(orientation && conversion.target === "application/pdf" && !conversion.layout ? { orientation } : {}),
+    numberUp: conversion.layout ? 1 : ticket.numberUp,
+    copies: conversion.copies > 1 ? 1 : copiesOf(facts, ticket),
+    sides: conversion.sides,
+    color: mayRequestColorMode ? ticket.color : "auto",
+  };
+}
+
+const pictures: readonly DocumentFormat[] = ["image/jpeg", "image/pwg-raster", "image/urf"];
+
+/** Whether the conversion only re-encodes a raster, without rendering it again. */
+export const isRasterRewrite = ({ target, layout, sheet }: ConversionSpec, format: string): boolean =>
+  isRaster(format) && isRaster(target) && !layout && !sheet;
+
+/**
+ * Lists the converters needed. An image is first wrapped in a PDF by the built-in code; anything beyond that
+ * needs Ghostscript.
+ */
+export function listRequiredEngines(
+  conversion: ConversionSpec,
+  format: DocumentFormat,
+): readonly ConversionEngine[] {
+  if (isRasterRewrite(conversion, format)) return ["rasters"];
+  const { target, gray, pageRanges, layout, copies, sheet } = conversion;
+  const isPicture = pictures.includes(format);
+  const isDone =
+    isPicture &&
+    target === "application/pdf" &&
+    !gray &&
+    pageRanges === undefined &&
+    !layout &&
+    !sheet &&
+    copies === 1;
+  return [...(isPicture ? (["rasters"] as const) : []), ...(isDone ? [] : (["ghostscript"] as const))];
+}
+
+/** Returns the printer's own spelling of a media type. Media types are case-insensitive (RFC 2045 §5.1). */
+const findFormatSpelling = (target: TargetFormat, { formats }: Capabilities): string | undefined =>
+  formats.find((each) => each.toLowerCase() === target.toLowerCase());
+
+/** Returns the requested paper size, or else the size that all pages share. */
+function sheetOf(ticket: Ticket, facts: PackedFacts): PaperSize | undefined {
+  const requestedSize = ticket.media === undefined ? undefined : sizeOfMedia(ticket.media);
+  if (requestedSize) return requestedSize;
+  const sizes = new Set(pagesOf(facts, ticket).map(({ size }) => size));
+  const [only = "other"] = sizes;
+  return sizes.size === 1 ? (paperSizes[only] ?? facts.odd) : undefined;
+}

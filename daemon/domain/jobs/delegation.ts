@@ -1,0 +1,30 @@
+// Delegations: a user lets another user release their waiting documents until a date.
+import type { UserId } from "../ids.ts";
+import type { Job } from "./job.ts";
+import { dayMs } from "../time-units.ts";
+
+export interface Delegation {
+  /** Owner of the documents, who pays for them. */
+  readonly from: UserId;
+  readonly to: UserId;
+  /** When the delegation expires, in ms since 1970. */
+  readonly endsAt: number;
+  readonly createdAt: number;
+}
+
+/** Maximum length of a delegation: a little over a year. It can then be renewed. */
+export const maxDelegationMs = 400 * dayMs;
+
+/** Says whether a delegation exists and has not ended. */
+export const isDelegationActive = (
+  delegation: Delegation | undefined,
+  now: number,
+): delegation is Delegation => delegation !== undefined && now < delegation.endsAt;
+
+/** Whether a delegate may release this job. Confidential, PIN-protected and ownerless jobs are excluded. */
+export const isShareable = ({
+  confidential,
+  pin,
+  sender,
+}: Pick<Job, "confidential" | "pin" | "sender">): boolean =>
+  confidential !== true && pin === undefined && sender.user !== undefined;

@@ -1,0 +1,58 @@
+// Decides which jobs wait for a printer, and which of them may go to another one without their owner.
+import type { PrinterName } from "../ids.ts";
+import { isHeld, isLabelledConfidential, type Job, lockOf } from "./job.ts";
+import type { Quote } from "./price.ts";
+import type { Queue } from "../printers/printing.ts";
+
+/** Why a job is not rerouted, although its owner might be allowed to print it at the other printer. */
+export type ReroutingObstacle =
+  | "gone"
+  | "confidential"
+  | "not-asked"
+  | "print-room"
+  | "may-print-twice"
+  | "still-printing"
+  | "dearer"
+  | "different"
+  | "needs-answer"
+  | "no-queue";
+
+/**
+ * Returns the printer that a job waits for: the one that it was released to, the only one of its queue, or the
+ * one at which its first part stopped.
+ */
+export function findAwaitedPrinter(
+  job: Job,
+  queue: Pick<Queue, "printers"> | undefined,
+): PrinterName | undefined {
+  if (!isHeld(job)) return job.printer;
+  return queue?.printers.length === 1 ? queue.printers[0] : job.rest?.printer;
+}
+
+/** Returns what keeps a job from every other printer. */
+export function findJobObstacle(
+  job: Job,
+  queue: Pick<Queue, "confidential"> | undefined,
+): ReroutingObstacle | undefined {
+  const hasDriverPin = job.document?.facts?.driver?.options?.includes("locked-print");
+  if (isLabelledConfidential(job) || lockOf(job) || hasDriverPin || queue?.confidential)
+    return "confidential";
+  if (job.order !== undefined) return "print-room";
+  return job.rest && (job.rest.mayComeOut || !job.rest.certain) ? "may-print-twice" : undefined;
+}
+
+type Terms = Pick<Quote, "ruled" | "purse" | "lost">;
+
+/** Compares a print at the other printer with the one that the owner asked for, apart from its price. */
+export function findChangedTerms(asked: Terms, other: Terms): ReroutingObstacle | undefined {
+  const before = asked.ruled?.becomes ?? [];
+  const after = other.ruled?.becomes ?? [];
+  if ([...before, ...after].includes("confidential")) return "confidential";
+  const isSame =
+    asked.purse === other.purse &&
+    asked.ruled?.activity === other.ruled?.activity &&
+    before.includes("watermark") === after.includes("watermark") &&
+    after.every((change) => before.includes(change)) &&
+    (other.lost ?? []).every((option) => asked.lost?.includes(option));
+  return isSame ? undefined : "different";
+}

@@ -1,0 +1,271 @@
+// A job, from acceptance to its end. States are IPP's, verbatim (RFC 8011 §5.3.7).
+
+import { isSameComputer } from "../access/network-address.ts";
+import type { Actor } from "../access/actor.ts";
+import { defined } from "../defined.ts";
+import type { DocumentFormat, PackedFacts, Ticket } from "./document.ts";
+import type { HoldPeriod } from "./hold-until.ts";
+import type { BoxId, JobId, OrderId, PrinterName, QueueName, ReservationId, UserId } from "../ids.ts";
+import type { JobFieldValues } from "./job-field.ts";
+import type { PrintApproval } from "../limits/print-approval.ts";
+import type { Purse } from "../limits/purse.ts";
+import type { RefusalCode } from "../refusal.ts";
+import type { Watermark } from "./watermark.ts";
+
+export type JobState =
+  | "pending"
+  | "pending-held"
+  | "processing"
+  | "processing-stopped"
+  | "canceled"
+  | "aborted"
+  | "completed";
+
+/**
+ * How certain it is who sent a job, from weakest to strongest. `named` is an unverified name; `bound` is, for
+ * example, a name sent by a trusted computer.
+ */
+export type IdentityStrength = "none" | "named" | "bound" | "proven";
+
+const strengths: readonly IdentityStrength[] = ["none", "named", "bound", "proven"];
+/** Whether the sender is identified at least as strongly as `minimum` requires. */
+export const hasStrength = (strength: IdentityStrength, minimum: IdentityStrength): boolean =>
+  strengths.indexOf(strength) >= strengths.indexOf(minimum);
+
+/** How a job arrived: the web portal, IPP, LPD, a raw TCP socket, or mail. */
+export const jobSources = ["portal", "ipp", "lpd", "socket", "mail"] as const;
+export type JobSource = (typeof jobSources)[number];
+
+export interface Sender {
+  readonly strength: IdentityStrength;
+  /** The user who sent the job. Set only if their identity is as certain as the queue requires. */
+  readonly user?: UserId;
+  /** `requesting-user-name`, as sent. */
+  readonly named: string;
+  /** Source address, without port. */
+  readonly address: string;
+  /**
+   * Set if `address` is not that of the owner's computer: a print server passed the job on, or an administrator
+   * gave it to its owner.
+   */
+  readonly notOwnersAddress?: true;
+  /** The user who was signed in at the address, if the queue requires more. Only this user can claim the job. */
+  readonly boundUser?: UserId;
+  readonly station?: string;
+  /** Set if sent without an account. All such jobs share one spool limit. */
+  readonly visit?: true;
+}
+
+/**
+ * Returns the key under which a job counts against the limit on stored jobs. That is the user if the sender's
+ * identity is reliable (`bound` or `proven`), or else the sender's network address. Someone who forges a user
+ * name thus uses up only the limit of their own address.
+ */
+export const spoolLimitKeyOf = ({ user, strength, address, visit }: Sender): string =>
+  visit ? "visits" : user && hasStrength(strength, "bound") ? `user ${user}` : `address ${address}`;
+
+export interface JobDocument {
+  readonly format: DocumentFormat;
+  /** Size as received, after decompression. */
+  readonly bytes: number;
+  /** SHA-256 in hex, of the document's bytes. */
+  readonly hash: string;
+  /** What inspecting the document found, such as its pages. Absent until it has been inspected. */
+  readonly facts?: PackedFacts;
+  /** Why inspection failed, if it did. The job then stays held. */
+  readonly problem?: RefusalCode;
+  /**
+   * Set if the same document was sent just before (`daemon/domain/jobs/duplicate-job.ts`). The job then prints
+   * only if it is selected explicitly.
+   */
+  readonly sentTwice?: true;
+}
+
+/** Classification headings of CUPS banner pages. */
+export const coverMarkings = ["Classified", "Confidential", "Secret", "Top Secret", "Unclassified"] as const;
+export type CoverMarking = (typeof coverMarkings)[number];
+
+/** The stopped print of which a job is the rest. */
+export interface RestOrigin {
+  readonly printer: PrinterName;
+  /** When it was stopped, in ms since 1970. */
+  readonly at: number;
+  /** Set if the printer did not confirm the cancellation, so that pages may still come out there. */
+  readonly mayComeOut?: true;
+  /** Set if the printer proved where it broke down, so that a card alone may print the rest. */
+  readonly certain?: true;
+  /** The watermark of the stopped print. The rest bears it even where its rule no longer applies. */
+  readonly watermark?: Watermark;
+  /** The sides of the stopped print, and their number over all its copies. */
+  readonly output?: { readonly sides: Ticket["sides"]; readonly impressions: number };
+}
+
+export interface Job {
+  readonly id: JobId;
+  /** IPP's job-id. Unique only among the jobs of the box that stores the document (`spoolBox`). */
+  readonly number: number;
+  readonly queue: QueueName;
+  readonly title: string;
+  readonly sender: Sender;
+  readonly state: JobState;
+  /** IPP job-state-reasons. */
+  readonly reasons: readonly string[];
+  readonly ticket: Ticket;
+  readonly document?: JobDocument;
+  /** The box that stores the document. */
+  readonly spoolBox: BoxId;
+  /** A second box that stores the document, in case the spool box fails. */
+  readonly copy?: BoxId;
+  /** Number of attempts to print this job so far. The next reservation gets this number plus one. */
+  readonly attempt: number;
+  /**
+   * Set if the last attempt to print started automatically, sent nothing to the printer and was not stopped
+   * by a person. The box is then allowed to retry automatically.
+   */
+  readonly unsent?: true;
+  /**
+   * The reservations of finished attempts to print. The store keys that record how they ended are deleted
+   * together with the job.
+   */
+  readonly resolved: readonly ReservationId[];
+  /**
+   * The id of the open reservation, which sets the price aside while the job is being printed. Absent if
+   * there is none.
+   */
+  readonly reservation?: ReservationId;
+  readonly printer?: PrinterName;
+  /** ms since 1970. */
+  readonly createdAt: number;
+  /** True if the client held the job with job-hold-until. Only Release-Job releases it then, not a card. */
+  readonly heldByClient: boolean;
+  /** Set once the owner has confirmed a print rule's prompt. */
+  readonly agreed?: true;
+  /** The requests to those who must approve the job, with their answers. */
+  readonly approvals?: readonly PrintApproval[];
+  /** The printer at which a print rule refused the job and told the user to use another printer. */
+  readonly turnedAway?: PrinterName;
+  /** Activity that its owner chose, or the account or project named by the client (`job-account-id`). */
+  readonly activity?: string;
+  /** Who was chosen to pay. If absent, the preset purse pays (`daemon/state/purse-choice.ts`). */
+  readonly purse?: Purse;
+  /** Extra fields that the administrator asks for. */
+  readonly fields?: JobFieldValues;
+  /** Hash of the job's `job-password`. The job prints only after this PIN is entered. */
+  readonly pin?: string;
+  /** Only the owner may release the job, even if they have delegates. */
+  readonly confidential?: true;
+  /** Print a cover sheet with the owner's name before the job. */
+  readonly coverSheet?: true;
+  /** The cover sheet's marking, taken from the banner page that it replaces. */
+  readonly coverMarking?: CoverMarking;
+  /**
+   * The first job of a multi-document submission that this one belongs to. The parts print in job-number
+   * order.
+   */
+  readonly partOf?: JobId;
+  /** Present if the job is the rest of a print that stopped. */
+  readonly rest?: RestOrigin;
+  /** How the job arrived. Absent in jobs accepted by older versions. */
+  readonly source?: JobSource;
+  /**
+   * The period, such as "night", in which the job prints automatically. Applies only to queues that print
+   * without waiting for the user's card. Presenting a card prints the job at any time.
+   */
+  readonly holdUntil?: HoldPeriod;
+  /**
+   * The print-room order that the job belongs to. Only the print room can release the job, and the user pays
+   * for the order instead of the job.
+   */
+  readonly order?: OrderId;
+  /** Set once the owner has been warned that the job will soon be deleted. */
+  readonly warned?: true;
+  /**
+   * A pending deletion that can be undone until `until` (ms since 1970). No box releases the job meanwhile.
+   */
+  readonly leaving?: { readonly by: Actor; readonly until: number };
+}
+
+/** Whether a job is marked as confidential by its owner, its ticket or the heading of its cover sheet. */
+export const isLabelledConfidential = ({ confidential, ticket, coverMarking }: Job): boolean =>
+  confidential === true ||
+  ticket.confidential === true ||
+  (coverMarking ?? "Unclassified") !== "Unclassified";
+
+/** Returns the id of the first job of a multi-document submission, which all its documents share. */
+export const firstDocumentOf = ({ id, partOf }: Pick<Job, "id" | "partOf">): JobId => partOf ?? id;
+
+/** Whether a job is being deleted and the deletion can still be undone. */
+export const isPendingDeletion = ({ leaving }: Job, now: number): boolean =>
+  leaving !== undefined && now < leaving.until;
+
+/**
+ * The kind of secret that the owner must enter before a job can print: the document's password, or the job's
+ * PIN.
+ */
+export type Lock = "document" | "pin";
+
+/**
+ * Returns which secret a job needs next: the document's password, then the PIN. Undefined if it needs none.
+ */
+export const lockOf = ({ document, pin }: Pick<Job, "document" | "pin">): Lock | undefined =>
+  document?.problem === "document-password-error" ? "document" : pin === undefined ? undefined : "pin";
+
+type CarriedFields = Pick<
+  Job,
+  "activity" | "purse" | "fields" | "pin" | "confidential" | "coverSheet" | "holdUntil" | "source"
+>;
+
+/** Picks the fields to carry over when a new job is made from a job's document. */
+export const pickCarriedFields = ({
+  activity,
+  purse,
+  fields,
+  pin,
+  confidential,
+  coverSheet,
+  holdUntil,
+  source,
+}: CarriedFields): CarriedFields => ({
+  ...defined({ activity, purse, fields, pin }),
+  ...(confidential ? { confidential } : {}),
+  ...(coverSheet ? { coverSheet } : {}),
+  ...(holdUntil ? { holdUntil } : {}),
+  ...defined({ source }),
+});
+
+/**
+ * Returns the IPP job-state-reasons of a held job (RFC 8011, PWG 5100.11). The job can be waiting for a user
+ * to claim it, for its client to release it, for a card, or for its PIN.
+ */
+export const waitingReasons = (
+  job: Pick<Job, "sender" | "heldByClient" | "document" | "pin" | "holdUntil">,
+): readonly string[] => [
+  ...(job.sender.user === undefined ? ["account-info-needed"] : ["job-release-wait"]),
+  ...(job.heldByClient || job.holdUntil ? ["job-hold-until-specified"] : []),
+  ...(job.pin === undefined ? [] : ["job-password-wait"]),
+  ...(job.document ? [] : ["job-incoming"]),
+];
+
+/** Default reason for deleting a job. */
+export const defaultDeletionReason = "deleted by an operator";
+
+/** Says whether a state is final: canceled, aborted or completed. */
+export const isEnded = (state: JobState): boolean =>
+  state === "canceled" || state === "aborted" || state === "completed";
+
+/**
+ * Says whether a job has no known owner: its title is hidden, and only its sender or an administrator can
+ * claim it.
+ */
+export const isUnowned = (job: Job): boolean => job.sender.user === undefined;
+
+/** Says whether a job comes from the computer that a user is at, and was not sent by another signed-in user. */
+export const maySenderBe = ({ sender }: Job, user: UserId, address: string): boolean =>
+  isSameComputer(sender.address, address) && (sender.boundUser ?? user) === user;
+
+/** Whether a job is held and not currently being printed. */
+export const isHeld = (job: Job): boolean => job.state === "pending-held" && job.reservation === undefined;
+
+/** Whether inspection gave up on the document, so that a retry on a less busy box might succeed. */
+export const mayRetryInspection = ({ document }: Job): boolean =>
+  document?.problem === "document-unreadable" && !document.facts;

@@ -1,0 +1,459 @@
+// Calculates the price of a print. A price consists of separate lines, as on an invoice, so that each can be
+// explained. Each line is rounded once, half up.
+import { countSheetsOut, countSides, countTimesOut, outputOrderOf, tallyFirstSides } from "./output-order.ts";
+import type { Approver } from "../limits/print-approval.ts";
+import { toBilledFacts } from "./blank-backs.ts";
+import { defined } from "../defined.ts";
+import {
+  addToTally,
+  copiesOf,
+  type Impression,
+  impressionsInCopy,
+  type PackedFacts,
+  type SizeClass,
+  sidesOf,
+  type Tally,
+  type Ticket,
+  tallyOfCopy,
+} from "./document.ts";
+import type { DriverOption } from "./driver-file.ts";
+import { type FinishKind, finishesOf, kindOfFinish } from "./finishings.ts";
+import type { PriceName, PrinterName } from "../ids.ts";
+import { applyPermille, type Money, money, zero } from "../money/money.ts";
+import type { Offer } from "../limits/offer.ts";
+import { isLarge, largeSizes } from "./paper-size.ts";
+import type { SharedPurse } from "../limits/purse.ts";
+import type { Savings } from "../reports/saving.ts";
+import { foldForSearch } from "../search-text.ts";
+import type { Watermark } from "./watermark.ts";
+
+export interface Prices {
+  /** Price of one black A4 impression; `color` is that of a colour one. */
+  readonly mono: Money;
+  readonly color: Money;
+  /** Factors of sizes other than A4, in permille: `{ a3: 2000 }`. A size that is not named costs as A4. */
+  readonly sizes: Readonly<Partial<Record<SizeClass, number>>>;
+  /** Price factor for duplex impressions, in permille. Defaults to 1000. */
+  readonly duplex?: number;
+  /** Price per sheet of paper, of any size. Defaults to 0. */
+  readonly sheet?: Money;
+  /** Price per stapled or punched copy, unless `finishes` has its own price for that. Defaults to 0. */
+  readonly finishing?: Money;
+  /** Price per copy for each kind of finish, such as `{ fold: 200 }`. */
+  readonly finishes?: Readonly<Partial<Record<FinishKind, Money>>>;
+  /** Surcharge per sheet by paper type, on top of `sheet`, such as `{ cardstock: 1000 }`. */
+  readonly paperTypes?: Readonly<Record<string, Money>>;
+  /** Prices at copiers. By default copies cost the same as prints, and scans and faxes are free. */
+  readonly copier?: CopierPrices;
+  /**
+   * Factors on the whole price for members of user groups, in permille: `{ staff: 500 }`. A user who is in
+   * several of these groups gets the lowest factor.
+   */
+  readonly groups?: Readonly<Record<string, number>>;
+  /**
+   * VAT included in these prices, in permille of the net amount (200 is 20 %). If absent or 0, receipts show
+   * no VAT.
+   */
+  readonly vat?: number;
+}
+
+/** Prices of a copied side of A4, and of a scanned or faxed page. */
+export interface CopierPrices {
+  readonly mono?: Money;
+  readonly color?: Money;
+  readonly scan?: Money;
+  readonly fax?: Money;
+}
+
+export interface PriceProfile extends Prices {
+  readonly name: PriceName;
+  readonly version?: number;
+  /** A scheduled price change: the prices that replace the current ones at `from`, in ms since 1970. */
+  readonly next?: Prices & { readonly from: number };
+}
+
+/**
+ * A change to a price profile. Omitted fields stay; only a new profile needs both `mono` and `color`. `from`
+ * schedules the change, and "never" cancels a scheduled one.
+ */
+export type PriceChange = Pick<PriceProfile, "name"> & Partial<Prices> & { readonly from?: number | "never" };
+
+/**
+ * Returns the price profile in force at a time, without any change scheduled for later. If a scheduled change
+ * has taken effect by then, the profile's version is one higher, as after any edit.
+ */
+export function pricesAt({ next, ...profile }: PriceProfile, at: number): Omit<PriceProfile, "next"> {
+  if (!next || at < next.from) return profile;
+  const { from: _from, ...prices } = next;
+  const { name, version = 1 } = profile;
+  return { name, version: version + 1, ...prices };
+}
+
+/**
+ * Carries a change of the current prices (from `previous` to `current`) over to the prices scheduled for a
+ * later date. A scheduled price that was the same as in `previous` takes its value from `current`. The other
+ * scheduled prices are kept.
+ */
+export function rebaseScheduledPrices<P extends Prices>(previous: Prices, current: Prices, scheduled: P): P {
+  const rebase = <T>(part: (prices: Prices) => T): T =>
+    part(scheduled) === part(previous) ? part(current) : part(scheduled);
+  return {
+    ...scheduled,
+    mono: rebase(({ mono }) => mono),
+    color: rebase(({ color }) => color),
+    duplex: rebase(({ duplex = 1000 }) => duplex),
+    sheet: rebase(({ sheet = zero }) => sheet),
+    finishing: rebase(({ finishing = zero }) => finishing),
+    vat: rebase(({ vat = 0 }) => vat),
+    sizes: rebaseFactors(previous.sizes, current.sizes, scheduled.sizes, 1000),
+    groups: rebaseFactors(previous.groups, current.groups, scheduled.groups),
+    ...(current.finishes || scheduled.finishes
+      ? { finishes: rebaseFactors(previous.finishes, current.finishes, scheduled.finishes) }
+      : {}),
+    ...(current.paperTypes || scheduled.paperTypes
+      ? { paperTypes: rebaseFactors(previous.paperTypes, current.paperTypes, scheduled.paperTypes) }
+      : {}),
+    ...(JSON.stringify(scheduled.copier) === JSON.stringify(previous.copier)
+      ? { copier: current.copier ?? {} }
+      : {}),
+  };
+}
+
+type Shares<N extends number> = Readonly<Record<string, N>>;
+
+function rebaseFactors<N extends number>(
+  previous: Shares<N> = {},
+  current: Shares<N> = {},
+  scheduled: Shares<N> = {},
+  absent?: number,
+): Shares<N> {
+  const names = new Set([...Object.keys(current), ...Object.keys(scheduled)]);
+  const shares = [...names].map(
+    (name) =>
+      [
+        name,
+        (scheduled[name] ?? absent) === (previous[name] ?? absent) ? current[name] : scheduled[name],
+      ] as const,
+  );
+  return Object.fromEntries(shares.flatMap(([name, share]) => (share === undefined ? [] : [[name, share]])));
+}
+
+/** Prices as they apply to one user. */
+export interface UserPrices extends Omit<PriceProfile, "next" | "groups"> {
+  /** The user's group whose price factor applies. */
+  readonly group?: { readonly name: string; readonly permille: number };
+}
+
+/** Prices for a user in these groups at this time. */
+export function pricesFor(profile: PriceProfile, at: number, groups: readonly string[] = []): UserPrices {
+  const { groups: shares = {}, ...prices } = pricesAt(profile, at);
+  const userGroups = new Set(groups.map(foldForSearch));
+  const [group] = Object.entries(shares)
+    .flatMap(([name, permille]) => (userGroups.has(foldForSearch(name)) ? [{ name, permille }] : []))
+    .sort((a, b) => a.permille - b.permille);
+  return group ? { ...prices, group } : prices;
+}
+
+/** Price of a side of A4, and of its sheet. */
+export function sidePrices({
+  mono,
+  color,
+  sheet = zero,
+  group,
+}: UserPrices): Required<Pick<Prices, "mono" | "color" | "sheet">> {
+  const permille = group?.permille ?? 1000;
+  return {
+    mono: applyPermille(mono, permille),
+    color: applyPermille(color, permille),
+    sheet: applyPermille(sheet, permille),
+  };
+}
+
+export interface PriceLine {
+  readonly color: boolean;
+  readonly size: SizeClass;
+  readonly impressions: number;
+  /** Price per A4 impression, before the size factor in `permille`. */
+  readonly unitPrice: Money;
+  readonly permille: number;
+  /** The duplex factor in permille, if one applies. */
+  readonly duplex?: number;
+  /** Set if this price line charges for paper instead of printed sides. Holds the number of sheets. */
+  readonly sheets?: number;
+  /** With `sheets`: the line is the surcharge for this paper type. */
+  readonly paperType?: string;
+  /** Set on a line for finishing: the number of finished copies. */
+  readonly finished?: number;
+  /** With `finished`: the kind of finish. Absent for staples or holes at the common `finishing` price. */
+  readonly finish?: FinishKind;
+  /**
+   * Set on a line for a group's discount or surcharge: `unitPrice` is the sum of the other lines, and
+   * `permille` the group's factor.
+   */
+  readonly group?: string;
+  /** Set on the line that takes off what a quota offers: the number of offered sides. */
+  readonly offered?: number;
+  readonly amount: Money;
+}
+
+export interface Quote {
+  readonly lines: readonly PriceLine[];
+  readonly total: Money;
+  readonly impressions: number;
+  readonly impressionsColor: number;
+  readonly sheets: number;
+  /** What quotas offer of the job. `total` is then what remains to be paid. */
+  readonly offered?: Offer;
+  /** The budget that pays `total`, or the establishment. Absent if the user pays. */
+  readonly purse?: SharedPurse;
+  /** What the print rules changed; absent if no rule applied. */
+  readonly ruled?: RuledQuote;
+  /** Money and paper saved, by cause; absent if there were no savings. */
+  readonly savings?: Savings;
+  /** Set if the printer gets the file unconverted, as the client's printer driver wrote it. */
+  readonly original?: true;
+  /** Driver options that the conversion loses. */
+  readonly lost?: readonly DriverOption[];
+}
+
+/** A change that a print rule makes to a job's print options. */
+export type RuledChange = "black" | "two-sided" | "confidential" | "watermark";
+
+/** The effect of the site's print rules on a print. */
+export interface RuledQuote {
+  /** Ids of the rules that had an effect, in order. */
+  readonly rules: readonly string[];
+  readonly becomes: readonly RuledChange[];
+  /** Set if the user must confirm the print. Holds the rule author's message, which may be empty. */
+  readonly asks?: string;
+  /** All who must approve the print. */
+  readonly approvers?: readonly Approver[];
+  /** The activity to which a rule charges the print. */
+  readonly activity?: string;
+  /** A cheaper printer. */
+  readonly suggested?: PrinterName;
+  readonly watermark?: Watermark;
+}
+
+/** Prices a whole document with all its copies, as this ticket prints it. */
+export function quoteDocument(document: PackedFacts, ticket: Ticket, profile: UserPrices): Quote {
+  const facts = toBilledFacts(document, ticket);
+  if (ticket.resumeAt) return quoteFirstImpressions(facts, ticket, profile, countSides(facts, ticket));
+  const sides = impressionsInCopy(facts, ticket);
+  const copies = copiesOf(facts, ticket);
+  const counts = tallyOfCopy(facts, ticket).map((entry) => ({ ...entry, count: entry.count * copies }));
+  const paper = paperOf(facts, ticket, copies * sheetsOf(facts, ticket, sides), copies);
+  return buildQuote(counts, paper, profile, isChargedAsDuplex(facts, ticket));
+}
+
+/** Some sides of a job, with their sheets and the number of copies that they make up in full. */
+export interface PrintedPart {
+  readonly sides: Tally;
+  readonly sheets: number;
+  readonly finished: number;
+}
+
+/** Prices some sides of a document. `facts` are those that are billed (`toBilledFacts`). */
+export const quotePrintedPart = (
+  facts: PackedFacts,
+  ticket: Ticket,
+  profile: UserPrices,
+  { sides, sheets, finished }: PrintedPart,
+): Quote =>
+  buildQuote(sides, paperOf(facts, ticket, sheets, finished), profile, isChargedAsDuplex(facts, ticket));
+
+/** Prices pages made at a copier. Paper is not charged separately, because copiers do not report sheets. */
+export function quoteCopies(service: "copy" | "scan" | "fax", sides: Tally, profile: UserPrices): Quote {
+  const { copier = {}, mono, color, sheet: _sheet, finishing: _finishing, ...prices } = profile;
+  const each = service === "copy" ? zero : (copier[service] ?? zero);
+  const own =
+    service === "copy"
+      ? { mono: copier.mono ?? mono, color: copier.color ?? color }
+      : { mono: each, color: each };
+  const sheets = service === "copy" ? sides.reduce((sum, { count }) => sum + count, 0) : 0;
+  return buildQuote(sides, { sheets, finished: 0, finishes: [] }, { ...prices, ...own }, false);
+}
+
+/** Whether the duplex factor applies. It does not for a single side, whatever the ticket says. */
+const isChargedAsDuplex = (facts: PackedFacts, ticket: Ticket): boolean =>
+  sidesOf(facts, ticket) !== "one-sided" && impressionsInCopy(facts, ticket) > 1;
+
+const sheetsOf = (facts: PackedFacts, ticket: Ticket, sides: number): number =>
+  sidesOf(facts, ticket) === "one-sided" ? sides : Math.ceil(sides / 2);
+
+/**
+ * Describes the paper and finishes to charge for. A single sheet cannot be stapled or bound, so that is not
+ * charged.
+ */
+function paperOf(facts: PackedFacts, ticket: Ticket, sheets: number, wholeCopies: number): Paper {
+  const sheetsInCopy = sheetsOf(facts, ticket, impressionsInCopy(facts, ticket));
+  const finishes = finishesOf(ticket)
+    .map(kindOfFinish)
+    .filter((kind) => sheetsInCopy >= (kind === "staple" || kind === "bind" ? 2 : 1));
+  return { sheets, finished: wholeCopies, finishes, ...defined({ paperType: ticket.paperType }) };
+}
+
+/**
+ * Prices the first `k` impressions in output order. A duplex sheet counts once, and an incomplete copy is not
+ * charged for finishing.
+ */
+export function quoteFirstImpressions(
+  document: PackedFacts,
+  ticket: Ticket,
+  profile: UserPrices,
+  k: number,
+): Quote {
+  const facts = toBilledFacts(document, ticket);
+  const order = outputOrderOf(facts, ticket);
+  return quotePrintedPart(facts, ticket, profile, {
+    sides: tallyFirstSides(facts, ticket, k),
+    sheets: countSheetsOut(order, k),
+    finished: k === 0 ? 0 : countTimesOut(order, order.sidesInCopy - 1, k),
+  });
+}
+
+/** Prices the `k` cheapest impressions, for a job that stopped when the printer's output order is unknown. */
+export function quoteCheapestImpressions(
+  document: PackedFacts,
+  ticket: Ticket,
+  profile: UserPrices,
+  k: number,
+): Quote {
+  const facts = toBilledFacts(document, ticket);
+  const order = outputOrderOf(facts, ticket);
+  const all = countSides(facts, ticket);
+  if (k === all) return quoteFirstImpressions(facts, ticket, profile, k);
+  const cheapestFirst = tallyFirstSides(facts, ticket, all).toSorted(
+    (a, b) => costOf(a, profile) - costOf(b, profile),
+  );
+  let left = k;
+  let counts: Tally = [];
+  for (const impression of cheapestFirst) {
+    const taken = Math.min(left, impression.count);
+    counts = addToTally(counts, [impression], taken);
+    left -= taken;
+  }
+  // Charge finishing only for the copies that are certainly complete. In the worst case, each unprinted side
+  // is missing from a different copy.
+  const whole = Math.max(0, countTimesOut(order, order.sidesInCopy - 1, all) - (all - k));
+  const paper = paperOf(facts, ticket, sheetsOf(facts, ticket, k), whole);
+  return buildQuote(counts, paper, profile, isChargedAsDuplex(facts, ticket));
+}
+
+const unitPrice = (impression: Impression, profile: UserPrices): Money =>
+  impression.color ? profile.color : profile.mono;
+/**
+ * Returns the price factor for the paper size of one printed side. If a large size has no factor of its own,
+ * it takes the factor of the next smaller size that has one. That borrowed factor is never less than the
+ * factor for the size `other`.
+ */
+function sizeFactorOf({ size }: Impression, { sizes }: UserPrices): number {
+  const own = sizes[size];
+  if (own !== undefined || !isLarge(size)) return own ?? 1000;
+  const smaller = [
+    "a3" as const,
+    ...largeSizes.slice(
+      0,
+      largeSizes.findIndex((each) => each === size),
+    ),
+  ];
+  return Math.max(
+    smaller.map((each) => sizes[each]).findLast((each) => each !== undefined) ?? 1000,
+    sizes.other ?? 0,
+  );
+}
+/** Unrounded cost in 1/1000 of Money, for comparisons only. */
+const costOf = (impression: Impression, profile: UserPrices): number =>
+  unitPrice(impression, profile) * sizeFactorOf(impression, profile);
+
+const noImpressions = { color: false, size: "other", impressions: 0 } as const;
+const sumOf = (lines: readonly PriceLine[]): Money =>
+  money(lines.reduce((sum, { amount }) => sum + amount, 0));
+
+interface Paper {
+  readonly sheets: number;
+  readonly paperType?: string;
+  /** Complete copies, each of which gets the `finishes`. */
+  readonly finished: number;
+  readonly finishes: readonly FinishKind[];
+}
+
+/**
+ * The kinds of finish that the common price `finishing` covers. Booklets are among them because they are
+ * stapled in the fold.
+ */
+const stapledOrPunched: readonly FinishKind[] = ["staple", "punch", "booklet"];
+
+/** Builds the price lines for sheets, paper type and finishes, omitting those that are free. */
+function buildPaperLines(
+  { sheets, paperType, finished, finishes }: Paper,
+  prices: UserPrices,
+): readonly PriceLine[] {
+  const line = (
+    unitPrice: Money | undefined,
+    count: number,
+    subject: Partial<PriceLine>,
+  ): readonly PriceLine[] =>
+    unitPrice && count > 0
+      ? [
+          {
+            ...noImpressions,
+            unitPrice,
+            permille: 1000,
+            ...subject,
+            amount: applyPermille(unitPrice, 1000 * count),
+          },
+        ]
+      : [];
+  const { paperTypes = {} } = prices;
+  const hasCommonPrice = finishes.some(
+    (kind) => stapledOrPunched.includes(kind) && prices.finishes?.[kind] === undefined,
+  );
+  return [
+    ...line(prices.sheet, sheets, { sheets }),
+    ...(paperType !== undefined && Object.hasOwn(paperTypes, paperType)
+      ? line(paperTypes[paperType], sheets, { sheets, paperType })
+      : []),
+    ...(hasCommonPrice ? line(prices.finishing, finished, { finished }) : []),
+    ...finishes.flatMap((finish) => line(prices.finishes?.[finish], finished, { finished, finish })),
+  ];
+}
+
+function buildQuote(counts: Tally, paper: Paper, profile: UserPrices, bothSides: boolean): Quote {
+  const duplex = bothSides ? (profile.duplex ?? 1000) : 1000;
+  const lines = counts
+    .filter((entry) => entry.count > 0)
+    .map((entry): PriceLine => {
+      const price = unitPrice(entry, profile);
+      const factor = sizeFactorOf(entry, profile);
+      return {
+        color: entry.color,
+        size: entry.size,
+        impressions: entry.count,
+        unitPrice: price,
+        permille: factor,
+        ...(duplex === 1000 ? {} : { duplex }),
+        amount: applyPermille(price, 1000 * entry.count, factor, duplex),
+      };
+    });
+  lines.push(...buildPaperLines(paper, profile));
+  const subtotal = sumOf(lines);
+  const { group } = profile;
+  if (group && group.permille !== 1000 && subtotal > 0) {
+    const amount = money(applyPermille(subtotal, group.permille) - subtotal);
+    lines.push({
+      ...noImpressions,
+      unitPrice: subtotal,
+      permille: group.permille,
+      group: group.name,
+      amount,
+    });
+  }
+  return {
+    lines,
+    total: sumOf(lines),
+    impressions: lines.reduce((sum, line) => sum + line.impressions, 0),
+    impressionsColor: lines.reduce((sum, line) => sum + (line.color ? line.impressions : 0), 0),
+    sheets: paper.sheets,
+  };
+}

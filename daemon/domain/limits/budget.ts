@@ -1,0 +1,103 @@
+// The terms of a budget, and how it is refilled. Its money is an account of the ledger (`purse.ts` has the id).
+import { type Account, postAmount } from "../money/account.ts";
+import { dateAt, firstDayOfNextSpan, firstDayOfSpan, type Span } from "../calendar.ts";
+import type { AccountId, UserId } from "../ids.ts";
+import { applyPermille, type Money, money } from "../money/money.ts";
+import type { BudgetGeneration, BudgetOwner } from "./purse.ts";
+
+export const refillWays = ["add", "fill-up"] as const;
+
+/** What a budget receives at the start of each period. */
+export interface Refill {
+  /** `add`: `amount` is added. `fill-up`: the balance is raised to `amount`. */
+  readonly way: (typeof refillWays)[number];
+  readonly amount: Money;
+  /** The balance beyond which `add` adds nothing. */
+  readonly ceiling?: Money;
+  readonly span: Span;
+  /** IANA time zone whose midnight starts a period. */
+  readonly zone: string;
+}
+
+export interface Budget extends BudgetGeneration {
+  readonly owner: BudgetOwner;
+  /** Set if the budget pays for its members wherever nothing else is set or chosen. */
+  readonly pays?: true;
+  /** The code under which the finance office books its charges. */
+  readonly code?: string;
+  /** Set if the budget goes on paying when it is empty. Its balance then falls below zero. */
+  readonly unlimited?: true;
+  readonly refill?: Refill;
+  /** The balance below which its head is warned; 0 for never. Defaults to a tenth of `funded`. */
+  readonly warnBelow?: Money;
+  readonly version?: number;
+}
+
+/**
+ * The budgets to which one person was added, and from which they were removed. This decides only who may charge
+ * a budget. The person's department and activities, and the rights and quotas that follow from them, stay.
+ */
+export interface BudgetMembership {
+  readonly user: UserId;
+  readonly joined: readonly ListedBudget[];
+  readonly left: readonly ListedBudget[];
+}
+
+export type ListedBudget = BudgetOwner & BudgetGeneration;
+
+/** A quota of money of a department or an activity, which can become a budget that pays. */
+export interface ConvertibleQuota {
+  readonly owner: BudgetOwner;
+  readonly title: string;
+  readonly limit: Money;
+  /** The limit less what was printed in this period. */
+  readonly left: Money;
+  readonly span: Span;
+}
+
+/** Outlasts its budget. `generation` is that of the present budget, or of the next one. */
+export interface BudgetAccount extends Account, BudgetGeneration {
+  /** The balance after the last allocation or refill. */
+  readonly funded?: Money;
+  /** The day on which the next refill is due. If absent, it is due now. */
+  readonly nextRefill?: string;
+}
+
+export const warningLevelOf = ({ warnBelow }: Budget, { funded = money(0) }: BudgetAccount): Money =>
+  warnBelow ?? applyPermille(money(Math.max(0, funded)), 100);
+
+/** Adds an allocation to a budget's account, or takes one back if `amount` is negative. */
+export function postAllocation(account: BudgetAccount, amount: Money): BudgetAccount {
+  const after = postAmount(account, amount, "own");
+  return { ...after, funded: after.balance };
+}
+
+/** Returns the account after the refills that are due, which count as one row. The same object if none is. */
+export function applyDueRefill(account: BudgetAccount, refill: Refill, today: number): BudgetAccount {
+  const { way, amount, span, zone, ceiling = Number.POSITIVE_INFINITY } = refill;
+  const day = dateAt(today, zone);
+  let periods = 0;
+  let nextRefill = account.nextRefill ?? day;
+  for (; nextRefill <= day; periods++)
+    nextRefill = firstDayOfNextSpan(span, firstDayOfSpan(span, nextRefill));
+  if (periods === 0) return account;
+  const target = way === "fill-up" ? amount : Math.min(ceiling, account.balance + periods * amount);
+  const added = money(Math.max(0, target - account.balance));
+  return { ...(added > 0 ? postAllocation(account, added) : account), nextRefill };
+}
+
+/** A budget as queries show it, with the refills that are due. */
+export interface BudgetStanding {
+  readonly budget: Budget;
+  /** The title of its department or activity, or else the name. */
+  readonly title: string;
+  readonly manager?: UserId;
+  readonly account: AccountId;
+  readonly balance: Money;
+  readonly reserved: Money;
+  /** Set aside for other boxes, which may spend it while they are cut off. */
+  readonly lent: Money;
+  readonly spendable: Money;
+  readonly warnBelow: Money;
+  readonly nextRefill?: string;
+}

@@ -1,0 +1,252 @@
+// Quotas limit the pages, colour pages or money that a user, department or activity may use per period. The
+// remainder is kept in an account (`/q/account/quota.…`) that is reserved and spent like credit, but has no
+// ledger rows.
+import type { Account } from "../money/account.ts";
+import { dateAt, firstDayOfNextSpan, firstDayOfSpan, type Span, typicalDaysInSpan } from "../calendar.ts";
+import type { AccountId, BoxId } from "../ids.ts";
+import { applyPermille, currencyUnit, type Money, money, zero } from "../money/money.ts";
+import { foldForSearch } from "../search-text.ts";
+
+export const quotaUnits = ["pages", "color", "amount"] as const;
+export type QuotaUnit = (typeof quotaUnits)[number];
+
+/** Owner of a quota. A group's quota applies to each member separately. */
+export interface QuotaOwner {
+  readonly kind: "user" | "group" | "department" | "activity";
+  /** A user's id, or the name of a group, department or activity. */
+  readonly name: string;
+}
+
+/** What happens beyond a quota that offers its pages: the job is refused, or the person's credit pays. */
+export const beyondQuotaChoices = ["refuse", "credit"] as const;
+export type BeyondQuota = (typeof beyondQuotaChoices)[number];
+
+export interface Quota {
+  readonly owner: QuotaOwner;
+  /** Limits on printed sides, colour sides and money (in ten-thousandths). An absent limit does not apply. */
+  readonly limits: Readonly<Partial<Record<QuotaUnit, number>>>;
+  /** Sheets of paper count instead of printed sides. */
+  readonly sheets?: true;
+  /** Set if what the quota counts costs nothing. Without it, the quota only caps what is paid for. */
+  readonly offered?: { readonly beyond: BeyondQuota };
+  readonly span: Span;
+  /** IANA time zone whose midnight starts a period. */
+  readonly zone: string;
+  /** Set if the last change also applies to the current period. */
+  readonly now?: true;
+  /**
+   * The limits and the time of the last edit to this quota that was made to take effect immediately. After
+   * any other edit, an owner who has already used the quota in the current period keeps the old limits until
+   * the next period.
+   */
+  readonly immediate?: Pick<Quota, "limits" | "sheets"> & { readonly at: number };
+  readonly version?: number;
+}
+
+/** The account that holds what is left of a quota in one period. */
+export interface QuotaAccount extends Account {
+  /** The quota's limit at the time it was last applied to this account. */
+  readonly limit: number;
+  /** First day of the next period. */
+  readonly next: string;
+  /** Set if this period counts sheets instead of sides. */
+  readonly sheets?: true;
+  /**
+   * Identifies the quota that this account's limit came from, and the last change to that quota that took
+   * effect immediately. Absent in accounts from older versions.
+   */
+  readonly source?: { readonly quota: string; readonly change: string };
+}
+
+const prefix = "quota.";
+/** Whether an account holds a quota's remainder instead of money. */
+export const isQuotaAccount = (id: AccountId): boolean => id.startsWith(prefix);
+
+/** Returns the id of the quota account for the period that starts on `first`. */
+export const quotaAccount = ({ kind, name }: QuotaOwner, quota: QuotaUnit, first: string): AccountId =>
+  `${prefix}${kind}.${encodeURIComponent(foldForSearch(name).toWellFormed())}.${quota}.${first}` as AccountId;
+
+/** Unit, owner and first day in the id of a quota's account. */
+export function parseQuotaAccountId(
+  id: AccountId,
+): { readonly owner: QuotaOwner; readonly unit: QuotaUnit; readonly first: string } | undefined {
+  const [, kind, name, unit, first] = /^quota\.([a-z]+)\.(.*)\.([a-z]+)\.([\d-]+)$/.exec(id) ?? [];
+  if (kind === undefined || name === undefined || unit === undefined || first === undefined) return undefined;
+  return { owner: { kind, name: decodeURIComponent(name) } as QuotaOwner, unit: unit as QuotaUnit, first };
+}
+
+/**
+ * Returns the first day of the quota's period (such as a month) that contains this time, and the first day of
+ * the next period.
+ */
+export function spanAt(
+  { span, zone }: Pick<Quota, "span" | "zone">,
+  at: number,
+): { readonly first: string; readonly next: string } {
+  const first = firstDayOfSpan(span, dateAt(at, zone));
+  return { first, next: firstDayOfNextSpan(span, first) };
+}
+
+/** Makes the account that tracks a quota for one period, with the whole limit left. */
+export const openQuotaAccount = (id: AccountId, limit: number, next: string): QuotaAccount => ({
+  id,
+  limited: true,
+  balance: money(limit),
+  reserved: zero,
+  allowances: zero,
+  overdraft: zero,
+  n: 0,
+  limit,
+  next,
+});
+
+type QuotaTerms = Pick<QuotaAccount, "limit" | "sheets" | "source">;
+
+/**
+ * Returns a quota's limit for the period that ends just before the day `next`. If the quota is edited during
+ * a period, an owner who already has a quota account for that period normally keeps the old limit. The new
+ * limit applies at once in three cases: the edit was marked as immediate (`now`), the period length changed,
+ * or a different quota now applies to the owner.
+ */
+export function termsOf(
+  { unit, limit, quota }: UserLimit,
+  next: string,
+  account: QuotaAccount | undefined,
+): QuotaTerms {
+  const { owner, immediate } = quota;
+  const source = {
+    quota: `${owner.kind}/${foldForSearch(owner.name)}`,
+    change: immediate ? `${immediate.at}/${immediate.limits[unit]}` : "",
+  };
+  const terms = (size: number, { sheets }: Pick<Quota, "sheets">): QuotaTerms => ({
+    limit: size,
+    ...(sheets && unit === "pages" ? { sheets } : {}),
+    source,
+  });
+  if (quota.now || account?.next !== next || (account.source && account.source.quota !== source.quota))
+    return terms(limit, quota);
+  if (account.source?.change === source.change) return terms(account.limit, account);
+  if (immediate) return terms(immediate.limits[unit] ?? limit, immediate);
+  // Older versions did not record which quota the account's limit came from. A user may have changed groups
+  // since, so use the current limit. A department or activity still has the same quota, so keep the account's
+  // limit.
+  return terms(owner.kind === "user" || owner.kind === "group" ? limit : account.limit, quota);
+}
+
+/** Returns the limits that apply to the current period right after a quota is changed. */
+export function immediateTerms(
+  before: Quota | undefined,
+  after: Quota,
+  at: number,
+): NonNullable<Quota["immediate"]> {
+  const sheetsOf = ({ sheets }: Pick<Quota, "sheets">): Pick<Quota, "sheets"> => (sheets ? { sheets } : {});
+  if (!before || after.now || before.span !== after.span)
+    return { limits: after.limits, ...sheetsOf(after), at };
+  const previousTerms = before.immediate ?? { limits: before.limits, ...sheetsOf(before), at };
+  const limits = Object.fromEntries(
+    limitsIn(after).map(({ unit, limit }) => [unit, previousTerms.limits[unit] ?? limit]),
+  );
+  // A newly added page limit uses its own `sheets` setting, not that of an earlier limit.
+  return {
+    at: previousTerms.at,
+    limits,
+    ...sheetsOf(previousTerms.limits.pages === undefined ? after : previousTerms),
+  };
+}
+
+/** What one print uses up of a quota: sides, colour sides, sheets and money. */
+export interface PrintUse {
+  readonly impressions: number;
+  readonly impressionsColor: number;
+  readonly sheets: number;
+  readonly total: Money;
+}
+
+/** Returns how much of a quota unit a print uses. */
+export const usedOf = (
+  unit: QuotaUnit | "sheets",
+  { impressions, impressionsColor, sheets, total }: PrintUse,
+): Money =>
+  unit === "amount" ? total : money({ pages: impressions, color: impressionsColor, sheets }[unit]);
+
+/** A limit that applies to one user, from their own quota or a group's. */
+export interface UserLimit {
+  readonly unit: QuotaUnit;
+  readonly limit: number;
+  readonly quota: Quota;
+}
+
+/** How much of one quota limit has been used and how much is left, for display. */
+export interface QuotaLine {
+  readonly owner: QuotaOwner;
+  readonly unit: QuotaUnit | "sheets";
+  readonly limit: number;
+  readonly used: number;
+  /** The part of the limit that is neither used nor set aside. */
+  readonly left: number;
+  /** The parts of the limit that are set aside for boxes, which may use them while they are cut off. */
+  readonly aside: readonly { readonly box: BoxId; readonly amount: number }[];
+  /** Set if the quota offers what it counts. */
+  readonly beyond?: BeyondQuota;
+  readonly span: Span;
+  /** The day on which the quota resets. */
+  readonly next: string;
+}
+
+/**
+ * Returns a user's limits. A quota set for the user overrides all group quotas. Otherwise, for each unit
+ * (pages, colour pages, money), the most generous of the user's groups applies. A quota that offers is more
+ * generous than any that only caps, and the user may pay beyond it if any of those that offer allows that.
+ */
+export function limitsOf(own: Quota | undefined, groups: readonly Quota[]): readonly UserLimit[] {
+  if (own) return limitsIn(own);
+  if (groups.length === 0) return [];
+  const limits = quotaUnits.flatMap((unit) => {
+    const limitingQuotas = groups.filter(({ limits }) => limits[unit] !== undefined);
+    const offering = limitingQuotas.filter(({ offered }) => offered);
+    const [best] = (offering.length > 0 ? offering : limitingQuotas).toSorted(
+      (a, b) =>
+        (b.limits[unit] ?? 0) / typicalDaysInSpan[b.span] - (a.limits[unit] ?? 0) / typicalDaysInSpan[a.span],
+    );
+    const limit = best?.limits[unit];
+    const offered = offering.find((each) => each.offered?.beyond === "credit")?.offered;
+    return best && limit !== undefined ? [{ unit, limit, quota: offered ? { ...best, offered } : best }] : [];
+  });
+  // Use one time zone for all of a user's limits, so that they reset together.
+  const zone = limits[0]?.quota.zone ?? "UTC";
+  return limits.map((each) =>
+    each.quota.zone === zone ? each : { ...each, quota: { ...each.quota, zone } },
+  );
+}
+
+/** Lists the limits of a quota, one for each unit that it limits. */
+export const limitsIn = (quota: Quota): readonly UserLimit[] =>
+  quotaUnits.flatMap((unit) => {
+    const limit = quota.limits[unit];
+    return limit === undefined ? [] : [{ unit, limit, quota }];
+  });
+
+/**
+ * How many pages of a quota are set aside for a box: enough for a few documents, but never most of what is
+ * left.
+ */
+const pageAllowancePolicy = { least: 10, most: 100, share: 250 } as const;
+
+/**
+ * Returns how much to add to a box's quota allowance. `there` is its current allowance, `free` the quota not
+ * set aside for any box.
+ */
+export function computeQuotaAllowanceIncrease(
+  { id }: Pick<Account, "id">,
+  { free, there }: { readonly free: number; readonly there: number },
+): Money {
+  const isMoney = parseQuotaAccountId(id)?.unit === "amount";
+  const [minAllowance, maxAllowance] = isMoney
+    ? [currencyUnit, 5 * currencyUnit]
+    : [pageAllowancePolicy.least, pageAllowancePolicy.most];
+  const target = Math.max(
+    minAllowance,
+    Math.min(maxAllowance, applyPermille(money(free + there), pageAllowancePolicy.share)),
+  );
+  return money(Math.max(0, Math.min(free, target - there)));
+}

@@ -1,0 +1,158 @@
+// Computes the savings from print rules, for one release or for a dry run of a new rule on recent prints.
+import { defined } from "../defined.ts";
+import { type PackedFacts, packCounts, plainTicket, type Ticket } from "../jobs/document.ts";
+import type { PrinterName } from "../ids.ts";
+import type { JobReport, JobRow } from "../money/ledger.ts";
+import { toLocalTime } from "./opening-hours.ts";
+import { type PriceProfile, pricesFor, quoteDocument } from "../jobs/price.ts";
+import {
+  type Rule,
+  type RuledJob,
+  type RuleOutcome,
+  type RulePrinter,
+  runRules,
+  testsQuota,
+  withDuplex,
+  withMonochrome,
+} from "./print-rule.ts";
+import { type Saving, type Savings, savingOf } from "../reports/saving.ts";
+
+/**
+ * Returns the savings of each rule that changed the ticket, relative to the result of the rules before it.
+ */
+export function computeRuleSavings(
+  { applied }: RuleOutcome,
+  requested: Ticket,
+  priced: RulePrinter["priced"],
+): Savings {
+  const savings: Partial<Record<"black" | "two-sided", Saving>> = {};
+  let ticket = requested;
+  for (const { action } of applied) {
+    if (action.do !== "black" && action.do !== "two-sided") continue;
+    const before = priced(ticket);
+    ticket = action.do === "black" ? withMonochrome(ticket) : withDuplex(ticket);
+    const after = priced(ticket);
+    const sides =
+      action.do === "black"
+        ? before.impressionsColor - after.impressionsColor
+        : 2 * (before.sheets - after.sheets);
+    const saving = savingOf(before, after, sides);
+    if (saving) savings[action.do] = saving;
+  }
+  return savings;
+}
+
+/** A rule to dry-run, with the time zone and prices to use. */
+export interface TrialQuery {
+  readonly rule: Rule;
+  /** IANA time zone for the rule's hours. */
+  readonly zone: string;
+  /** Prices at each printer. */
+  readonly prices: Readonly<Partial<Record<PrinterName, PriceProfile>>>;
+}
+
+/** Effect that a rule would have had. */
+export interface RuleTrial {
+  /** Number of prints examined; `touched` is how many the rule would have affected. */
+  readonly looked: number;
+  readonly touched: number;
+  /** Money and sheets that the rule would have saved. */
+  readonly saved: { readonly amount: number; readonly sheets: number };
+  /** The first few affected jobs, as examples. */
+  readonly jobs: readonly JobRow[];
+  /** Conditions that past prints do not record. They were taken to match, so the figures are upper bounds. */
+  readonly unknown: readonly UnrecordedFact[];
+}
+
+export const unrecordedFacts = ["source", "label", "quota"] as const;
+export type UnrecordedFact = (typeof unrecordedFacts)[number];
+
+/** Maximum number of example jobs. */
+const maxExamples = 20;
+
+/** Dry-runs a rule on past prints, at the current prices. Jobs without report data are skipped. */
+export function tryRule(
+  { rule: { off: _off, ...tried }, zone, prices }: TrialQuery,
+  rows: Iterable<JobRow>,
+): RuleTrial {
+  const rule = withoutUnrecorded(tried);
+  const { sources, ...anySource } = rule.when;
+  let lacksSource = false;
+  const saved = { amount: 0, sheets: 0 };
+  const jobs: JobRow[] = [];
+  let examined = 0;
+  let touched = 0;
+  for (const row of rows) {
+    const { printer, report } = row;
+    const profile = printer && prices[printer];
+    if (!printer || !report || !profile || row.impressions === 0 || (row.service ?? "print") !== "print")
+      continue;
+    examined++;
+    const job = toRuledJob(row, printer, report);
+    const pricedBy = (by: PriceProfile) => (ticket: Ticket) =>
+      quoteDocument(job.facts, ticket, pricesFor(by, row.at, job.groups));
+    const at = { priced: pricedBy(profile), can: () => true };
+    const outcome = runRules(
+      [report.source ? rule : { ...rule, when: anySource }],
+      job,
+      toLocalTime(row.at, zone),
+      at,
+    );
+    if (outcome.applied.length === 0) continue;
+    const elsewhere = outcome.suggested ?? outcome.redirected;
+    const otherPrices = elsewhere && prices[elsewhere];
+    const savings = otherPrices
+      ? [savingOf(at.priced(job.ticket), pricedBy(otherPrices)(job.ticket), row.impressions)]
+      : Object.values(computeRuleSavings(outcome, job.ticket, at.priced));
+    // A job does not count as affected if the rule would save nothing: it is already black, or printing it
+    // two-sided would save no sheet.
+    if ((rule.action.do === "black" || rule.action.do === "two-sided") && savings.length === 0) continue;
+    touched++;
+    lacksSource ||= sources !== undefined && report.source === undefined;
+    if (jobs.length < maxExamples) jobs.push(row);
+    for (const saving of savings) {
+      saved.amount += saving?.amount ?? 0;
+      saved.sheets += saving?.sheets ?? 0;
+    }
+  }
+  const isUnknown = {
+    source: lacksSource,
+    label: tried.when.label !== undefined,
+    quota: testsQuota(tried.when),
+  };
+  return {
+    looked: examined,
+    touched,
+    saved,
+    jobs,
+    unknown: unrecordedFacts.filter((fact) => isUnknown[fact]),
+  };
+}
+
+/** Removes the conditions that no ledger row can answer. */
+function withoutUnrecorded(rule: Rule): Rule {
+  const { label: _1, pagesLeftUnder: _2, colorPagesLeftUnder: _3, amountLeftUnder: _4, ...when } = rule.when;
+  return { ...rule, when };
+}
+
+/** Rebuilds a job from its ledger row, with each printed side as a page. */
+function toRuledJob(
+  row: JobRow,
+  printer: PrinterName,
+  { sides, twoSided, groups, department, format, source }: JobReport,
+): RuledJob {
+  const counts = Object.entries(sides).flatMap(([size, [mono, color]]) => [
+    { size: size as keyof typeof sides, color: false, count: mono },
+    { size: size as keyof typeof sides, color: true, count: color },
+  ]);
+  const facts: PackedFacts = { pages: packCounts(counts), copiesInside: 1, engine: "" };
+  return {
+    title: row.title,
+    queue: row.queue,
+    printer,
+    groups,
+    facts,
+    ticket: twoSided > 0 ? withDuplex(plainTicket) : plainTicket,
+    ...defined({ login: row.login, department, format, source }),
+  };
+}

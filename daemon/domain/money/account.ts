@@ -1,0 +1,176 @@
+// An account's balance, reservations and spendable credit. The balance is the sum of free credit granted to
+// the user and the user's own money. Negative own money is a debt, and granted credit never pays it off.
+import { assert } from "../bug.ts";
+import {
+  addGrants,
+  type Grant,
+  type GrantedMoney,
+  limitGranted,
+  listRemainingGrants,
+  removeGrants,
+  sumOfGrants,
+  takeFromGrants,
+} from "./grant.ts";
+import type { AccountId } from "../ids.ts";
+import { type Money, money } from "./money.ts";
+import { type Refusal, refuse } from "../refusal.ts";
+
+export interface Account extends GrantedMoney {
+  readonly id: AccountId;
+  readonly limited: boolean;
+  readonly balance: Money;
+  /** Sum of the open reservations on this account. */
+  readonly reserved: Money;
+  /**
+   * Total credit set aside for boxes to spend while they are cut off from the cluster, and not yet reported
+   * as spent or returned.
+   */
+  readonly allowances: Money;
+  readonly overdraft: Money;
+  /**
+   * For an account with a spending limit, the amount by which it has gone beyond its allowed overdraft. This
+   * can happen after a payment is reversed, or after printing at a box that was cut off from the cluster.
+   * Absent if the account is within its limit.
+   */
+  readonly owed?: Money;
+  /** Number of rows posted to this account. Rows are numbered without gaps, so a gap reveals a lost row. */
+  readonly n: number;
+  /**
+   * What corrections that lowered the balance have taken from the user's own money and from free credit
+   * (`grants`). Counting starts with the first correction that took free credit. A correction that raises the
+   * balance puts these amounts back (see `correction.ts`).
+   */
+  readonly corrected?: { readonly own: Money; readonly grants: readonly Grant[] };
+  /**
+   * Debt that the site has written off, and when it last did. Refunding the charge that caused the debt
+   * reverses the write-off.
+   */
+  readonly writtenOff?: { readonly amount: Money; readonly at: number };
+  /** The day on which the user's next recurring free credit is due. If absent, it is due now. */
+  readonly nextGrant?: string;
+  /**
+   * Marks the temporary version of an account that a box uses while it is cut off from the cluster. That
+   * version holds only the credit that was set aside for the box. Never stored.
+   */
+  readonly lent?: true;
+}
+
+/** Makes an empty account, without an overdraft. */
+export const openAccount = (id: AccountId, limited: boolean): Account => ({
+  id,
+  limited,
+  balance: money(0),
+  reserved: money(0),
+  allowances: money(0),
+  overdraft: money(0),
+  n: 0,
+});
+
+/**
+ * Returns the balance plus the allowed overdraft, minus the credit reserved for jobs and the credit set aside
+ * for boxes to spend offline. For an account without a spending limit, the result can be negative. For an
+ * account with a limit, it is negative only by the amount in `owed`.
+ */
+export const availableCredit = ({ balance, reserved, allowances, overdraft }: Account): number =>
+  balance - reserved - allowances + overdraft;
+
+/**
+ * Returns the credit that one box can spend from this account now. `otherAllowances` is the credit set aside
+ * for other boxes to spend offline, which this box cannot use. Never negative.
+ */
+export const spendableCredit = (account: Account, otherAllowances: Money = account.allowances): Money =>
+  money(Math.max(0, account.balance - account.reserved - otherAllowances + account.overdraft));
+
+/** Returns what an account can spend once all that is set aside for boxes has come back. Can be negative. */
+export const fundsOf = ({ balance, reserved, overdraft }: Account): number => balance - reserved + overdraft;
+
+/** Sets `amount` aside. An unlimited account is never refused. */
+export function reserve(account: Account, amount: Money): Account | Refusal {
+  assert(amount >= 0, "a reservation is never negative");
+  // A payment pays off any debt first, so the missing amount includes the debt.
+  if (account.limited && amount > spendableCredit(account))
+    return refuse("account-limit-reached", {
+      missing: amount - (account.lent ? spendableCredit(account) : availableCredit(account)),
+      account: account.id,
+    });
+  return { ...account, reserved: money(account.reserved + amount) };
+}
+
+/** Ends a reservation of the amount `reserved`, and charges the part of it given by `captured`. */
+export function capture(account: Account, reserved: Money, captured: Money): Account {
+  assert(captured >= 0 && captured <= reserved, `captured ${captured} of ${reserved} reserved`);
+  assert(account.reserved >= reserved, `account ${account.id} holds less than it reserved`);
+  const released: Account = { ...account, reserved: money(account.reserved - reserved) };
+  return captured === 0 ? released : postAmount(released, money(-captured));
+}
+
+/**
+ * Posts `amount` to the account. A positive amount counts as the user's own money and pays off any debt
+ * first. A charge is taken from granted credit first. With `pocket` set to "own", it is taken only from own
+ * money, and any shortfall becomes a debt.
+ */
+export function postAmount(account: Account, amount: Money, pocket: "granted" | "own" = "granted"): Account {
+  const moved = { ...account, balance: money(account.balance + amount), n: account.n + 1 };
+  if (amount < 0 && pocket === "granted")
+    return limitGranted(moved, Math.max(0, (account.granted ?? 0) + amount));
+  return moved.limited
+    ? withOwedAmount(moved, (account.owed ?? 0) + Math.max(0, -amount))
+    : withOwedAmount(moved, 0);
+}
+
+type Pockets = Pick<Account, "balance" | "granted">;
+
+/**
+ * The balance without the free credit that the site granted: the user's own money. Negative if it is a debt.
+ */
+export const ownBalance = ({ balance, granted = money(0) }: Pockets): Money => money(balance - granted);
+
+/** The part of the balance that the user paid in and gets back on leaving. Never negative. */
+export const ownMoney = (account: Pockets): Money => money(Math.max(0, ownBalance(account)));
+
+/** The user's debt, which free credit granted by the site does not reduce. Never negative. */
+export const debtOf = (account: Pockets): Money => money(Math.max(0, 0 - ownBalance(account)));
+
+/**
+ * Returns the part of the user's own money (as opposed to free credit) that is not tied up. Credit is tied up
+ * when it is reserved for jobs or set aside for boxes to spend offline. Those amounts count against free
+ * credit first, and only the rest against own money. The result can be negative.
+ */
+export const freeOwnBalance = (account: Account): Money =>
+  money(ownBalance(account) - Math.max(0, account.reserved + account.allowances - (account.granted ?? 0)));
+
+/**
+ * Credits `amount` as one ledger row. The amounts in `parts` are added to granted credit, and the rest to the
+ * user's own money.
+ */
+export const addMoney = (account: Account, amount: Money, parts: readonly Grant[]): Account =>
+  parts.length === 0 ? postAmount(account, amount) : addGrants(postAmount(account, amount), parts);
+
+/**
+ * Debits `amount` as one ledger row. The amounts in `parts` are taken from granted credit, and the rest from
+ * the user's own money.
+ */
+export const takeMoney = (account: Account, amount: Money, parts: readonly Grant[]): Account =>
+  removeGrants(postAmount(account, money(0 - amount), "own"), parts);
+
+/** Adds free credit granted by the site to an account. */
+export const grantMoney = (account: Account, grant: Grant): Account =>
+  addMoney(account, grant.amount, [grant]);
+
+/**
+ * Takes back expired free credit, except for what is needed to cover reserved prints and the credit set aside
+ * for boxes to spend offline.
+ */
+export function endGrants(account: Account, isExpired: (grant: Grant) => boolean): Account {
+  const expired = listRemainingGrants(account).filter(isExpired);
+  const retained = Math.min(sumOfGrants(expired), Math.max(0, account.reserved + account.allowances));
+  const parts = takeFromGrants(expired, money(sumOfGrants(expired) - retained));
+  return parts.length > 0 ? takeMoney(account, sumOfGrants(parts), parts) : account;
+}
+
+/** Sets `owed` to the account's shortfall, capped at `maxOwed`. */
+export function withOwedAmount(account: Account, maxOwed: number): Account {
+  const { owed: _before, ...rest } = account;
+  const owed = Math.min(maxOwed, -availableCredit(rest));
+  return owed > 0 ? { ...rest, owed: money(owed) } : rest;
+}

@@ -1,0 +1,36 @@
+// Where credit comes from when an operator gives it. The origin decides how it is booked.
+import { dateAt, firstDayOfNextSpan, firstDayOfPreviousSpan, firstDayOfSpan } from "../calendar.ts";
+import { type MoneyRow, movementOfRow } from "./ledger.ts";
+
+/**
+ * - `taken`: the person paid. It is their own money, and counts in the takings.
+ * - `offered`: the site gives it. It is a grant, which ends and is never paid out.
+ * - `carried-over`: a balance from another product. It is their own money, and not in the takings.
+ */
+export const creditOrigins = ["taken", "offered", "carried-over"] as const;
+export type CreditOrigin = (typeof creditOrigins)[number];
+
+/** The origins of new credit. Only a list can carry a balance over. */
+export const newCreditOrigins = ["taken", "offered"] as const satisfies readonly CreditOrigin[];
+export type NewCreditOrigin = (typeof newCreditOrigins)[number];
+
+/** The origins whose ledger rows have the kind `adjustment`, although they correct nothing. */
+export const unpaidOrigins = ["offered", "carried-over"] as const satisfies readonly CreditOrigin[];
+export type UnpaidOrigin = (typeof unpaidOrigins)[number];
+
+/** Says whether a row moves offered credit or a balance that was carried over, in either direction. */
+export function unpaidOriginOf(row: Pick<MoneyRow, "kind" | "legs">): UnpaidOrigin | undefined {
+  const movement = movementOfRow(row);
+  return movement === "grant" ? "offered" : movement === "carry-over" ? "carried-over" : undefined;
+}
+
+/**
+ * Returns the last day of offered credit for which nobody chose one: the end of the school year. Credit that
+ * is offered in July or August is meant for the coming year.
+ */
+export function defaultLastDay(now: number, zone: string): string {
+  const today = dateAt(now, zone);
+  const nextYear = firstDayOfNextSpan("year", firstDayOfSpan("year", today));
+  const isSummer = today >= `${nextYear.slice(0, 4)}-07-01`;
+  return firstDayOfPreviousSpan("day", isSummer ? firstDayOfNextSpan("year", nextYear) : nextYear);
+}

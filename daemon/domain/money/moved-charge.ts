@@ -1,0 +1,84 @@
+// What a charge that is moved to another payer keeps of the one that it replaces.
+import type { Impression } from "../jobs/document.ts";
+import type { ReservationId } from "../ids.ts";
+import type { Service } from "./ledger.ts";
+import { divideRounded, type Money, money } from "./money.ts";
+import { listSides, type SideSequence } from "../limits/offered-pages.ts";
+import type { PriceLine } from "../jobs/price.ts";
+import type { Purse } from "../limits/purse.ts";
+import type { ChargeRows, Refundable } from "./refund-amount.ts";
+
+/** Returns the id that a charge gets when it is moved to another payer: `.moved1` is added, then `.moved2`. */
+export function movedChargeId(charge: ReservationId): ReservationId {
+  const [, first = charge, moves = "0"] = /^(.+)\.moved(\d+)$/.exec(charge) ?? [];
+  return `${first.replace(/^(copy|job)\./, "")}.moved${Number(moves) + 1}` as ReservationId;
+}
+
+export const payerOfCharge = ({ charge, ending }: ChargeRows): Purse => (charge ?? ending)?.purse ?? "credit";
+
+/**
+ * Returns the amount that changes its payer: what was paid, and what was offered at list price. It is 0 for a job
+ * that was free or only recorded.
+ */
+export function listPriceOfCharge({ charge, ending }: ChargeRows, { paid }: Refundable): Money {
+  if (!charge && ending?.purse === "establishment") return ending.price ?? paid;
+  return money(paid + ((charge?.counted ?? ending?.counted)?.offered?.amount ?? 0));
+}
+
+/** Returns a charge's price lines without the one for offered pages. Empty if the charge has none. */
+export const listedLinesOf = ({ charge }: ChargeRows): readonly PriceLine[] =>
+  (charge?.lines ?? []).filter(({ offered }) => offered === undefined);
+
+export interface ChargedSides extends Pick<Refundable, "pages" | "colorPages"> {
+  readonly sheets: number;
+  readonly service: Service;
+  readonly total: Money;
+  readonly lines: readonly PriceLine[];
+}
+
+type WeightedSides = Pick<PriceLine, "color" | "size" | "impressions"> & { readonly amount: number };
+
+/**
+ * Lists the sides of a charge, the dearest first, since the ledger does not hold their order. Each side is worth
+ * its share of the total, weighted by its price line if there is one.
+ */
+export function toChargedSequence(charged: ChargedSides): SideSequence {
+  const { pages, colorPages, sheets, service, total, lines } = charged;
+  const priced = lines.filter(({ impressions }) => impressions > 0);
+  const even = [true, false].map((color) => {
+    const impressions = color ? colorPages : pages - colorPages;
+    return { color, size: "a4" as const, impressions, amount: impressions };
+  });
+  const kinds: readonly WeightedSides[] = (priced.some(({ amount }) => amount > 0) ? priced : even).toSorted(
+    (a, b) => b.amount * a.impressions - a.amount * b.impressions,
+  );
+  const sides = listSides(kinds.map(({ color, size, impressions }) => ({ color, size, count: impressions })));
+  const weightOf = (side: Impression): number => {
+    const alike = kinds.filter(({ color, size }) => color === side.color && size === side.size);
+    return (
+      sumOf(alike, ({ amount }) => amount) /
+      Math.max(
+        1,
+        sumOf(alike, ({ impressions }) => impressions),
+      )
+    );
+  };
+  const whole = BigInt(
+    Math.max(
+      1,
+      sumOf(kinds, ({ amount }) => amount),
+    ),
+  );
+  return {
+    sides,
+    count: sides.length,
+    sidesPerSheet: service === "scan" || service === "fax" ? 0 : sheets > 0 && sheets < pages ? 2 : 1,
+    priceOf: (part) => {
+      const weight = Math.round(sumOf(part.sides, (side) => side.count * weightOf(side)));
+      return divideRounded(BigInt(total) * BigInt(weight), whole);
+    },
+  };
+}
+
+const sumOf = <T>(items: readonly T[], valueOfItem: (item: T) => number): number =>
+  items.reduce((sum, item) => sum + valueOfItem(item), 0);

@@ -1,0 +1,196 @@
+// Gives a user their recurring free credit (regular grant) once per period. If the user's grant plan changes,
+// the new plan takes effect at once, minus what was already granted.
+import { type Account, endGrants, grantMoney, takeMoney } from "./account.ts";
+import { dateAt, firstDayOfNextSpan, firstDayOfSpan } from "../calendar.ts";
+import { defined } from "../defined.ts";
+import { type Grant, haveSameExpiry, isGrantExpired, listRemainingGrants } from "./grant.ts";
+import type { GrantTerms } from "./grant-plan.ts";
+import { addGrantedDays, type DayRange, type GrantedDays, sumGrantedForDays } from "./granted-days.ts";
+import { type Money, money } from "./money.ts";
+
+/**
+ * The record of a user's recurring free credit. It is stored with their account once they first receive any.
+ */
+export interface RegularGrants {
+  /**
+   * The terms of the plan for recurring free credit at the time the account's `nextGrant` (the next due day)
+   * was last set.
+   */
+  readonly terms: GrantTerms;
+  /** The free credit granted under `terms` for the period that ends at the account's `nextGrant`, if any. */
+  readonly current?: DayRange & { readonly amount: Money };
+  readonly earlier: readonly GrantedDays[];
+}
+
+export type GrantedAccount = Account & { readonly regular?: RegularGrants };
+
+/**
+ * One change to an account's recurring free credit: some was added or expired, or only its bookkeeping was
+ * updated.
+ */
+export interface GrantStep {
+  readonly before: GrantedAccount;
+  readonly after: GrantedAccount;
+  /** The grant that this step added, if any. */
+  readonly grant?: Grant;
+}
+
+export interface Entitlement {
+  /** The user's plan for recurring free credit, if they have one. */
+  readonly plan?: GrantTerms;
+  /** True if the user's account is closed, in which case they lose all their free credit. */
+  readonly closed: boolean;
+  /**
+   * True once all boxes run a version that records the history of a user's regular grants in the account's
+   * `regular` field. Until then, a change to the user's grant plan applies only from the next period.
+   */
+  readonly keepsRecord: boolean;
+}
+
+/**
+ * Lists the changes to a user's free (granted) credit that are now due. Returns none if `account` is only the
+ * partial view that a box works with while it is cut off from the cluster.
+ */
+export function listDueGrantSteps(
+  account: GrantedAccount,
+  { plan, closed, keepsRecord }: Entitlement,
+  now: number,
+): readonly GrantStep[] {
+  if (account.lent || (plan === undefined && account.granted === undefined)) return [];
+  const ended = endGrants(account, (grant) => closed || isGrantExpired(grant, now));
+  const steps: GrantStep[] = ended === account ? [] : [{ before: account, after: ended }];
+  if (!plan) return steps;
+  const today = dateAt(now, plan.zone);
+  if (keepsRecord) return [...steps, ...followPlan(ended, termsOf(plan), today)];
+  if (today < (account.nextGrant ?? today)) return steps;
+  const period = periodOf(plan, today);
+  const grant = grantOf(plan, plan.amount, today);
+  return [...steps, { before: ended, after: { ...grantMoney(ended, grant), nextGrant: period.next }, grant }];
+}
+
+function followPlan(account: GrantedAccount, terms: GrantTerms, today: string): readonly GrantStep[] {
+  const record = account.regular ?? assumeRecord(account, terms, today);
+  const isRunning = today < (account.nextGrant ?? today);
+  if (isRunning && areEqual(record.terms, terms))
+    return account.regular ? [] : [{ before: account, after: { ...account, regular: record } }];
+
+  const unspent = isRunning ? findUnspent(account, record) : undefined;
+  const earlier = closeCurrent(record, unspent, today);
+  const period = periodOf(terms, today);
+  const due = grantOf(terms, amountDue(terms, earlier, period), today);
+  // A grant that starts or changes in mid-period covers only the remaining days.
+  const from = account.nextGrant === period.from ? period.from : today;
+  const regular: RegularGrants = {
+    terms,
+    earlier,
+    ...(due.amount > 0 ? { current: { ...period, from, amount: due.amount } } : {}),
+  };
+
+  // If the old and new free credit expire together, record only their difference, in one ledger row.
+  const common = unspent && haveSameExpiry(unspent, due) ? Math.min(unspent.amount, due.amount) : 0;
+  const steps: GrantStep[] = [];
+  let after: GrantedAccount = { ...account, nextGrant: period.next, regular };
+  if (unspent && unspent.amount > common) {
+    const part = { ...unspent, amount: money(unspent.amount - common) };
+    after = takeMoney(after, part.amount, [part]);
+    steps.push({ before: account, after });
+  }
+  if (due.amount > common) {
+    const grant = { ...due, amount: money(due.amount - common) };
+    steps.push({ before: after, after: grantMoney(after, grant), grant });
+  }
+  return steps.length > 0 ? steps : [{ before: account, after }];
+}
+
+/**
+ * Adds the current period's grant to the history of days already granted. Call it after that grant has
+ * expired or its unspent part was taken back.
+ */
+function closeCurrent(
+  { terms: { span }, current, earlier }: RegularGrants,
+  unspent: Grant | undefined,
+  today: string,
+): readonly GrantedDays[] {
+  if (!current) return earlier;
+  const isWholePeriod = firstDayOfSpan(span, current.from) === current.from;
+  const keptAmount = unspent && money(current.amount - unspent.amount);
+  return addGrantedDays(
+    earlier,
+    { ...current, ...(isWholePeriod ? { span } : {}), ...defined({ kept: keptAmount }) },
+    today,
+  );
+}
+
+/**
+ * Returns the unspent part of this period's free credit. Money reserved for prints or set aside for a box's
+ * offline use counts as spent.
+ */
+function findUnspent(account: Account, { terms, current }: RegularGrants): Grant | undefined {
+  if (!current) return undefined;
+  const currentGrant = grantOf(terms, current.amount, current.from);
+  const left = listRemainingGrants(account).find((grant) => haveSameExpiry(grant, currentGrant))?.amount ?? 0;
+  const free = (account.granted ?? 0) - account.reserved - account.allowances;
+  const amount = Math.min(currentGrant.amount, left, free);
+  return amount > 0 ? { ...currentGrant, amount: money(amount) } : undefined;
+}
+
+/**
+ * Builds the grant history for an account from an older version, which has none. Assumes that the days before
+ * `nextGrant` were granted under the current plan.
+ */
+function assumeRecord({ nextGrant }: Account, terms: GrantTerms, today: string): RegularGrants {
+  if (nextGrant === undefined) return { terms, earlier: [] };
+  const { span, amount } = terms;
+  const period = periodOf(terms, today);
+  const from = firstDayOfSpan(span, firstDayOfSpan("year", today));
+  if (nextGrant !== period.next) return { terms, earlier: [{ from, next: nextGrant, span, amount }] };
+  return { terms, earlier: [{ from, next: period.from, span, amount }], current: { ...period, amount } };
+}
+
+/** How many periods ahead to search for the next grant: a year of daily periods. */
+const maxPeriodsAhead = 366;
+
+/**
+ * Returns the amount and day of a user's next regular grant of free credit. Periods that an earlier grant
+ * plan has already covered are skipped. The account must already be up to date with the grants due so far.
+ */
+export function findNextGrant(
+  { nextGrant, regular }: GrantedAccount,
+  plan: GrantTerms,
+  now: number,
+): { readonly amount: Money; readonly day: string } {
+  const today = dateAt(now, plan.zone);
+  let day = nextGrant !== undefined && nextGrant > today ? nextGrant : today;
+  for (let n = 0; n < maxPeriodsAhead; n++) {
+    const period = periodOf(plan, day);
+    const amount = amountDue(plan, regular?.earlier ?? [], period);
+    if (amount > 0) return { amount, day };
+    day = period.next;
+  }
+  return { amount: plan.amount, day };
+}
+
+const amountDue = ({ amount }: GrantTerms, earlier: readonly GrantedDays[], period: DayRange): Money =>
+  money(Math.max(0, amount - sumGrantedForDays(earlier, period)));
+
+function periodOf({ span }: GrantTerms, day: string): DayRange {
+  const from = firstDayOfSpan(span, day);
+  return { from, next: firstDayOfNextSpan(span, from) };
+}
+
+/** Builds the grant that a plan gives on `day`, with its expiry. */
+const grantOf = (terms: GrantTerms, amount: Money, day: string): Grant => ({
+  amount,
+  next: periodOf(terms.adds ? { ...terms, span: "year" } : terms, day).next,
+  zone: terms.zone,
+});
+
+const termsOf = ({ amount, span, zone, adds }: GrantTerms): GrantTerms => ({
+  amount,
+  span,
+  zone,
+  ...defined({ adds }),
+});
+
+const areEqual = (a: GrantTerms, b: GrantTerms): boolean =>
+  a.amount === b.amount && a.span === b.span && a.zone === b.zone && a.adds === b.adds;

@@ -1,0 +1,49 @@
+// Organisational units (sites, groups, departments, activities). Users belong to them, and prices, quotas,
+// rights and roles apply to them.
+import type { BoxId, SourceName, UserId } from "../ids.ts";
+
+export const unitKinds = ["site", "group", "department", "activity"] as const;
+export type UnitKind = (typeof unitKinds)[number];
+
+export interface Unit {
+  readonly kind: UnitKind;
+  /** The key by which users and prices refer to the unit. It never changes; renaming sets `title`. */
+  readonly name: string;
+  /** Display name. Defaults to `name`. */
+  readonly title?: string;
+  readonly comment?: string;
+  /** The head of a department, or the user responsible for an activity, group or site. */
+  readonly manager?: UserId;
+  /** The directory or list from which the unit was imported. */
+  readonly source?: SourceName;
+  /** A site's IANA time zone. Defaults to the box's. */
+  readonly zone?: string;
+  /** Boxes at a site. */
+  readonly boxes?: readonly BoxId[];
+  /** The groups that a group is in. Its members are members of these as well. */
+  readonly parents?: readonly string[];
+  /** The department whose people are all members of a group, such as a class that came in as a department. */
+  readonly department?: string;
+  /** Set if no new members may be added. The unit's history is kept. */
+  readonly closed?: true;
+  readonly version?: number;
+}
+
+/** Wildcard in a user's list of activities (projects that they may print for), which allows all of them. */
+export const everyActivity = "*";
+
+/** An activity (a project or cost centre) that a user can choose to charge a job to. */
+export type ActivityChoice = Pick<Unit, "name" | "title">;
+
+/** Whether a user must choose an activity. With only one, it is used automatically. */
+export const hasActivityChoice = ({
+  activities = [],
+}: {
+  readonly activities?: readonly string[];
+}): boolean => activities.length > 1 || activities.includes(everyActivity);
+
+/** An organisational unit, such as a department or a group, with its number of members. */
+export interface UnitView {
+  readonly unit: Unit;
+  readonly members: number;
+}

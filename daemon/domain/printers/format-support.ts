@@ -1,0 +1,67 @@
+// A printer's capabilities for one document format. They can differ by format: many printers advertise 99
+// copies but make them only for photos, and print a raster once.
+import type { EvidenceProfile } from "../jobs/page-count-evidence.ts";
+
+/** The capabilities that differ between formats. */
+export interface FormatSupport {
+  readonly copies?: number;
+  readonly duplex?: boolean;
+  readonly numberUp?: readonly number[];
+  readonly pageRanges?: boolean;
+}
+
+/** The part of a printer's capabilities that this file reads. */
+export interface FormatCapabilities {
+  readonly copies: number;
+  /**
+   * Capabilities that differ for a particular format, by lower-case format name. Read them with
+   * {@link capabilitiesForFormat}.
+   */
+  readonly byFormat?: Readonly<Record<string, FormatSupport>>;
+  /**
+   * Set if the box must make all copies itself, whatever the printer advertises. Never stored:
+   * {@link trustedCapabilities} derives it from the printer's calibration test.
+   */
+  readonly singleCopies?: true;
+}
+
+/** Printers print these formats page by page as they arrive, and so cannot make a second copy. */
+const streamedFormats: readonly string[] = ["image/pwg-raster", "image/urf", "application/pclm"];
+
+/** Says whether printers print this format as it arrives. */
+export const isStreamed = (format: string): boolean => streamedFormats.includes(format.toLowerCase());
+
+/**
+ * Returns a printer's capabilities for one format. For streamed formats (rasters and PCLm), the printer is
+ * assumed to make only one copy, unless its capabilities for that format say otherwise.
+ */
+export function capabilitiesForFormat<T extends FormatCapabilities>(printer: T, format: string): T {
+  const support = printer.byFormat?.[format.toLowerCase()];
+  if (isStreamed(format)) return { ...printer, copies: 1, ...support };
+  return support ? { ...printer, ...support } : printer;
+}
+
+/** Returns the number of copies that one job may ask of a printer. */
+export const maxCopiesOf = (printer: FormatCapabilities, format: string): number =>
+  printer.singleCopies ? 1 : capabilitiesForFormat(printer, format).copies;
+
+/**
+ * Whether the printer's calibration test failed to show that it can make copies. The test prints two copies.
+ * It fails to show this if the printer counted only one of them, and no sheet count confirmed that both came
+ * out.
+ */
+export const hasUnprovenCopies = (profile: EvidenceProfile | undefined): boolean =>
+  profile?.perCopy === true && !profile.copiesProven;
+
+/**
+ * Returns a printer's capabilities, limited to single copies if its calibration did not prove that it makes
+ * copies.
+ */
+export function trustedCapabilities<T extends FormatCapabilities>(
+  printer: { readonly capabilities?: T; readonly evidence?: EvidenceProfile } | undefined,
+): T | undefined {
+  const { capabilities, evidence } = printer ?? {};
+  return capabilities && (evidence?.singleCopies || hasUnprovenCopies(evidence))
+    ? { ...capabilities, singleCopies: true }
+    : capabilities;
+}

@@ -1,0 +1,81 @@
+// Notifications to users: the events, how insistently each is shown, and the messages stored until they are
+// seen.
+import type { JobId } from "../ids.ts";
+import type { Money } from "../money/money.ts";
+
+export const noticeEvents = ["printed", "refunded", "expired", "credit-low", "refused"] as const;
+export type NoticeEvent = (typeof noticeEvents)[number];
+
+/**
+ * How insistently a notification is shown. With `none` it is not sent. With `info` it is shown until the user
+ * closes it or it expires. With `confirm` it is shown until the user confirms it.
+ */
+export type NoticeLevel = "none" | "info" | "confirm";
+
+export type NoticeChoices = Readonly<Partial<Record<NoticeEvent, NoticeLevel>>>;
+
+/** Default notification preferences, and the threshold below which credit counts as low. */
+export interface NoticeDefaults {
+  readonly events: NoticeChoices;
+  readonly lowCredit: Money;
+}
+
+export interface Message {
+  /** The message's id. Derived from the event, so that a retried command notifies the user only once. */
+  readonly id: string;
+  /** ms since 1970. */
+  readonly at: number;
+  readonly event: NoticeEvent;
+  readonly notice: "info" | "confirm";
+  readonly title?: string;
+  /** The held job that the message is about. The message is removed with the job. */
+  readonly job?: JobId;
+  /** Set if this message reported a lack of credit and the user has received credit since. */
+  readonly credited?: true;
+  /** The printer's display name. */
+  readonly printer?: string;
+  readonly impressions?: number;
+  readonly amount?: Money;
+  readonly refunded?: Money;
+  /** The reason for the problem that this message reports, as a refusal code. */
+  readonly problem?: string;
+  /** Values for the placeholders in the message's text. */
+  readonly facts?: Readonly<Record<string, string | number>>;
+}
+
+/** Whether a message warns the head of a budget. Such a message has the event `credit-low`. */
+export const isAboutBudget = ({ facts }: Pick<Message, "facts">): boolean => facts?.["budget"] !== undefined;
+
+/** Returns which step of a print's approval a message reports, if any. Such a message has the event `refused`. */
+export const approvalStepOf = ({
+  facts,
+}: Pick<Message, "facts">): "asked" | "approved" | "declined" | undefined =>
+  (["asked", "approved", "declined"] as const).find((step) => step === facts?.["approval"]);
+
+/** Maximum messages kept per user; enough to catch up after a month away. */
+const maxMessages = 20;
+/** Maximum `info` messages kept per user. Few, because they are read at once or never. */
+const maxInfoMessages = 5;
+const infoLifetimeMs = 60 * 60_000;
+/** Titles are cut to this length, which identifies a job and keeps the record small. */
+const maxTitleLength = 80;
+
+/**
+ * Whether a message is still shown. `info` messages expire after an hour, except a deletion warning, which
+ * lasts as long as its job.
+ */
+export const isMessageCurrent = ({ notice, at, event, job }: Message, now: number): boolean =>
+  notice === "confirm" || (event === "expired" && job !== undefined) || Math.abs(now - at) < infoLifetimeMs;
+
+/** Adds a message to a user's list, dropping expired messages and the oldest ones beyond the limits. */
+export function withMessage(before: readonly Message[], message: Message, now: number): readonly Message[] {
+  const title = message.title === undefined ? {} : { title: message.title.slice(0, maxTitleLength) };
+  const all = [
+    ...before.filter((existing) => existing.id !== message.id && isMessageCurrent(existing, now)),
+    { ...message, ...title },
+  ];
+  const infos = all.filter(({ notice }) => notice === "info").slice(-maxInfoMessages);
+  return all
+    .filter((existing) => existing.notice === "confirm" || infos.includes(existing))
+    .slice(-maxMessages);
+}

@@ -1,0 +1,89 @@
+// Findings about the data of the box: its store, its keys, its disk, backups and restores.
+import type { Core } from "../../../core.ts";
+import { isBackupOverdue } from "../../../domain/boxes/nightly-backup.ts";
+import { backupFailureFacts } from "../../../words/backup-failure.ts";
+import { formatDate } from "../../../words/format.ts";
+import type { Language } from "../../../words/say.ts";
+import type { DiagnosisContext } from "../service.ts";
+import type { BoxStatus } from "../status.ts";
+import type { FindingFacts } from "./finding.ts";
+
+/**
+ * How full the replicated store must be, in percent, before the box warns. The store is normally far emptier,
+ * so the first warning leaves an administrator weeks to act.
+ */
+const storeLargePercent = 40;
+const storeFullPercent = 80;
+
+export function* checkBackups({ accounting, clock }: Core, language: Language): Iterable<FindingFacts> {
+  const backup = accounting.query({ name: "nightly-backup" });
+  if (!backup) return;
+  const { failure, paused, since, files } = backup;
+  const last = formatDate(language, files[0]?.at ?? since);
+  if (paused) yield { level: "needs", code: "backup-paused" };
+  else if (failure)
+    yield { level: "needs", code: "backup-failed", facts: backupFailureFacts(language, failure.problem) };
+  else if (isBackupOverdue(backup, clock.now()))
+    yield { level: "needs", code: "backup-overdue", facts: { at: last } };
+}
+
+/**
+ * Reports on disk encryption. Unless the key is in the TPM chip or on a USB stick, any computer can read the
+ * appliance's disk.
+ */
+export async function checkDiskEncryption({ diskKey }: DiagnosisContext): Promise<readonly FindingFacts[]> {
+  const [place, recoveryKey] = await Promise.all([diskKey.place(), diskKey.recoveryKey()]);
+  if (place === "disk") return [{ level: "advice", code: "disk-readable" }];
+  return recoveryKey === undefined ? [] : [{ level: "advice", code: "recovery-key" }];
+}
+
+export function* checkRestore({ restores: { failure } }: DiagnosisContext): Iterable<FindingFacts> {
+  if (failure !== undefined) yield { level: "needs", code: "restore-failed", facts: { problem: failure } };
+}
+
+export function* checkHaltedBoxes(
+  { accounting, box, cluster, cutOff }: DiagnosisContext,
+  status: BoxStatus,
+): Iterable<FindingFacts> {
+  const halt = cutOff.halt();
+  const own =
+    halt === undefined
+      ? []
+      : [{ name: accounting.query({ name: "box", id: box })?.name ?? status.name, halt }];
+  for (const { name, halt } of [...own, ...cluster.halted()])
+    yield { level: "needs", code: `box-${halt}`, subject: name, facts: { name } };
+}
+
+export function* checkDamagedFiles({ damagedKeys, unreadable }: BoxStatus): Iterable<FindingFacts> {
+  if (damagedKeys.length > 0)
+    yield { level: "needs", code: "keys-damaged", facts: { files: damagedKeys.join(", ") } };
+  if (unreadable > 0) yield { level: "needs", code: "documents-unreadable", facts: { n: unreadable } };
+}
+
+/** Reports inconsistencies in the box's state or ledger. */
+export function* checkConsistency({ store, books }: BoxStatus): Iterable<FindingFacts> {
+  const [breach] = store.breaches;
+  if (breach !== undefined)
+    yield { level: "needs", code: "state-contradicts", facts: { n: store.breaches.length, breach } };
+  if (books.verified?.ok === false)
+    yield { level: "needs", code: "books-unsound", facts: { sentence: books.verified.sentence } };
+}
+
+/**
+ * Reports the voting box whose store is fullest. Every voting box holds the whole ledger, so one full store
+ * blocks writes for the whole cluster.
+ */
+export function* checkStoreSize({ cluster }: DiagnosisContext): Iterable<FindingFacts> {
+  const percentOf = ({ file, limit }: { readonly file: number; readonly limit: number }): number =>
+    Math.round((file * 100) / limit);
+  const fullest = cluster.storage().toSorted((a, b) => percentOf(b) - percentOf(a))[0];
+  const percent = fullest ? percentOf(fullest) : 0;
+  if (!fullest || percent < storeLargePercent) return;
+  const isUrgent = percent >= storeFullPercent;
+  yield {
+    level: isUrgent ? "needs" : "advice",
+    code: isUrgent ? "store-full" : "store-large",
+    subject: fullest.name,
+    facts: { name: fullest.name, percent },
+  };
+}

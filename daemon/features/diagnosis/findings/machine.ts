@@ -1,0 +1,126 @@
+// Findings about the machine and its services: programs, settings, clock and certificate.
+import type { Core } from "../../../core.ts";
+import { printAddress } from "../../../runtime/addresses.ts";
+import { formatDate } from "../../../words/format.ts";
+import type { Language } from "../../../words/say.ts";
+import { coversHost, describeAcmeProblem } from "../../network/index.ts";
+import type { DiagnosisContext } from "../service.ts";
+import type { BoxStatus } from "../status.ts";
+import { buildInstallCommand, type FindingFacts, maxNamesShown } from "./finding.ts";
+
+/** Spool usage at which to warn, early enough for an administrator to act before documents are refused. */
+const spoolFullPercent = 90;
+
+/**
+ * The ledger writer handles 1,000 rows every 20 ms, so a backlog of this size means that it cannot keep up,
+ * not just a busy morning.
+ */
+const maxRowsBehind = 2_000;
+
+/** How long before a certificate expires to warn. An issuer can take a week or two to renew it. */
+const certificateWarningMs = 30 * 24 * 60 * 60_000;
+
+export function* checkReverseProxies({ proxyWatch, config }: Core): Iterable<FindingFacts> {
+  const { reverseProxies } = config.network;
+  const names = proxyWatch.listUnnamed(reverseProxies).slice(0, maxNamesShown).join(", ");
+  // This is only advice, because any client can send such a header.
+  if (names !== "") yield { level: "advice", code: "proxy-unnamed", facts: { names } };
+  for (const name of proxyWatch.listSilent(reverseProxies).slice(0, maxNamesShown))
+    yield { level: "needs", code: "proxy-silent", subject: name, facts: { name } };
+}
+
+export function* checkSettings({ settings: { undone, waits } }: Core): Iterable<FindingFacts> {
+  if (undone !== undefined) yield { level: "needs", code: "settings-undone", facts: { problem: undone } };
+  if (waits) yield { level: "advice", code: "settings-wait" };
+}
+
+/**
+ * Reports that the box does not trust its clock. An untrusted clock blocks nothing until an accounting period
+ * has to be closed. It is reported early because a clock that was changed should be checked before then.
+ */
+export function* checkClock({ clock: trust }: BoxStatus): Iterable<FindingFacts> {
+  if (!trust.trusted) yield { level: trust.why === "unset" ? "advice" : "needs", code: `time-${trust.why}` };
+}
+
+export function* checkMachine(status: BoxStatus): Iterable<FindingFacts> {
+  const { spool, books } = status;
+  const percent = spool.most === 0 ? 0 : Math.round((spool.bytes * 100) / spool.most);
+  if (percent >= spoolFullPercent) yield { level: "needs", code: "spool-full", facts: { percent } };
+  if (books.problem !== undefined)
+    yield { level: "needs", code: "books-stopped", facts: { problem: books.problem, rows: books.behind } };
+  else if (books.behind >= maxRowsBehind)
+    yield { level: "needs", code: "books-behind", facts: { rows: books.behind } };
+  if (status.engines.length === 0)
+    yield { level: "needs", code: "no-engine", command: buildInstallCommand("poppler-utils") };
+  else if (!status.engines.includes("poppler"))
+    yield { level: "advice", code: "no-poppler", command: buildInstallCommand("poppler-utils") };
+  if (status.sandbox === "none")
+    yield { level: "advice", code: "sandbox-none", command: buildInstallCommand("util-linux") };
+  if (status.sandbox === "limits")
+    yield { level: "advice", code: "sandbox-limits", command: "sysctl kernel.unprivileged_userns_clone=1" };
+  if (status.sandbox === "network")
+    yield { level: "advice", code: "sandbox-network", command: buildInstallCommand("bubblewrap") };
+  if (status.ipps === undefined || status.https === undefined) yield { level: "advice", code: "no-tls" };
+}
+
+/** How long a new certificate of the box's authority is reported. The box cannot see which devices have it. */
+const reissueAdviceMs = 30 * 24 * 60 * 60_000;
+
+/** Reports what the name constraints of the box's authority ask of an administrator. */
+export function* checkConstraints(
+  { certificates, clock }: DiagnosisContext,
+  { https, ipps }: BoxStatus,
+  language: Language,
+): Iterable<FindingFacts> {
+  const hosts = [https, ipps && printAddress(ipps)].flatMap((address) =>
+    address ? [new URL(address).hostname.toLowerCase().replace(/^\[|\]$/g, "")] : [],
+  );
+  for (const host of new Set(hosts))
+    if (!certificates.isCertifiable(host))
+      yield { level: "advice", code: "certificate-outside", subject: host, facts: { host } };
+  const { constraints } = certificates.state();
+  if (
+    constraints?.reissuedAt === undefined ||
+    Math.abs(clock.now() - constraints.reissuedAt) > reissueAdviceMs
+  )
+    return;
+  const at = formatDate(language, constraints.reissuedAt);
+  const names = constraints.addedNames.filter((name) => !certificates.hasExternalCertificate(name));
+  if (names.length > 0)
+    yield { level: "advice", code: "certificate-added", facts: { at, names: names.join(", ") } };
+  if (constraints.wasUnconstrained) yield { level: "advice", code: "certificate-unconstrained" };
+}
+
+/**
+ * Reports problems with the box's TLS certificate. Only an uploaded certificate gets a warning before it
+ * expires. A certificate that the box issued itself is renewed automatically, and an ACME certificate is
+ * reported when ordering it fails.
+ */
+export function* checkCertificate(
+  { certificates, clock }: DiagnosisContext,
+  language: Language,
+): Iterable<FindingFacts> {
+  const { source, inForce, acme, names, lost } = certificates.state();
+  if (lost) yield { level: "needs", code: "certificate-lost" };
+  if (acme?.problem)
+    yield {
+      level: "needs",
+      code: "certificate-order",
+      facts: { sentence: describeAcmeProblem(language, acme.problem) },
+    };
+  if (!inForce || source === "own") return;
+  const facts = {
+    name: inForce.names[0] ?? inForce.subject,
+    issuer: inForce.issuer,
+    at: formatDate(language, inForce.until),
+  };
+  const left = inForce.until - clock.now();
+  if (left <= 0) yield { level: "needs", code: "certificate-ended", facts };
+  else if (left < certificateWarningMs && source === "uploaded")
+    yield { level: "needs", code: "certificate-ends", facts };
+  if (source === "uploaded" && inForce.end === "open")
+    yield { level: "advice", code: "certificate-open", facts };
+  const missing = names.filter((name) => !coversHost(inForce.names, name));
+  if (missing.length > 0)
+    yield { level: "advice", code: "certificate-names", facts: { names: missing.join(", ") } };
+}

@@ -1,0 +1,47 @@
+// Findings about money: unclaimed coins, online payments and debts.
+import type { Core } from "../../../core.ts";
+import { formatMoney } from "../../../words/format.ts";
+import type { Language } from "../../../words/say.ts";
+import type { DiagnosisContext } from "../service.ts";
+import type { FindingFacts } from "./finding.ts";
+
+/**
+ * Reports money that was put into a coin acceptor but cannot be attributed to a user. The problem stays
+ * listed until a cashier counts the money.
+ */
+export function* checkCoins({ accounting }: Core): Iterable<FindingFacts> {
+  for (const { till, state } of accounting.query({ name: "tills" }))
+    if (state?.unclaimed?.length)
+      yield {
+        level: "advice",
+        code: "coins-unclaimed",
+        subject: till.name,
+        facts: { name: till.title ?? till.name },
+      };
+}
+
+/**
+ * Reports payments that could not be booked, and providers' notifications that are still queued at this box.
+ */
+export function* checkPayments({ accounting, payments: online }: DiagnosisContext): Iterable<FindingFacts> {
+  const n = accounting.query({ name: "payment-findings" }).length;
+  if (n > 0)
+    yield { level: "needs", code: "payments-unbooked", facts: { n }, command: "quoin payment findings" };
+  const { overdue, isFull } = online.backlog();
+  if (isFull) yield { level: "needs", code: "payments-inbox-full" };
+  else if (overdue > 0) yield { level: "advice", code: "payments-waiting", facts: { n: overdue } };
+}
+
+export function checkDebts({ accounting, currency }: Core, language: Language): readonly FindingFacts[] {
+  const { count: n, total } = accounting.query({ name: "debtors", all: false, limit: 0 });
+  return n > 0
+    ? [
+        {
+          level: "advice",
+          code: "debts",
+          facts: { n, amount: formatMoney(language, total, currency) },
+          command: "quoin debt list",
+        },
+      ]
+    : [];
+}

@@ -1,0 +1,137 @@
+// Finds problems about people that an administrator should see: sign-in codes that are too short, user
+// directories, cards claimed by two users, and approvals that wait.
+import type { Core } from "../../../core.ts";
+import { keyStateOf } from "../../../domain/access/api-key.ts";
+import { isAwaitingApproval } from "../../../domain/access/approval.ts";
+import { dateAt } from "../../../domain/calendar.ts";
+import { newCodeDigits, requiredCodeDigits } from "../../../domain/access/sign-in-code-length.ts";
+import { parseTimestamp } from "../../../runtime/clock.ts";
+import { formatDay } from "../../../words/format.ts";
+import { isMetadataExpired } from "../../../domain/access/identity-provider.ts";
+import { findNameByLogin } from "../../../http/person-names.ts";
+import { describeMetadataProblem } from "../../../words/metadata-problem.ts";
+import type { Language } from "../../../words/say.ts";
+import { describeSourceProblem, listEndingSecrets } from "../../directories/index.ts";
+import type { DiagnosisContext } from "../service.ts";
+import { type FindingFacts, maxNamesShown } from "./finding.ts";
+import { accountControlFrom } from "../../../state/feature-levels.ts";
+
+/** Reports large transactions that wait for a second administrator's approval. */
+export function* checkApprovals({ accounting, clock }: Core): Iterable<FindingFacts> {
+  const n = accounting
+    .query({ name: "large-acts" })
+    .filter((act) => isAwaitingApproval(act, clock.now())).length;
+  if (n > 0) yield { level: "advice", code: "approvals-wait", facts: { n } };
+}
+
+/** Reports API keys that ended with their maker's rights, and those that go on although their maker left. */
+export function* checkApiKeys({ accounting, clock }: Core): Iterable<FindingFacts> {
+  for (const key of accounting.query({ name: "api-keys" })) {
+    const state = keyStateOf(key, clock.now());
+    if (state === "ended" || state === "orphaned")
+      yield { level: "advice", code: `key-${state}`, subject: key.name, facts: { name: key.name } };
+  }
+}
+
+/**
+ * Reports cards that one user tried to register but that belong to another user, often because the card
+ * changed hands.
+ */
+export function* checkClaimedCards({ accounting, cardClaims }: DiagnosisContext): Iterable<FindingFacts> {
+  for (const { user, index, ends } of cardClaims.recent()) {
+    const claimant = accounting.query({ name: "user", id: user });
+    const owner = accounting.query({ name: "user-by-card", indexes: [index] });
+    if (claimant === undefined || owner === undefined || claimant.id === owner.id) continue;
+    const facts = { ends, name: claimant.name || claimant.login, owner: owner.name || owner.login };
+    yield { level: "advice", code: "card-claimed", subject: owner.login, facts };
+  }
+}
+
+export function* checkShortCodes(core: Core): Iterable<FindingFacts> {
+  const people = core.accounting.query({ name: "short-codes" });
+  if (people.length === 0) return;
+  const shownNames = people.slice(0, maxNamesShown).map((user) => user.name || user.login);
+  const users = core.accounting.query({ name: "user-count" });
+  const logins = [...shownNames, ...(people.length > shownNames.length ? ["…"] : [])].join(", ");
+  const facts = {
+    n: people.length,
+    logins,
+    login: shownNames[0] ?? "",
+    users,
+    digits: requiredCodeDigits(users),
+    asked: newCodeDigits(users),
+  };
+  yield { level: "needs", code: "codes-short", subject: people[0]?.login ?? "", facts };
+}
+
+/** Reports user directories and lists whose sync waits for a decision, has failed or soon will. */
+export function* checkUserSources(
+  { accounting, clock, zone }: Core,
+  language: Language,
+): Iterable<FindingFacts> {
+  for (const { code, source, title, endsOn, isUrgent } of listEndingSecrets(
+    accounting,
+    dateAt(clock.now(), zone),
+  )) {
+    const facts = { name: title, day: formatDay(language, parseTimestamp(endsOn), "UTC") };
+    yield { level: isUrgent ? "needs" : "advice", code, subject: source, facts };
+  }
+  for (const { name: subject, title: name = subject, paused } of accounting.query({ name: "sources" })) {
+    const { awaits, problem, detail } = accounting.query({ name: "run", source: subject }) ?? {};
+    if (awaits !== undefined)
+      yield { level: "needs", code: "source-awaits", subject, facts: { name, n: awaits } };
+    else if (problem !== undefined && !paused)
+      yield {
+        level: "needs",
+        code: "source-problem",
+        subject,
+        facts: { name, problem: describeSourceProblem(language, problem, detail) },
+      };
+  }
+}
+
+/** Reports the powers and delegations that are on hold because somebody with fewer rights set a credential. */
+export function* checkCredentials({ accounting, clock }: Core): Iterable<FindingFacts> {
+  const nameOf = (login: string): string => findNameByLogin({ accounting }, login, clock.now()) ?? login;
+  const { holders, delegates } = accounting.query({ name: "untrusted-users" });
+  for (const { login, name } of holders.slice(0, maxNamesShown))
+    yield { level: "advice", code: "credentials-untrusted", subject: login, facts: { name: name || login } };
+  for (const { name, owner } of delegates.slice(0, maxNamesShown))
+    yield {
+      level: "advice",
+      code: "delegate-untrusted",
+      subject: name,
+      facts: { name: nameOf(name), owner: nameOf(owner) },
+    };
+}
+
+/**
+ * Reports the offered sign-in services of which no administrator has said whether they sign in operators or people
+ * of other domains, and those whose metadata cannot be read.
+ */
+export function* checkSignInServices(
+  { accounting, clock }: Core,
+  language: Language,
+): Iterable<FindingFacts> {
+  if (accounting.query({ name: "level" }) < accountControlFrom) return;
+  for (const provider of accounting.query({ name: "providers" })) {
+    const { name: subject, title: name = subject, offered, operators, domain, fence } = provider;
+    if (!offered) continue;
+    const facts = { name, subject };
+    if (operators === undefined) yield { level: "advice", code: "service-operators", subject, facts };
+    if (domain !== undefined && fence === undefined)
+      yield { level: "advice", code: "service-fence", subject, facts: { ...facts, domain } };
+    const failed = provider.metadataRead?.failed;
+    const isExpired = isMetadataExpired(provider, clock.now());
+    if (failed || isExpired)
+      yield {
+        level: isExpired ? "needs" : "advice",
+        code: isExpired ? "service-metadata-expired" : "service-metadata",
+        subject,
+        facts: {
+          ...facts,
+          problem: describeMetadataProblem(language, failed ?? { problem: "expired", told: "" }),
+        },
+      };
+  }
+}

@@ -1,0 +1,106 @@
+// How the box is doing: its status, findings, metrics and log, and the tests of its services.
+
+import type { OpenLedger } from "../../books/ledger-reader.ts";
+import type { Engine } from "../../boxes/engine.ts";
+import type { StartupCore } from "../../core.ts";
+import { findStateContradictions } from "../../upkeep/maintenance.ts";
+import type { Printing } from "../../printing/start.ts";
+import { watchLoop } from "../../runtime/loop-watch.ts";
+import { releaseStartupMemory, shrinkWhenQuiet } from "../../runtime/memory.ts";
+import type { BackupService } from "../backup/index.ts";
+import type { SignInService } from "../sign-in/index.ts";
+import type { StartedTerminals } from "../terminals/index.ts";
+import { watchIncidents } from "./incidents.ts";
+import type { DiagnosisService } from "./service.ts";
+import { openTestResults } from "./services/test-results.ts";
+import { createStatusReader, findDamagedKeys } from "./status.ts";
+import { startTrialSelfTest } from "../updates/index.ts";
+
+export { listFindings } from "./findings.ts";
+export { handlers } from "./handlers.ts";
+export { createProbes } from "./probes.ts";
+export type { DiagnosisService } from "./service.ts";
+
+interface DiagnosisNeeds
+  extends Pick<
+    DiagnosisService,
+    | "printers"
+    | "cardClaims"
+    | "payments"
+    | "copiers"
+    | "panels"
+    | "updates"
+    | "cluster"
+    | "logFiles"
+    | "diskKey"
+    | "network"
+    | "sources"
+    | "scans"
+  > {
+  readonly signIn: SignInService;
+  readonly backup: Pick<BackupService, "restores" | "nightlyBackups">;
+  readonly terminals: StartedTerminals["terminals"];
+  readonly printing: Printing;
+  readonly ledger: OpenLedger;
+  readonly engine: Engine;
+  /** Tells whether the API's listeners are open, which is the last step of the start. */
+  readonly isListening: () => boolean;
+}
+
+export function start(core: StartupCore, needs: DiagnosisNeeds): DiagnosisService {
+  const { data, shutdown } = core;
+  const { signIn, backup, printing, ledger, engine, isListening: _isListening, ...others } = needs;
+  const service: DiagnosisService = {
+    ...others,
+    ...signIn,
+    restores: backup.restores,
+    nightlyBackups: backup.nightlyBackups,
+    testResults: openTestResults(data),
+    raftProgress: async () => engine.raftProgress?.().catch(() => undefined),
+    status: watchStatus(core, needs),
+  };
+  shutdown.add("incidents", watchIncidents({ ...core, ...service }).stop);
+  return service;
+}
+
+/** Starts monitoring the event loop and memory, and returns the function that gathers the status. */
+function watchStatus(core: StartupCore, needs: DiagnosisNeeds): DiagnosisService["status"] {
+  const { box, version, startedAt, config, clock, log, shutdown } = core;
+  const {
+    printing,
+    ledger,
+    engine,
+    terminals,
+    updates,
+    signIn: { addresses },
+  } = needs;
+  const breaches = findStateContradictions(engine.replica, clock.now(), log);
+  // Started after the slow steps of startup, so that those are not reported as stalls.
+  const loop = watchLoop(clock, releaseStartupMemory);
+  shutdown.add("loop", loop.stop);
+  shutdown.add("memory", shrinkWhenQuiet(clock));
+  return createStatusReader({
+    ...ledger,
+    store: engine,
+    breaches,
+    loop,
+    spool: printing.spool,
+    spoolMost: config.spool.maxBytes,
+    damagedKeys: () => findDamagedKeys(core),
+    unreadable: printing.unreadable,
+    selfTest: startTrialSelfTest({ updates, selfTest: printing.selfTest, log: log.child("updates") }),
+    monitor: printing.monitor,
+    devices: () => terminals.conditions(),
+    about: {
+      box,
+      get name() {
+        return config.box.name;
+      },
+      version,
+      startedAt,
+    },
+    clock: () => core.time.trust(),
+    ready: () => needs.isListening(),
+    addresses,
+  });
+}

@@ -1,0 +1,61 @@
+// Searches the log files.
+import type { z } from "zod";
+import { foldForSearch, splitSearchWords } from "../../domain/search-text.ts";
+import { parseLogLine } from "../../runtime/log-line.ts";
+import { stripUrlCredentials } from "../../runtime/log.ts";
+import type { LogLine, logRoutes } from "./routes/log.ts";
+import type { DiagnosisContext } from "./service.ts";
+
+const levelOrder = ["debug", "info", "warn", "error"];
+
+type LogFilter = Pick<
+  z.output<(typeof logRoutes)["GET /api/v1/log"]["query"]>,
+  "level" | "part" | "text" | "since" | "before"
+>;
+
+/** Yields the log lines that match the filter, newest first. */
+export async function* findLogLines(
+  { logFiles }: Pick<DiagnosisContext, "logFiles">,
+  filter: LogFilter,
+): AsyncGenerator<LogLine> {
+  const { level, part, text = "", since = 0, before = Number.POSITIVE_INFINITY } = filter;
+  const words = splitSearchWords(text);
+  for await (const stored of logFiles.newestFirst()) {
+    // An error's message may quote a URL with its password, which a reader of the log need not know.
+    const raw = stripUrlCredentials(stored);
+    const line = parseLogLine(raw);
+    if (line === undefined || line.at >= before) continue;
+    if (line.at < since) return;
+    if (
+      levelOrder.indexOf(line.level) < levelOrder.indexOf(level) ||
+      (part !== undefined && line.part !== part)
+    )
+      continue;
+    const searchText = foldForSearch(raw);
+    if (words.every((word) => searchText.includes(word))) yield line;
+  }
+}
+
+interface LogPage {
+  readonly at: number;
+  readonly lines: LogLine[];
+  readonly more: boolean;
+  /** The time of the oldest line that the log files still hold. */
+  readonly from?: number;
+}
+
+/** Returns the newest lines that match, up to the limit. */
+export async function readLogPage(
+  context: DiagnosisContext,
+  query: LogFilter & { readonly limit: number },
+): Promise<LogPage> {
+  const at = context.clock.now();
+  const lines: LogLine[] = [];
+  const oldest = parseLogLine((await context.logFiles.oldest()) ?? "");
+  const from = oldest === undefined ? {} : { from: oldest.at };
+  for await (const line of findLogLines(context, query)) {
+    if (lines.length === query.limit) return { at, lines, more: true, ...from };
+    lines.push(line);
+  }
+  return { at, lines, more: false, ...from };
+}

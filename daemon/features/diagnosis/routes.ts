@@ -1,0 +1,9 @@
+// All routes of the diagnosis.
+import { aboutRoutes } from "./routes/about.ts";
+import { logRoutes } from "./routes/log.ts";
+import { serviceRoutes } from "./routes/services.ts";
+import { boxRoutes } from "./routes/status.ts";
+
+export { finding, type FindingView } from "./routes/status.ts";
+
+export const routes = { ...aboutRoutes, ...logRoutes, ...serviceRoutes, ...boxRoutes };

@@ -1,0 +1,44 @@
+// The dependencies that the findings and the handlers of the diagnosis need in addition to `Core`.
+
+import type { Cluster } from "../../boxes/cluster.ts";
+import type { RaftProgress } from "../../boxes/engine.ts";
+import type { Core } from "../../core.ts";
+import type { BoxLog } from "../../runtime/box-log.ts";
+import type { BackupService } from "../backup/index.ts";
+import type { CopiersService } from "../copiers/index.ts";
+import type { DirectoriesService } from "../directories/index.ts";
+import type { NetworkService } from "../network/index.ts";
+import type { PaymentsService } from "../payments/index.ts";
+import type { PeopleService } from "../people/index.ts";
+import type { PrintersService } from "../printers/index.ts";
+import type { ScansService } from "../scans/index.ts";
+import type { SessionService } from "../sign-in/index.ts";
+import type { TerminalsService } from "../terminals/index.ts";
+import type { UpdatesService } from "../updates/index.ts";
+import type { TestResults } from "./services/test-results.ts";
+import type { BoxStatus } from "./status.ts";
+
+export interface DiagnosisService
+  extends SessionService,
+    Pick<NetworkService, "certificates" | "network">,
+    Pick<PrintersService, "printers">,
+    Pick<PeopleService, "cardClaims">,
+    Pick<PaymentsService, "payments">,
+    Pick<CopiersService, "copiers" | "panels">,
+    Pick<TerminalsService, "terminals">,
+    UpdatesService,
+    Pick<DirectoriesService, "sources">,
+    ScansService,
+    Pick<BackupService, "restores" | "nightlyBackups"> {
+  readonly testResults: TestResults;
+  readonly status: () => BoxStatus | Promise<BoxStatus>;
+  /** The log files in the data directory. */
+  readonly logFiles: Pick<BoxLog, "newestFirst" | "oldest"> & {
+    readonly general: Pick<BoxLog, "newestFirst">;
+  };
+  /** Asks this box's etcd for its term and indexes. Undefined at a box that has none, or if it does not answer. */
+  readonly raftProgress: () => Promise<RaftProgress | undefined>;
+  readonly cluster: Cluster;
+}
+
+export type DiagnosisContext = Core & DiagnosisService;

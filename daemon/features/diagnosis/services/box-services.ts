@@ -1,0 +1,99 @@
+// The services that keep the box itself running: backups, its address and certificate, and updates.
+import { stripUrlCredentials } from "../../../runtime/log.ts";
+import { backupFailureFacts } from "../../../words/backup-failure.ts";
+import { formatBytes, formatDay } from "../../../words/format.ts";
+import { formatRecent } from "../../../words/recent.ts";
+import { say } from "../../../words/say.ts";
+import { describeTestResult } from "../../network/index.ts";
+import { readOfferedRelease } from "../../updates/index.ts";
+import { fail, pass, type ServiceEntry } from "./service-entry.ts";
+
+export const backup: ServiceEntry = {
+  findings: /^backup-/,
+  isOn: ({ accounting }) => accounting.query({ name: "nightly-backup" }) !== undefined,
+  listFacts({ accounting, clock, zone }, language) {
+    const { folder = "", at = "", files = [] } = accounting.query({ name: "nightly-backup" }) ?? {};
+    const [last] = files;
+    return [
+      ["service.fact.destination", folder],
+      [
+        "service.fact.latest",
+        last
+          ? `${formatRecent(language, last.at, clock.now(), zone)}, ${formatBytes(language, last.bytes)}`
+          : say(language, "service.not-yet"),
+      ],
+      ["service.fact.hour", at],
+    ];
+  },
+  planTest({ accounting, nightlyBackups }) {
+    const plan = accounting.query({ name: "nightly-backup" });
+    if (!plan?.files.length) return undefined;
+    return {
+      setup: [plan.folder, plan.user],
+      async run() {
+        const failure = await nightlyBackups.verifyLatest();
+        if (!failure) return pass((language) => say(language, "service.test.backup"));
+        return fail((language) =>
+          say(language, "service.test.backup.failed", backupFailureFacts(language, failure.problem)),
+        );
+      },
+    };
+  },
+};
+
+export const network: ServiceEntry = {
+  findings: /^(certificate-|no-tls$|proxy-|time-)/,
+  isOn: () => true,
+  listFacts({ certificates, addresses, config, zone }, language) {
+    const { inForce } = certificates.state();
+    const { http, https = http } = addresses();
+    return [
+      ["service.fact.address", URL.parse(https)?.host ?? https],
+      [
+        "service.fact.certificate",
+        inForce
+          ? say(language, "service.until", { day: formatDay(language, inForce.until, zone) })
+          : say(language, "service.none"),
+      ],
+      ["service.fact.proxy", stripUrlCredentials(config.network.proxy ?? say(language, "service.none"))],
+    ];
+  },
+  planTest({ certificates: { publicName }, network: site, accounting }) {
+    if (publicName === undefined) return undefined;
+    return {
+      setup: publicName,
+      async run() {
+        const hosts = accounting
+          .query({ name: "boxes" })
+          .flatMap(({ addresses = [], removed }) => (removed ? [] : addresses));
+        const result = await site.tryBoxName(publicName, hosts);
+        return { passed: result.ok, describe: (language) => describeTestResult(language, result) };
+      },
+    };
+  },
+};
+
+export const updates: ServiceEntry = {
+  isOn: ({ config }) => config.updates.directory !== undefined,
+  listFacts: ({ version, config }, language) => [
+    ["service.fact.version", version],
+    [
+      "service.fact.source",
+      URL.parse(config.updates.server ?? "")?.host ?? say(language, "service.updates.by-file"),
+    ],
+    ["service.fact.trial", `${config.updates.trialMinutes} min`],
+  ],
+  planTest({ config, http }) {
+    const { server } = config.updates;
+    if (server === undefined) return undefined;
+    return {
+      setup: server,
+      async run() {
+        const release = await readOfferedRelease(http, server).catch(() => undefined);
+        return release
+          ? pass((language) => say(language, "service.test.updates", { version: release.version }))
+          : fail((language) => say(language, "service.test.updates.failed"));
+      },
+    };
+  },
+};

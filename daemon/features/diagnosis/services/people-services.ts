@@ -1,0 +1,192 @@
+// Describes and tests the services for directories, sign-in, guests, vouchers and online payment.
+import type { IdentityProvider } from "../../../domain/access/identity-provider.ts";
+import { money } from "../../../domain/money/money.ts";
+import { isRefusal } from "../../../domain/refusal.ts";
+import type { Source } from "../../../domain/people/user-source.ts";
+import { finishInTurns } from "../../../runtime/event-loop.ts";
+import { formatCount, formatMoney } from "../../../words/format.ts";
+import { formatRecent } from "../../../words/recent.ts";
+import { refusalSentence } from "../../../words/refusal-sentence.ts";
+import { say } from "../../../words/say.ts";
+import { describeSourceProblem, trySavedSource } from "../../directories/index.ts";
+import { runContractTrial } from "../../payments/index.ts";
+import type { DiagnosisContext } from "../service.ts";
+import { fail, joinTitles, pass, type ServiceEntry, type TestOutcome } from "./service-entry.ts";
+
+/** Tries the records one after the other, and names the first that fails. */
+async function tryEach<T extends { readonly name: string; readonly title?: string }>(
+  records: readonly T[],
+  findProblem: (record: T) => Promise<TestOutcome["describe"] | undefined>,
+  passed: TestOutcome["describe"],
+): Promise<TestOutcome> {
+  for (const record of records) {
+    const describe = await findProblem(record);
+    if (describe)
+      return fail((language) => {
+        const name = joinTitles([record]);
+        const problem = describe(language);
+        return problem.startsWith(`${name} `) ? problem : say(language, "service.test.of", { name, problem });
+      });
+  }
+  return pass(passed);
+}
+
+const isReadOverNetwork = ({ kind, paused }: Source): boolean =>
+  !paused && (kind === "directory" || kind === "cloud");
+
+export const directory: ServiceEntry = {
+  findings: /^source-/,
+  isOn: ({ accounting }) => accounting.query({ name: "sources" }).length > 0,
+  listFacts({ accounting, clock, zone }, language) {
+    const sources = accounting.query({ name: "sources" });
+    const readAt = Math.max(
+      ...sources.map(({ name }) => accounting.query({ name: "run", source: name })?.endedAt ?? 0),
+    );
+    return [
+      ["service.fact.source", joinTitles(sources)],
+      [
+        "service.fact.read",
+        readAt > 0 ? formatRecent(language, readAt, clock.now(), zone) : say(language, "service.not-yet"),
+      ],
+      [
+        "service.fact.paused",
+        joinTitles(sources.filter(({ paused }) => paused)) || say(language, "service.none"),
+      ],
+    ];
+  },
+  planTest(context) {
+    const sources = context.accounting.query({ name: "sources" }).filter(isReadOverNetwork);
+    if (sources.length === 0) return undefined;
+    return {
+      setup: sources,
+      run: () =>
+        tryEach(
+          sources,
+          async (source) => {
+            const found = await trySavedSource(context, source);
+            return found && ((language) => describeSourceProblem(language, found.problem, found.detail));
+          },
+          (language) => say(language, "service.test.directory"),
+        ),
+    };
+  },
+};
+
+/** Requests the provider's first sign-in page. The box cannot test further without a user's password. */
+async function isProviderAnswering(
+  { http }: DiagnosisContext,
+  { kind, address }: IdentityProvider,
+): Promise<boolean> {
+  const base = address.replace(/\/+$/, "");
+  const discovery = base.includes("/.well-known/") ? base : `${base}/.well-known/openid-configuration`;
+  const url = { oidc: discovery, cas: `${base}/login`, saml: address }[kind];
+  const response = await http.open(url, { method: "GET", maxRedirects: 5 }).catch(() => undefined);
+  response?.close();
+  if (!response) return false;
+  // A SAML provider refuses a request that carries no SAML message, which still shows that it is there.
+  return kind === "saml" ? response.status < 502 && response.status !== 404 : response.status === 200;
+}
+
+const listOffered = ({ accounting }: DiagnosisContext): IdentityProvider[] =>
+  accounting.query({ name: "providers" }).filter(({ offered }) => offered);
+
+export const signIn: ServiceEntry = {
+  findings: /^service-/,
+  isOn: () => true,
+  listFacts: (context, language) => [
+    ["service.fact.by", joinTitles([{ name: say(language, "service.password") }, ...listOffered(context)])],
+    [
+      "service.fact.two-steps",
+      say(language, context.asksSecondFactor ? "service.for-roles" : "service.optional"),
+    ],
+    [
+      "service.fact.registration",
+      say(language, context.config.registration.open ? "service.by-oneself" : "service.at-desk"),
+    ],
+  ],
+  planTest(context) {
+    const providers = listOffered(context);
+    if (providers.length === 0) return undefined;
+    return {
+      setup: providers.map(({ name, address }) => [name, address]),
+      run: () =>
+        tryEach(
+          providers,
+          async (provider) =>
+            (await isProviderAnswering(context, provider))
+              ? undefined
+              : (language) => say(language, "service.test.sign-in.failed"),
+          (language) => say(language, "service.test.sign-in"),
+        ),
+    };
+  },
+};
+
+export const payment: ServiceEntry = {
+  findings: /^payments-/,
+  isOn: ({ accounting }) => accounting.query({ name: "payment-contracts" }).length > 0,
+  listFacts({ accounting, currency }, language) {
+    const contracts = accounting.query({ name: "payment-contracts" });
+    const offered = contracts.filter((contract) => contract.offered);
+    const amounts = offered.flatMap((contract) => contract.amounts).toSorted((a, b) => a - b);
+    const ends = new Set([...amounts.slice(0, 1), ...amounts.slice(-1)]);
+    const range = [...ends].map((amount) => formatMoney(language, amount, currency)).join(" – ");
+    return [
+      ["service.fact.contract", joinTitles(contracts)],
+      ["service.fact.amounts", range || say(language, "service.not-offered")],
+      ["service.fact.to-check", formatCount(language, accounting.query({ name: "payment-findings" }).length)],
+    ];
+  },
+  planTest(context) {
+    const contracts = context.accounting.query({ name: "payment-contracts" });
+    return {
+      setup: contracts,
+      run: () =>
+        tryEach(
+          contracts,
+          async ({ name: contract }) => {
+            const trial = await runContractTrial(context, { contract, language: context.config.language });
+            if (isRefusal(trial)) return (language) => refusalSentence(language, trial, context.currency);
+            return trial.checks.every(({ result }) => result !== "failed")
+              ? undefined
+              : (language) => say(language, "service.test.payment.failed");
+          },
+          (language) => say(language, "service.test.payment"),
+        ),
+    };
+  },
+};
+
+export const vouchers: ServiceEntry = {
+  isOn: ({ accounting }) => accounting.query({ name: "has-voucher-batches" }),
+  async listFacts({ accounting, currency }, language) {
+    const batches = await finishInTurns(accounting.query({ name: "voucher-batches" }));
+    const sum = (field: "used" | "open"): number => batches.reduce((total, each) => total + each[field], 0);
+    return [
+      ["service.fact.batches", formatCount(language, batches.length)],
+      ["service.fact.redeemed", formatCount(language, sum("used"))],
+      ["service.fact.unredeemed", formatMoney(language, money(sum("open")), currency)],
+    ];
+  },
+  planTest: () => undefined,
+};
+
+export const guests: ServiceEntry = {
+  isOn: ({ config }) => config.visits.open,
+  listFacts: ({ config: { visits } }, language) => [
+    ["service.fact.queue", visits.queue || say(language, "service.default-queue")],
+    ["service.fact.group", visits.group || say(language, "service.none")],
+    ["service.fact.payer", say(language, visits.offered ? "service.their-group" : "service.themselves")],
+  ],
+  planTest: ({ config: { visits }, accounting }) => ({
+    setup: visits,
+    async run() {
+      const queue = accounting
+        .query({ name: "queues" })
+        .find(({ name }) => name === (visits.queue || accounting.query({ name: "default-queue" })?.name));
+      return queue && queue.printers.length > 0
+        ? pass((language) => say(language, "service.test.guests", { queue: queue.name }))
+        : fail((language) => say(language, "service.test.guests.failed"));
+    },
+  }),
+};

@@ -1,0 +1,44 @@
+// Defines the interface that each service implements, so that the console can show it as a card.
+import type { Key } from "../../../words/en.ts";
+import type { Language } from "../../../words/say.ts";
+import type { DiagnosisContext } from "../service.ts";
+
+export interface TestOutcome {
+  readonly passed: boolean;
+  /** The box stores this sentence and keeps it when a person is erased, so it must not name anyone. */
+  readonly describe: (language: Language) => string;
+}
+
+export type ServiceFact = readonly [label: Extract<Key, `service.fact.${string}`>, text: string];
+
+export interface ServiceEntry {
+  /** Matches the codes of the findings that concern the service. */
+  readonly findings?: RegExp;
+  readonly isOn: (context: DiagnosisContext) => boolean;
+  /** Returns three facts. The console shows the last test instead of the third, if there can be one. */
+  readonly listFacts: (
+    context: DiagnosisContext,
+    language: Language,
+  ) => ServiceFact[] | Promise<ServiceFact[]>;
+  /** Returns undefined if there is nothing to try. */
+  readonly planTest: (context: DiagnosisContext) => TestPlan | undefined;
+}
+
+interface TestPlan {
+  /** The settings under test. The box shows a stored result only while they are unchanged. */
+  readonly setup: unknown;
+  /** `login` names the operator who asked for the test. */
+  readonly run: (login: string) => Promise<TestOutcome>;
+}
+
+export const pass = (describe: TestOutcome["describe"]): TestOutcome => ({ passed: true, describe });
+export const fail = (describe: TestOutcome["describe"]): TestOutcome => ({ passed: false, describe });
+
+const maxTitles = 3;
+
+/** Lists the first few records by their titles. */
+export const joinTitles = (records: readonly { readonly name: string; readonly title?: string }[]): string =>
+  [
+    ...records.slice(0, maxTitles).map(({ name, title = name }) => title),
+    ...(records.length > maxTitles ? ["…"] : []),
+  ].join(", ");

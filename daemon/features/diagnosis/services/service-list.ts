@@ -1,0 +1,95 @@
+// Lists the services with their state, and runs their tests.
+import { defined } from "../../../domain/defined.ts";
+import { errorMessage } from "../../../domain/error-message.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { type Language, say } from "../../../words/say.ts";
+import { listUrgentFindings } from "../findings.ts";
+import { type ServiceName, type ServiceView, serviceNames } from "../routes/services.ts";
+import type { FindingView } from "../routes/status.ts";
+import type { DiagnosisContext } from "../service.ts";
+import { backup, network, updates } from "./box-services.ts";
+import { copiers, mail, mailToPrint, printRoom, scans } from "./document-services.ts";
+import { directory, guests, payment, signIn, vouchers } from "./people-services.ts";
+import { fail, type ServiceEntry } from "./service-entry.ts";
+
+const entries: Readonly<Record<ServiceName, ServiceEntry>> = {
+  mail,
+  directory,
+  "sign-in": signIn,
+  payment,
+  backup,
+  network,
+  "mail-to-print": mailToPrint,
+  guests,
+  vouchers,
+  copiers,
+  scans,
+  "print-room": printRoom,
+  updates,
+};
+
+export const listUnusedServices = (context: DiagnosisContext): ServiceName[] =>
+  serviceNames.filter((name) => !entries[name].isOn(context));
+
+/** Leaves out updates where the host system installs them, since nobody can turn them on in the console. */
+export async function listServices(context: DiagnosisContext, language: Language): Promise<ServiceView[]> {
+  const findings = await listUrgentFindings(context, await context.status(), language);
+  const isAppliance = (await context.updates.running()) !== undefined;
+  return Promise.all(
+    serviceNames
+      .filter((name) => name !== "updates" || isAppliance)
+      .map((name) => buildServiceView(context, name, findings, language)),
+  );
+}
+
+export async function testService(
+  context: DiagnosisContext,
+  name: ServiceName,
+  login: string,
+  language: Language,
+): Promise<ServiceView | Refusal> {
+  const plan = entries[name].isOn(context) ? entries[name].planTest(context) : undefined;
+  if (!plan) return refuse("bad-input", { field: "name", detail: "nothing-to-test" });
+  const setup = hashSetup(context, plan.setup);
+  await context.testResults.record(name, async () => {
+    const { passed, describe } = await plan.run(login).catch((error: unknown) => {
+      context.log.warn("the test of a service broke off", { service: name, error: errorMessage(error) });
+      return fail((each) => say(each, "service.test.broke-off"));
+    });
+    return { at: context.clock.now(), passed, setup, sentences: { fr: describe("fr"), en: describe("en") } };
+  });
+  const findings = await listUrgentFindings(context, await context.status(), language);
+  return buildServiceView(context, name, findings, language);
+}
+
+const hashSetup = ({ secrets }: DiagnosisContext, setup: unknown): string =>
+  secrets.mac(`service test ${JSON.stringify(setup)}`);
+
+async function buildServiceView(
+  context: DiagnosisContext,
+  name: ServiceName,
+  findings: readonly FindingView[],
+  language: Language,
+): Promise<ServiceView> {
+  const entry = entries[name];
+  if (!entry.isOn(context)) return { name, state: "off", facts: [], canTest: false };
+  const plan = entry.planTest(context);
+  const stored = await context.testResults.find(name);
+  const test = plan && stored?.setup === hashSetup(context, plan.setup) ? stored : undefined;
+  const own = findings.filter(({ code }) => entry.findings?.test(code));
+  const finding = own.find(({ level }) => level === "needs") ?? own[0];
+  const facts = await entry.listFacts(context, language);
+  return {
+    name,
+    state: test?.passed === false ? "needs" : (finding?.level ?? "ready"),
+    facts: facts.map(([label, text]) => ({ label: say(language, label), text })),
+    canTest: plan !== undefined,
+    ...defined({
+      finding: finding && {
+        code: finding.code,
+        sentence: finding.sentence,
+      },
+      test: test && { at: test.at, passed: test.passed, sentence: test.sentences[language] },
+    }),
+  };
+}

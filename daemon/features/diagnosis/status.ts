@@ -1,0 +1,178 @@
+// Status of the box, for its status page, metrics and doctor.
+
+import type { Accounting } from "../../accounting.ts";
+import type { Books, Keeper, Verifier } from "../../books/index.ts";
+import type { ClockTrust } from "../../domain/boxes/clock-trust.ts";
+import { defined } from "../../domain/defined.ts";
+import type { BoxId } from "../../domain/ids.ts";
+import type { PrinterCondition, PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
+import type { Spool } from "../../printing/spool/spool.ts";
+import type { LoopWatch } from "../../runtime/loop-watch.ts";
+import { memoryBytes } from "../../runtime/memory.ts";
+import { findProgram, findSandbox, rateSandbox, type SandboxLevel } from "../../runtime/sandbox.ts";
+import type { Secrets } from "../../runtime/secrets.ts";
+import type { DeviceCondition } from "../terminals/index.ts";
+import type { SelfTestState } from "../updates/index.ts";
+
+export interface StatusParts {
+  readonly store: { status(): Promise<Omit<BoxStatus["store"], "breaches">> };
+  readonly breaches: readonly string[];
+  readonly books: Pick<Books, "rows">;
+  readonly keeper: Pick<Keeper, "behind" | "problem">;
+  readonly verifier: Pick<Verifier, "last">;
+  readonly spool: Pick<Spool, "usage">;
+  readonly spoolMost: number;
+  readonly damagedKeys: () => readonly string[];
+  readonly unreadable: () => number;
+  readonly selfTest: () => Promise<BoxStatus["selfTest"]>;
+  readonly monitor: Pick<PrinterMonitor, "conditions">;
+  readonly devices: () => BoxStatus["devices"];
+  readonly about: Pick<BoxStatus, "box" | "name" | "version" | "startedAt">;
+  readonly addresses: () => Pick<BoxStatus, "ipp" | "ipps" | "http" | "https">;
+  readonly clock: () => BoxStatus["clock"];
+  readonly ready: () => boolean;
+  readonly loop: Pick<LoopWatch, "delays">;
+}
+
+/**
+ * Detects the machine's rendering engines and sandbox. They do not change while the box runs, so this is
+ * called once.
+ */
+async function detectMachineCapabilities(): Promise<Pick<BoxStatus, "engines" | "sandbox">> {
+  const [poppler, sandbox] = await Promise.all([findProgram("pdftoppm"), findSandbox()]);
+  return {
+    engines: [...(poppler === undefined ? [] : ["poppler"]), "pdfium"],
+    sandbox: rateSandbox(sandbox),
+  };
+}
+
+function buildLedgerStatus({ books, keeper, verifier }: StatusParts): BoxStatus["books"] {
+  const { behind, problem } = keeper;
+  return {
+    rows: books.rows,
+    behind,
+    ...defined({ problem, verified: verifier.last }),
+  };
+}
+
+/**
+ * Creates the function that collects the box's status. The machine's capabilities are detected once, and the
+ * rest on every call.
+ */
+export function createStatusReader(parts: StatusParts): () => Promise<BoxStatus> {
+  let detection: ReturnType<typeof detectMachineCapabilities> | undefined;
+  return async () => {
+    detection ??= detectMachineCapabilities();
+    const [store, capabilities, selfTest] = await Promise.all([
+      parts.store.status(),
+      detection,
+      parts.selfTest(),
+    ]);
+    const spool = parts.spool.usage();
+    return {
+      ...parts.about,
+      ...parts.addresses(),
+      ...capabilities,
+      ...defined({ selfTest }),
+      store: {
+        engine: store.engine,
+        revision: store.revision,
+        keys: store.keys,
+        bytes: store.bytes,
+        breaches: parts.breaches,
+      },
+      books: buildLedgerStatus(parts),
+      damagedKeys: parts.damagedKeys(),
+      unreadable: parts.unreadable(),
+      spool: { jobs: spool.files, bytes: spool.bytes, most: parts.spoolMost, free: spool.freeBytes },
+      printers: parts.monitor.conditions(),
+      devices: parts.devices(),
+      memoryBytes: memoryBytes(),
+      loop: parts.loop.delays(),
+      clock: parts.clock(),
+      ready: parts.ready(),
+    };
+  };
+}
+
+interface KeyCheckParts {
+  readonly accounting: Pick<Accounting, "query">;
+  readonly secrets: Pick<Secrets, "fingerprints">;
+  readonly box: BoxId;
+}
+
+/**
+ * Lists the damaged encryption key files. A file counts as damaged if its key differs from the one that was
+ * used to store users' cards, codes, PINs and passwords.
+ */
+export function findDamagedKeys({
+  accounting,
+  secrets: { fingerprints },
+  box,
+}: KeyCheckParts): readonly string[] {
+  const recorded = accounting.query({ name: "box", id: box })?.keys ?? {};
+  return Object.keys(recorded).filter((file) => recorded[file] !== fingerprints[file]);
+}
+
+/** Status of a box, its printers and its devices. */
+export interface BoxStatus {
+  readonly box: string;
+  readonly name: string;
+  readonly version: string;
+  /** ms since 1970. */
+  readonly startedAt: number;
+  readonly ipp: string;
+  readonly ipps?: string;
+  readonly http: string;
+  readonly https?: string;
+  readonly store: {
+    readonly engine: string;
+    readonly revision: number;
+    readonly keys: number;
+    readonly bytes: number;
+    /** Inconsistencies found in the state when the box started. */
+    readonly breaches: readonly string[];
+  };
+  readonly books: {
+    readonly rows: number;
+    readonly behind: number;
+    /** The system's error message, if the last write to the ledger failed. */
+    readonly problem?: string;
+    /** The result and time (ms since 1970) of the ledger's last verification. Absent before the first. */
+    readonly verified?: NonNullable<Verifier["last"]>;
+  };
+  /**
+   * The damaged encryption key files in the data directory. A file counts as damaged if its key differs from
+   * the one that was used to store users' cards, codes, PINs and passwords.
+   */
+  readonly damagedKeys: readonly string[];
+  /** Number of spooled documents on this box that cannot be decrypted. */
+  readonly unreadable: number;
+  readonly spool: {
+    readonly jobs: number;
+    readonly bytes: number;
+    readonly most: number;
+    readonly free: number;
+  };
+  /** Last known condition of each printer. */
+  readonly printers: readonly PrinterCondition[];
+  readonly devices: readonly DeviceCondition[];
+  /** The available programs for inspecting documents, best first. */
+  readonly engines: readonly string[];
+  /**
+   * The state of the printing self-test. Present only while a newly installed system update has not yet been
+   * confirmed to work.
+   */
+  readonly selfTest?: SelfTestState;
+  /**
+   * How helper programs are confined: `full` is no network plus resource limits, and `limits` is resource
+   * limits only.
+   */
+  readonly sandbox: SandboxLevel;
+  readonly memoryBytes: number;
+  /** Longest event-loop stall since the start, and the number and total length of noticeable ones. */
+  readonly loop: { readonly longestMs: number; readonly long: number; readonly totalMs: number };
+  readonly clock: ClockTrust;
+  /** The store responds and all network listeners are open. */
+  readonly ready: boolean;
+}

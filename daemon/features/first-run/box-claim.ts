@@ -1,0 +1,40 @@
+// Claims a new box for its first administrator.
+
+import { hashChosenPassword } from "../../runtime/chosen-password.ts";
+import { defined } from "../../domain/defined.ts";
+import type { UserId } from "../../domain/ids.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { User } from "../../domain/people/user.ts";
+import type { Call } from "../../http/handler.ts";
+import { uuidv7 } from "../../runtime/random.ts";
+import type { setupRoutes } from "./routes/setup.ts";
+import type { FirstRunContext } from "./service.ts";
+
+type ClaimRequest = Call<(typeof setupRoutes)["POST /api/v1/setup"]>["body"];
+
+/** Checks the setup code, creates the first administrator, and starts the first-run wizard. */
+export async function claimBox(
+  context: FirstRunContext,
+  request: ClaimRequest,
+  address: string,
+): Promise<User | Refusal> {
+  if (!context.setup.isOpen()) return refuse("already-claimed");
+  const refusal = await context.setup.check(request.code, address);
+  if (refusal) return refusal;
+  const { login, name, language } = request;
+  const password = await hashChosenPassword(context.secrets, request.password, { login, name });
+  if (isRefusal(password)) return password;
+  const user = await context.accounting.execute({
+    name: "claim-box",
+    by: { kind: "operator", name: login },
+    user: uuidv7(context.clock.now(), context.random) as UserId,
+    login,
+    displayName: name,
+    password,
+    ...defined({ language }),
+  });
+  if (isRefusal(user)) return user;
+  await context.setup.done();
+  await context.firstRun.begin();
+  return user;
+}

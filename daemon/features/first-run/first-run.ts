@@ -1,0 +1,84 @@
+// Saves the progress of the first-run wizard in a file, so that the wizard resumes after a reload or restart.
+// The wizard starts when the box gets its first administrator, and never after a backup is restored.
+import { readFile, rm } from "node:fs/promises";
+import { join } from "node:path";
+import type { LoginKeeper } from "../../domain/people/erasure.ts";
+import { replaceFile } from "../../runtime/files.ts";
+
+/**
+ * The places at which the wizard can resume, in order. The console shows `network` as a part of `place`, and
+ * `calibration` as a part of `printer`. Creating the administrator comes first and needs no saved progress.
+ */
+export const firstRunSteps = [
+  "place",
+  "network",
+  "printer",
+  "calibration",
+  "prices",
+  "person",
+  "mail",
+  "ready",
+] as const;
+export type FirstRunStep = (typeof firstRunSteps)[number];
+
+export interface FirstRunState {
+  readonly step: FirstRunStep;
+  /** The names of the printer and the user created in the wizard. */
+  readonly printer?: string;
+  readonly person?: string;
+}
+
+export interface FirstRun extends LoginKeeper {
+  /** The current progress, or undefined if the wizard is finished or was never started. */
+  state(): FirstRunState | undefined;
+  begin(): Promise<void>;
+  /** Records progress. Revisiting an earlier page never moves the saved step back. */
+  reached(state: FirstRunState): Promise<void>;
+  end(): Promise<void>;
+}
+
+/** Loads the first-run wizard's progress from the data directory. The saved step only ever moves forward. */
+export async function openFirstRun(data: string): Promise<FirstRun> {
+  const file = join(data, "first-run.json");
+  let state = readState(await readFile(file, "utf8").catch(() => ""));
+  let last = Promise.resolve();
+  /** Serialise the writes, because two browsers may be using the wizard. */
+  const save = (next: FirstRunState | undefined): Promise<void> => {
+    state = next;
+    last = last.then(() =>
+      next === undefined ? rm(file, { force: true }) : replaceFile(file, JSON.stringify(next)),
+    );
+    return last;
+  };
+  return {
+    state: () => state,
+    begin: () => save({ step: firstRunSteps[0] }),
+    reached: async (next) => {
+      if (state === undefined) return;
+      const furthestStep =
+        firstRunSteps.indexOf(next.step) > firstRunSteps.indexOf(state.step) ? next.step : state.step;
+      await save({ ...state, ...next, step: furthestStep });
+    },
+    end: () => save(undefined),
+    forgetLogins: async (isErased) => {
+      if (state?.person === undefined || !isErased(state.person)) return;
+      const { person: _erased, ...rest } = state;
+      await save(rest);
+    },
+  };
+}
+
+function readState(text: string): FirstRunState | undefined {
+  try {
+    const { step, printer, person } = JSON.parse(text) as Partial<FirstRunState>;
+    const known = firstRunSteps.find((each) => each === step);
+    if (known === undefined) return undefined;
+    return {
+      step: known,
+      ...(typeof printer === "string" ? { printer } : {}),
+      ...(typeof person === "string" ? { person } : {}),
+    };
+  } catch {
+    return undefined;
+  }
+}

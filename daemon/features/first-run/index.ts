@@ -1,0 +1,23 @@
+// A new box: its first administrator, the wizard, and the checklist of first steps.
+import type { StartupCore } from "../../core.ts";
+import { buildCalibrationPdf } from "../../printing/printers/calibration.ts";
+import { openFirstRun } from "./first-run.ts";
+import { openSetup } from "./setup-code.ts";
+import type { FirstRunService } from "./service.ts";
+
+export { handlers } from "./handlers.ts";
+export type { FirstRunService } from "./service.ts";
+export { buildSetupNotice } from "./setup-notice.ts";
+
+type FirstRunNeeds = Omit<FirstRunService, "setup" | "firstRun" | "testDocument">;
+
+export async function start(core: StartupCore, needs: FirstRunNeeds): Promise<FirstRunService> {
+  return {
+    ...needs,
+    setup: await openSetup(core),
+    firstRun: await openFirstRun(core.data),
+    async *testDocument() {
+      yield buildCalibrationPdf("Quoin");
+    },
+  };
+}

@@ -1,0 +1,20 @@
+// What the handlers of the first run need in addition to `Core`.
+import type { Core } from "../../core.ts";
+import type { DiagnosisService } from "../diagnosis/index.ts";
+import type { JobsService } from "../jobs/index.ts";
+import type { SessionService } from "../sign-in/index.ts";
+import type { FirstRun } from "./first-run.ts";
+import type { Setup } from "./setup-code.ts";
+
+export interface FirstRunService
+  extends SessionService,
+    Pick<DiagnosisService, "status" | "certificates" | "terminals">,
+    Pick<JobsService, "upload"> {
+  /** The code with which the first administrator claims the box. */
+  readonly setup: Pick<Setup, "isOpen" | "check" | "done" | "code">;
+  readonly firstRun: FirstRun;
+  /** The document of the first run's test print: three pages, one in colour. */
+  readonly testDocument: () => AsyncIterable<Uint8Array>;
+}
+
+export type FirstRunContext = Core & FirstRunService;

@@ -1,0 +1,85 @@
+// Guards the creation of the first administrator with a setup code that only someone at the box can read. The
+// code works once. Its use is recorded in the replicated state, so the box still counts as set up after a
+// backup is restored.
+import { addressGroupOf } from "../../runtime/address-group.ts";
+import { timingSafeEqual } from "node:crypto";
+import { mkdir, readFile, rm } from "node:fs/promises";
+import { join } from "node:path";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { countOf } from "../../domain/access/sign-in-lockout.ts";
+import { replaceFile } from "../../runtime/files.ts";
+import type { Random } from "../../runtime/random.ts";
+import { type AttemptParts, SignInAttempts } from "../../access/sign-in-rate-limit.ts";
+
+export interface Setup {
+  /** Says whether the box has no administrator yet. */
+  isOpen(): boolean;
+  /** The setup code formatted for display (`ABCDE-23467`), or undefined once the box is claimed. */
+  code(): string | undefined;
+  /**
+   * Checks a code and returns undefined if it is right. Wrong attempts are rate-limited, overall and per
+   * client address.
+   */
+  check(code: string, address: string): Promise<Refusal | undefined>;
+  /** Deletes the code, once the box has an administrator. */
+  done(): Promise<void>;
+}
+
+export interface SetupParts extends AttemptParts {
+  readonly data: string;
+  readonly random: Random;
+}
+
+/** Omits characters that are easily confused: 0 and O; 1, I and L; 2 and Z; 5 and S; 8 and B. */
+const letters = "ACDEFGHJKMNPQRTUVWXY34679";
+/**
+ * A setup code has ten characters from an alphabet of 25, which gives 46 bits. That is too many to guess,
+ * since only a hundred attempts are allowed in an hour.
+ */
+const codeLength = 10;
+
+export async function openSetup(parts: SetupParts): Promise<Setup> {
+  const { data, accounting, random } = parts;
+  const directory = join(data, "secrets");
+  const file = join(directory, "setup-code");
+  const isOpen = (): boolean => accounting.query({ name: "claimed" }) === undefined;
+  let code: string | undefined;
+  if (isOpen()) {
+    await mkdir(directory, { recursive: true, mode: 0o700 });
+    const found = (await readFile(file, "utf8").catch(() => "")).trim();
+    code = found.length === codeLength ? found : generateCode(random);
+    if (code !== found) await replaceFile(file, `${code}\n`);
+  } else await rm(file, { force: true });
+  const tries = new SignInAttempts(parts);
+  return {
+    isOpen,
+    code: () => (isOpen() ? code?.replace(/^(.{5})/, "$1-") : undefined),
+    check: async (input, address) => {
+      const counts = [countOf("setup-code", addressGroupOf(address)), countOf("web-codes", parts.box)];
+      const right = await tries.attempt(counts, { way: "web", proof: "setup-code", address }, () =>
+        isOpen() && code !== undefined && matchesCode(input, code) ? true : undefined,
+      );
+      if (isRefusal(right)) return right.refused === "sign-in-failed" ? refuse("setup-code-wrong") : right;
+      return undefined;
+    },
+    done: async () => {
+      code = undefined;
+      await rm(file, { force: true });
+    },
+  };
+}
+
+const generateCode = (random: Random): string => {
+  let code = "";
+  // Discard bytes of 250 and above to avoid modulo bias.
+  while (code.length < codeLength) {
+    const byte = random.bytes(1)[0] ?? 255;
+    if (byte < 250) code += letters[byte % letters.length];
+  }
+  return code;
+};
+
+function matchesCode(input: string, code: string): boolean {
+  const typed = Buffer.from(input.toUpperCase().replaceAll(/[^A-Z0-9]/g, ""));
+  return typed.length === code.length && timingSafeEqual(typed, Buffer.from(code));
+}

@@ -1,0 +1,27 @@
+// Submits the test print of the first-run wizard.
+
+import type { Job } from "../../domain/jobs/job.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { type Language, say } from "../../words/index.ts";
+import type { FirstRunContext } from "./service.ts";
+
+/** Puts the test document into the default queue, as a job of the user with this login. */
+export async function submitTestPrint(
+  context: FirstRunContext,
+  login: string,
+  { address, language }: { readonly address: string; readonly language: Language },
+): Promise<Job | Refusal> {
+  const user = context.accounting.query({ name: "user-by-login", login });
+  if (!user || user.closed) return refuse("no-such-thing", { kind: "user", name: login });
+  const queue = context.accounting.query({ name: "default-queue" });
+  if (!queue) return refuse("no-such-thing", { kind: "queue", name: "" });
+  const title = say(language, "first-run.test.title");
+  return context.upload({
+    user,
+    queue,
+    title,
+    address,
+    document: context.testDocument(),
+    declared: undefined,
+  });
+}

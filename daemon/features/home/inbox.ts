@@ -1,0 +1,193 @@
+// Collects an operator's tasks for the home page. The operator sees a task only if they have the permission
+// to act on it, and only within the sites and departments where they have that permission.
+import { isAwaitingApproval } from "../../domain/access/approval.ts";
+import { isHeld } from "../../domain/jobs/job.ts";
+import { hasPermission, type Permission } from "../../domain/access/role-permissions.ts";
+import { minuteMs } from "../../domain/time-units.ts";
+import type { User } from "../../domain/people/user.ts";
+import { restrictToScope } from "../../http/operator-scope.ts";
+import { finishInTurns } from "../../runtime/event-loop.ts";
+import { fill, isKey, type Language, say } from "../../words/say.ts";
+import { listEndingLeases } from "../leases/index.ts";
+import { countWaitingJobs, listCurrentAlerts } from "../printers/index.ts";
+import { listOpenShortages } from "../tills/index.ts";
+import { listFindings } from "../diagnosis/index.ts";
+import type { InboxQuery, InboxView, TaskView } from "./routes.ts";
+import type { FindingView } from "../diagnosis/routes.ts";
+import type { HomeContext } from "./service.ts";
+
+const maxTasksOfKind = 25;
+const maxUnfoldedFindings = 3;
+/** A site with more people or printers than this is large. */
+const smallSite = { people: 2_000, printers: 50 };
+/** On a large site, the box caches the findings and the count of people who cannot print for this long. */
+const largeSiteCacheMs = minuteMs;
+
+/** The findings that the inbox shows as a task of another kind. */
+const replacedFindings: ReadonlySet<string> = new Set([
+  "printer-stopped",
+  "printer-unreachable",
+  "approvals-wait",
+]);
+
+type Tasks = readonly TaskView[];
+
+export async function readInbox(
+  context: HomeContext,
+  me: User,
+  language: Language,
+  query: InboxQuery,
+): Promise<InboxView> {
+  const { accounting, clock } = context;
+  const isCostly =
+    accounting.query({ name: "user-count" }) > smallSite.people ||
+    context.printers.conditions().length > smallSite.printers;
+  const read = async (permission: Permission, list: (scoped: HomeContext) => Tasks | Promise<Tasks>) =>
+    hasPermission(me, permission) ? list({ ...context, ...restrictToScope(context, me, permission) }) : [];
+  const keep = (key: unknown[], list: () => Promise<Tasks>): Promise<Tasks> =>
+    context.slowTasks.get(clock, JSON.stringify(key), isCostly ? largeSiteCacheMs : 0, list);
+
+  const allFindings = await read("box.see", (scoped) =>
+    keep(["findings", language], () => listFindingTasks(scoped, language)),
+  );
+  if (query.finding !== undefined) {
+    const tasks = allFindings.filter(
+      (task) => task.kind === "finding" && task.finding.code === query.finding,
+    );
+    return { tasks, total: tasks.length, isCostly };
+  }
+  const findings = query.fold ? foldFindings(allFindings) : allFindings;
+  const blocked = await read("money.correct", (scoped) =>
+    keep(["blocked", scoped.scope?.reach], () => listBlocked(scoped)),
+  );
+  const isUrgent = (task: TaskView): boolean => task.kind === "finding" && task.finding.level === "needs";
+  const mayMend = (task: TaskView): boolean =>
+    (task.kind === "blocked" && task.obstacle === "budget") || hasPermission(me, "prices.change");
+  const lists = [
+    await read("printers.see", listBrokenPrinters),
+    findings.filter(isUrgent),
+    blocked.filter(mayMend),
+    await read("settings.change", listApprovals),
+    await read("console.open", (scoped) => listPrintApprovals(scoped, me)),
+    await read("money.refund", listRefunds),
+    await read("money.correct", (scoped) =>
+      listOpenShortages(scoped).map((each) => ({ kind: "shortage", ...each })),
+    ),
+    await read("jobs.change", listWaitingJobs),
+    await read("prices.change", (scoped) =>
+      listEndingLeases(scoped).map((each) => ({ kind: "lease", ...each })),
+    ),
+    findings.filter((task) => !isUrgent(task)),
+  ];
+  return {
+    tasks: lists.flatMap((list) => list.slice(0, maxTasksOfKind)),
+    total: lists.flat().length,
+    isCostly,
+  };
+}
+
+/** Replaces many findings of one code and level by the first of them. */
+function foldFindings(tasks: Tasks): Tasks {
+  const findings = tasks.filter((task) => task.kind === "finding");
+  const kinds = Map.groupBy(findings, ({ finding: { code, level } }) => `${code} ${level}`);
+  return [...kinds.values()].flatMap((alike) =>
+    alike[0] && alike.length > maxUnfoldedFindings ? [{ ...alike[0], similar: alike.length - 1 }] : alike,
+  );
+}
+
+async function listFindingTasks(context: HomeContext, language: Language): Promise<Tasks> {
+  const findings = await listFindings(context, await context.status(), language);
+  return findings.flatMap((finding) =>
+    replacedFindings.has(finding.code)
+      ? []
+      : [{ kind: "finding", finding, why: explainFinding(language, finding) }],
+  );
+}
+
+const shellCommand = /\b(quoin|apt|npm|chmod|sysctl|systemctl) [a-z]| --[a-z]/;
+
+/**
+ * Explains a finding for the console's inbox. Remedies are written for `quoin doctor`, so one that contains a
+ * shell command is replaced by a sentence for the console.
+ */
+function explainFinding(language: Language, { code, remedy }: FindingView): string {
+  const key = `home.why.${code}`;
+  if (isKey(key)) return fill(language, key, {});
+  return shellCommand.test(remedy) ? say(language, "home.why.machine") : remedy;
+}
+
+async function listBlocked({ accounting }: HomeContext): Promise<Tasks> {
+  const found = await finishInTurns(accounting.query({ name: "blocked-people" }));
+  return found.map((each) => ({ kind: "blocked", ...each, units: [...each.units] }));
+}
+
+/**
+ * Printers with waiting documents come first. A printer whose certificate changed is reported as a finding
+ * instead, because it needs a different fix.
+ */
+function listBrokenPrinters(context: HomeContext): Tasks {
+  const broken = context.accounting.query({ name: "printers" }).flatMap(({ name, title = name }) => {
+    const [alert] = listCurrentAlerts(context, name);
+    const isBroken = alert && alert.cause !== "supply" && !alert.reasons.includes("certificate-changed");
+    return isBroken ? [{ printer: name, title, alert }] : [];
+  });
+  if (broken.length === 0) return [];
+  const waiting = countWaitingJobs(context);
+  return broken
+    .map((each) => ({ kind: "printer", ...each, waiting: waiting.get(each.printer) ?? 0 }) as const)
+    .sort(
+      (a, b) =>
+        b.waiting - a.waiting || Number(a.alert.cause === "offline") - Number(b.alert.cause === "offline"),
+    );
+}
+
+/** The request that has waited longest comes first. */
+const listRefunds = ({ accounting }: HomeContext): Tasks =>
+  accounting
+    .query({ name: "refund-requests" })
+    .toReversed()
+    .flatMap(({ decision, user, reservation, pages, amount, reason, at }) => {
+      const person = decision ? undefined : accounting.query({ name: "user", id: user });
+      const name = person && (person.name || person.login);
+      return name === undefined ? [] : [{ kind: "refund", reservation, name, pages, amount, reason, at }];
+    });
+
+const toPile = (of: Extract<TaskView, { kind: "pile" }>["of"], times: readonly number[]): Tasks =>
+  times.length === 0
+    ? []
+    : [{ kind: "pile", of, count: times.length, since: times.reduce((a, b) => Math.min(a, b)) }];
+
+function listApprovals({ accounting, clock }: HomeContext): Tasks {
+  const waiting = accounting
+    .query({ name: "large-acts" })
+    .filter((act) => isAwaitingApproval(act, clock.now()));
+  return toPile(
+    "approvals",
+    waiting.map(({ at }) => at),
+  );
+}
+
+function listPrintApprovals({ accounting }: HomeContext, me: User): Tasks {
+  const waiting = accounting.query({ name: "prints-to-approve", user: me.id });
+  return toPile(
+    "print-approvals",
+    waiting.map(({ request }) => request.at),
+  );
+}
+
+function listWaitingJobs({ accounting }: HomeContext): Tasks {
+  const orders = accounting
+    .query({ name: "orders" })
+    .filter(({ state }) => state === "asked" || state === "accepted");
+  const unclaimed = accounting.query({ name: "jobs", unclaimed: true }).filter(isHeld);
+  return [
+    ...toPile(
+      "orders",
+      orders.map(({ at }) => at),
+    ),
+    ...toPile(
+      "unclaimed",
+      unclaimed.map(({ createdAt }) => createdAt),
+    ),
+  ];
+}

@@ -1,0 +1,103 @@
+// Route that lists the signed-in operator's tasks for the console's home page.
+import { z } from "zod";
+import { obstacles } from "../../domain/limits/group-overview.ts";
+import { defineRoutes } from "../../http/route.ts";
+import { moneyOut, queryBoolean, time } from "../../http/schemas/shapes.ts";
+import { leaseEnd } from "../leases/routes.ts";
+import { currentAlert } from "../printers/routes.ts";
+import { finding } from "../diagnosis/routes.ts";
+
+const task = z
+  .discriminatedUnion("kind", [
+    /** A printer that does not print. `waiting` counts the documents that wait for it. */
+    z.object({
+      kind: z.literal("printer"),
+      printer: z.string(),
+      title: z.string(),
+      alert: currentAlert,
+      waiting: z.int(),
+    }),
+    z.object({
+      kind: z.literal("blocked"),
+      obstacle: z.enum(obstacles),
+      people: z.int(),
+      units: z.array(z.string()),
+      moreUnits: z.int(),
+    }),
+    z.object({
+      kind: z.literal("refund"),
+      reservation: z.string(),
+      name: z.string(),
+      pages: z.int(),
+      amount: moneyOut,
+      reason: z.string(),
+      at: time,
+    }),
+    z.object({
+      kind: z.literal("shortage"),
+      till: z.string(),
+      title: z.string(),
+      line: z.int(),
+      missing: moneyOut,
+      expected: moneyOut,
+      cashier: z.string(),
+      at: time,
+    }),
+    /**
+     * One task that stands for all waiting items of a kind, such as approvals or orders, which the console
+     * lists on another page. `since` is the time of the oldest item.
+     */
+    z.object({
+      kind: z.literal("pile"),
+      of: z.enum(["approvals", "print-approvals", "orders", "unclaimed"]),
+      count: z.int(),
+      since: time,
+    }),
+    /** A lease whose notice is due soon, or that has ended. */
+    z.object({ kind: z.literal("lease"), ...leaseEnd.shape }),
+    /** `why` says what is at stake or what to do, without a shell command. */
+    z.object({
+      kind: z.literal("finding"),
+      finding,
+      why: z.string(),
+      /** Set if `fold` made this task stand for several findings: the number of the others. */
+      similar: z.int().exactOptional(),
+    }),
+  ])
+  .meta({ id: "Task" });
+export type TaskView = z.output<typeof task>;
+
+const inbox = z.object({
+  /** The most urgent tasks come first. Each kind has a limit, so that one kind cannot hide the others. */
+  tasks: z.array(task),
+  /** The number of tasks, including those beyond the limits. */
+  total: z.int(),
+  /** On a large site, clients should ask at intervals instead of after every change. */
+  isCostly: z.boolean(),
+});
+export type InboxView = z.output<typeof inbox>;
+
+const inboxQuery = z.strictObject({
+  /** Makes one task of many findings with the same code and level. */
+  fold: queryBoolean.exactOptional(),
+  /** Lists all the findings with this code, and no other task. */
+  finding: z.string().max(100).exactOptional(),
+});
+export type InboxQuery = z.output<typeof inboxQuery>;
+
+export const routes = defineRoutes({
+  "GET /api/v1/inbox": {
+    summary: {
+      en: "What waits for the person who is signed in, the worst first. A key or a token has no tasks",
+      fr: "Ce qui attend la personne connectée, le plus grave d'abord. Une clé ou un jeton n'a pas de tâches",
+    },
+    subject: "box",
+    who: "operator",
+    permission: "console.open",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: inboxQuery,
+    answer: inbox,
+  },
+});

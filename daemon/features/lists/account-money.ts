@@ -1,0 +1,72 @@
+// Plans what becomes of a shared account's balance: a budget that pays or, while some box of the cluster is too
+// old for budgets, a quota. Pure.
+import type { BudgetStanding } from "../../domain/limits/budget.ts";
+import type { Span } from "../../domain/calendar.ts";
+import { defined } from "../../domain/defined.ts";
+import { money } from "../../domain/money/money.ts";
+import type { Quota } from "../../domain/limits/quota.ts";
+import type { AccountProblem, AccountUnit, SharedAccount } from "./shared-accounts.ts";
+import type { UnitStep } from "./undo-records.ts";
+
+export interface ExistingMoney {
+  readonly kind: AccountUnit;
+  /** The period at which a budget is filled up to its imported balance again. */
+  readonly span?: Span | undefined;
+  readonly zone: string;
+  /** Quotas by the name of their owner. */
+  readonly quotas: ReadonlyMap<string, Quota>;
+  /** Absent below the feature level of budgets. */
+  readonly budgetOf: ((name: string) => BudgetStanding | undefined) | undefined;
+}
+
+export interface MoneyPlan extends Pick<UnitStep, "budget" | "quota"> {
+  /** The balance in the file that counts, what the account has here already, and what the import adds. */
+  readonly listed: number;
+  readonly before: number;
+  readonly added: number;
+  readonly remark?: AccountProblem;
+}
+
+/** An existing budget or quota of money stays, so that a file can be imported twice. */
+export function planMoney(account: SharedAccount, name: string, existing: ExistingMoney): MoneyPlan {
+  const { credit, limited, hasMoney } = account;
+  const { span, zone, quotas, budgetOf } = existing;
+  if (!budgetOf) return planQuota(account, name, existing);
+  const balance = budgetOf(name)?.balance;
+  const capped = quotas.get(name)?.limits.amount;
+  const kept = { listed: credit, before: balance ?? capped ?? 0, added: 0 };
+  const amount = money(Math.max(0, credit));
+  if (!hasMoney || balance === amount) return kept;
+  if (balance !== undefined) return { ...kept, remark: "kept-budget" };
+  if (capped !== undefined) return { ...kept, remark: "kept-quota" };
+  const refill =
+    span && limited && amount > 0 ? ({ way: "fill-up", amount, span, zone } as const) : undefined;
+  return {
+    ...kept,
+    added: amount,
+    budget: { amount, ...defined({ refill }), ...(limited ? {} : { unlimited: true }) },
+    ...(credit < 0 ? { remark: "debt" } : {}),
+  };
+}
+
+function planQuota(
+  { limited, credit }: SharedAccount,
+  name: string,
+  { kind, span = "year", zone, quotas }: ExistingMoney,
+): MoneyPlan {
+  const before = quotas.get(name);
+  const capped = before?.limits.amount;
+  const amount = Math.max(0, credit);
+  const kept = { listed: limited ? credit : 0, before: capped ?? 0, added: 0 };
+  if (!limited || capped === amount) return kept;
+  if (capped !== undefined) return { ...kept, remark: "kept-budget" };
+  const after: Quota = {
+    owner: { kind, name },
+    limits: { ...before?.limits, amount },
+    span: before?.span ?? span,
+    zone,
+    now: true,
+    ...defined({ sheets: before?.sheets }),
+  };
+  return { ...kept, added: amount, quota: { after, ...defined({ before }) } };
+}

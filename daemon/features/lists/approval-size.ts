@@ -1,0 +1,56 @@
+// Computes how many people and how much credit an import concerns, to decide whether it needs a fresh proof or
+// an approval. Regular grants of the groups that people join count with what they give in a year.
+import type { Core } from "../../core.ts";
+import { maxWithoutProof } from "../../domain/access/safeguards.ts";
+import type { User } from "../../domain/people/user.ts";
+import { type ActSize, sumMoney } from "../../http/approvals/request-size.ts";
+import { measureGifts } from "./listed-gifts.ts";
+import type { ImportPreview } from "./importer.ts";
+import type { YearPreview } from "./school-year.ts";
+import type { ImportRecord } from "./undo-records.ts";
+
+/** `increase` is the net change of all balances. Debts in the list must not hide the credit that it gives. */
+async function measurePlan(
+  core: Core,
+  { plan }: ImportPreview,
+  increase: number,
+): Promise<Omit<ActSize, "kind">> {
+  const debts = -sumMoney(plan.credited.map(({ credit = 0 }) => Math.min(0, credit)));
+  const changes = [
+    ...plan.added.map((after) => ({ after })),
+    ...plan.changed.map(({ user, to }) => ({ before: user, after: to })),
+  ];
+  const needsProof = debts > maxWithoutProof || plan.changed.some(({ user, to }) => changesSignIn(user, to));
+  return {
+    people: changes.length,
+    ...(await measureGifts(core, changes, [increase + debts])),
+    ...(needsProof ? { needsProof } : {}),
+  };
+}
+
+const changesSignIn = (user: User, { email, logins = [] }: Pick<User, "email" | "logins">): boolean =>
+  (email !== undefined && email !== user.email) || logins.some((login) => !user.logins?.includes(login));
+
+export async function measureImport(core: Core, preview: ImportPreview): Promise<ActSize> {
+  const { before = 0, after = 0 } = preview.credit ?? {};
+  return { kind: "import", ...(await measurePlan(core, preview, after - before)) };
+}
+
+export async function measureSchoolYear(core: Core, preview: YearPreview): Promise<ActSize> {
+  const size = await measurePlan(core, preview, preview.after.credit - preview.before.credit);
+  return { kind: "school-year", ...size, people: size.people + preview.leavers.length };
+}
+
+/** Measures what undoing an import gives back: imported debts, former groups and unlimited credit. */
+export async function measureUndo(core: Core, { changed, credits = [] }: ImportRecord): Promise<ActSize> {
+  const changes = changed.map(({ before, after }) => ({ before: after, after: before }));
+  return {
+    kind: "import",
+    people: 0,
+    ...(await measureGifts(
+      core,
+      changes,
+      credits.map(({ amount }) => -amount),
+    )),
+  };
+}

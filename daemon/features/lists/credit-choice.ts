@@ -1,0 +1,57 @@
+// Turns what an operator says of a list's balances into the terms under which they are booked.
+import type { Accounting } from "../../accounting.ts";
+import { type CreditOrigin, creditOrigins, defaultLastDay } from "../../domain/money/credit-origin.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
+import type { Source } from "../../domain/people/user-source.ts";
+import { creditOriginsFrom } from "../../state/feature-levels.ts";
+import { type CreditTerms, chooseGiftTerms, type SiteTime } from "../credit/index.ts";
+
+export interface CreditChoice {
+  /** Absent if the request does not say. The balances are then booked as corrections. */
+  readonly creditAs?: CreditOrigin | undefined;
+  /** The last day of offered credit. */
+  readonly creditUntil?: string | undefined;
+}
+
+export interface CreditChoiceDeps extends SiteTime {
+  readonly accounting: Pick<Accounting, "query">;
+}
+
+/**
+ * Until every box knows the origins of credit, a balance is carried over as a correction, which is also own
+ * money outside the takings. Payments are refused until then, because they could not be undone.
+ */
+export function chooseCreditTerms(
+  deps: CreditChoiceDeps,
+  { creditAs, creditUntil }: CreditChoice,
+): CreditTerms | Refusal {
+  if (creditAs === "offered") return chooseGiftTerms(deps, creditUntil);
+  if (creditUntil !== undefined) return refuse("bad-input", { field: "until", detail: "only-offered" });
+  if (creditAs === undefined) return {};
+  if (deps.accounting.query({ name: "level" }) >= creditOriginsFrom) return { origin: creditAs };
+  return creditAs === "carried-over" ? {} : refuse("upgrade-under-way");
+}
+
+/**
+ * Returns the choice to store with a synchronised list. A box that does not know the origins of credit could
+ * not read those settings.
+ */
+export function choiceToStore(
+  deps: CreditChoiceDeps,
+  creditAs: CreditOrigin | undefined,
+): { readonly creditAs?: CreditOrigin } | Refusal {
+  if (creditAs === undefined) return {};
+  if (deps.accounting.query({ name: "level" }) >= creditOriginsFrom) return { creditAs };
+  return creditAs === "carried-over" ? {} : refuse("upgrade-under-way");
+}
+
+/** Returns the terms for the credit in a synchronised list. Offered credit lasts until the school year ends. */
+export function creditTermsOf({ clock, zone }: SiteTime, { options }: Source): CreditTerms {
+  const origin = creditOrigins.find((each) => each === options["creditAs"]);
+  if (origin === "offered") return { origin, until: defaultLastDay(clock.now(), zone), zone };
+  return origin === undefined ? {} : { origin };
+}
+
+/** Whether a listed amount fits these terms. A debt can be neither taken nor offered. */
+export const canBook = ({ origin }: CreditTerms, amount: number): boolean =>
+  amount >= 0 || origin === undefined || origin === "carried-over";

@@ -1,0 +1,129 @@
+// The preview and the refused rows of an import as the API shows them.
+
+import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
+import { type Language, say } from "../../words/index.ts";
+import type { ImportPreview as ImporterPreview, ImportResult } from "./importer.ts";
+import type { ListReading } from "./list-plan.ts";
+import type { ImportPlan, PersonRow, RefusedRow } from "./user-import-plan.ts";
+import type { ImportPreview } from "./routes/imports.ts";
+import type { ReadingView } from "./routes/list-reading.ts";
+
+export const maxShownRows = 1000;
+
+/** Preview of an import for the API: its columns with examples, its counts, and the first refused rows. */
+export const buildImportPreview = (
+  context: Pick<Core, "accounting">,
+  { columns, ignored, firstRows, plan, credit, reading }: ImporterPreview,
+  language: Language,
+): ImportPreview => ({
+  columns: [...columns],
+  ignored: [...ignored],
+  added: plan.added.length,
+  changed: plan.changed.length,
+  unchanged: plan.unchanged,
+  refused: plan.refused.slice(0, maxShownRows).map((row) => describeRefusedRow(language, row)),
+  refusedInAll: plan.refused.length,
+  ...(credit ? { credit } : {}),
+  ...describeReading(context, reading, plan.added),
+  ...describeEnds(plan),
+  ...describeListed({ columns, firstRows, plan }),
+});
+
+const shownPerDepartment = 4;
+const maxShownCellLength = 80;
+
+/** Builds the preview of an imported list: its first rows as read, and its people by department. */
+function describeListed({
+  columns,
+  firstRows,
+  plan,
+}: Pick<ImporterPreview, "columns" | "firstRows" | "plan">): Pick<ImportPreview, "sample" | "departments"> {
+  const people = [...plan.added, ...plan.changed.map(({ to }) => to), ...plan.same].filter(
+    ({ isOff }) => !isOff,
+  );
+  const sample = firstRows.map(({ row, cells }) => ({
+    row,
+    cells: columns.map(({ field }, i) =>
+      field === "pin" && cells[i] ? "••••" : (cells[i] ?? "").slice(0, maxShownCellLength),
+    ),
+    ...defined({ login: people.find((person) => person.row === row)?.login }),
+  }));
+  const departments = [...Map.groupBy(people, ({ department = "" }) => department)]
+    .slice(0, maxShownRows)
+    .map(([name, members]) => ({
+      name,
+      people: members.length,
+      first: members
+        .slice(0, shownPerDepartment)
+        .map(({ login, name: person = login }) => ({ name: person, login })),
+    }));
+  return { sample, departments };
+}
+
+/** Converts the result of an import or of a new school year for the API. */
+export const describeImportResult = <Result extends ImportResult>(
+  context: Pick<Core, "accounting">,
+  { reading, newcomers, ignored, refused, ...counts }: Result,
+  language: Language,
+) => ({
+  ...counts,
+  ...describeReading(context, reading, newcomers),
+  ignored: [...ignored],
+  refused: refused.map((row) => describeRefusedRow(language, row)),
+});
+
+const checkOrder = ["doubt", "chosen", "namesake", "by-name"];
+
+function describeReading(
+  { accounting }: Pick<Core, "accounting">,
+  {
+    layout,
+    headerRow,
+    sheets,
+    sheet,
+    needsColumns,
+    unreadEnds,
+    loginsFrom,
+    toCheck,
+    keptEnds = [],
+  }: ListReading,
+  newcomers: readonly PersonRow[],
+): ReadingView {
+  const shown = toCheck
+    .toSorted((a, b) => checkOrder.indexOf(a.kind) - checkOrder.indexOf(b.kind))
+    .slice(0, maxShownRows)
+    .map(({ kind, person: { row, name, address, department }, login, candidates }) => ({
+      kind,
+      row,
+      name: name || address,
+      ...defined({ department, login }),
+      // The query leaves out the accounts beyond the reach of an operator who is limited to some sites.
+      candidates: candidates
+        .flatMap(({ id }) => accounting.query({ name: "user", id }) ?? [])
+        .map((user) => ({ login: user.login, name: user.name, ...defined({ department: user.department }) })),
+    }));
+  const made = newcomers
+    .slice(0, maxShownRows)
+    .map(({ row, login, name = login, department }) => ({ row, login, name, ...defined({ department }) }));
+  return {
+    headerRow,
+    ...defined({ layout }),
+    ...(sheets.length > 1 ? { sheets: [...sheets], sheet } : {}),
+    ...(unreadEnds.length > 0 ? { unreadEnds: [...unreadEnds] } : {}),
+    ...(keptEnds.length > 0 ? { keptEnds: keptEnds.slice(0, maxShownRows) } : {}),
+    ...(shown.length > 0 ? { toCheck: shown } : {}),
+    ...(needsColumns ? { needsColumns } : loginsFrom ? { loginsFrom, made, toCheck: shown } : {}),
+  };
+}
+
+function describeEnds({ changed }: ImportPlan): Pick<ImportPreview, "ending" | "endingInAll"> {
+  const ending = changed.filter(({ to }) => to.isOff).map(({ user: { login, name } }) => ({ login, name }));
+  return ending.length === 0 ? {} : { ending: ending.slice(0, maxShownRows), endingInAll: ending.length };
+}
+
+/** Converts a refused row for the API, with its reason as a sentence. */
+const describeRefusedRow = (language: Language, { row, why, what }: RefusedRow) => ({
+  row,
+  why: say(language, `import.why.${why}`, { what }),
+});

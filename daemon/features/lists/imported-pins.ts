@@ -1,0 +1,216 @@
+// Sets the initial PINs from imported user lists. Hashing a PIN takes 200 ms, so the PINs wait in an
+// encrypted form in a file and are set one by one in the background.
+import { createHash } from "node:crypto";
+import { appendFile, readFile, rm } from "node:fs/promises";
+import { join } from "node:path";
+import type { Accounting } from "../../accounting.ts";
+import type { UserId } from "../../domain/ids.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import { isRefusal, type Refusal } from "../../domain/refusal.ts";
+import type { User } from "../../domain/people/user.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import { isFault } from "../../runtime/faults.ts";
+import { replaceFile } from "../../runtime/files.ts";
+import type { Log } from "../../runtime/log.ts";
+import type { Secrets } from "../../runtime/secrets.ts";
+import { recallSender, rememberSender, type WaitingSender } from "./waiting-sender.ts";
+
+interface ImportedPinsParts {
+  readonly accounting: Pick<Accounting, "query" | "execute">;
+  readonly secrets: Pick<Secrets, "seal" | "unseal" | "hashSecret">;
+  readonly clock: Pick<Clock, "sleep">;
+  readonly log: Log;
+  readonly box: string;
+  /** The data directory. */
+  readonly data: string;
+}
+
+interface WaitingPin {
+  readonly user: UserId;
+  /** The PIN, encrypted. */
+  readonly pin: string;
+  /** The id of the import, so that undoing it also removes this PIN. */
+  readonly from?: string;
+  /** Whose list gave the PIN. It is set with their rights of that moment. Earlier releases did not store this. */
+  readonly by?: WaitingSender;
+  /** Not stored: after a restart a refusal is only logged. */
+  readonly onRefusal?: (refusal: Refusal) => void;
+}
+
+type PinOrigin = Pick<WaitingPin, "from" | "onRefusal"> & { readonly by: Actor };
+
+interface AssignedPin {
+  readonly user: UserId;
+  /** A fingerprint of the PIN's hash, which shows whether the user has changed the PIN since. */
+  readonly mark: string;
+}
+
+/** Delay before retrying when the hasher is overloaded, so that sign-ins get priority. */
+const retryDelayMs = 1_000;
+
+export class ImportedPins {
+  readonly #parts: ImportedPinsParts;
+  readonly #by: Actor;
+  /** The latest queued PIN of each user. */
+  readonly #waiting = new Map<UserId, WaitingPin>();
+  #work: Promise<void> | undefined;
+  #written: Promise<unknown> = Promise.resolve();
+  #isStopped = false;
+
+  constructor(parts: ImportedPinsParts) {
+    this.#parts = parts;
+    this.#by = { kind: "box", name: parts.box };
+  }
+
+  /** Resumes the queue saved before the last shutdown. Returns a function that stops it. */
+  start(): () => Promise<void> {
+    this.#write(async (file) => {
+      const lines = await readFile(file, "utf8").catch(() => "");
+      for (const each of lines.split("\n").flatMap(parseLine<WaitingPin>))
+        if (!this.#waiting.has(each.user)) this.#waiting.set(each.user, each);
+      this.#begin();
+    });
+    return async () => {
+      this.#isStopped = true;
+      await this.#written;
+      await this.#work;
+    };
+  }
+
+  /** How many PINs are still queued. */
+  get waiting(): number {
+    return this.#waiting.size;
+  }
+
+  /** Queues a PIN for a user who has none, unless it is clear by now that it will be refused. */
+  add(user: UserId, pin: string, origin: PinOrigin): Refusal | undefined {
+    const { accounting, secrets } = this.#parts;
+    const refused = accounting.query({
+      name: "operator-refusal",
+      by: origin.by,
+      permission: "cards.change",
+      user,
+    });
+    if (refused) return refused;
+    const waiting = { user, pin: secrets.seal(pin), ...origin, by: rememberSender(accounting, origin.by) };
+    this.#waiting.delete(user);
+    this.#waiting.set(user, waiting);
+    this.#write((file) => appendFile(file, `${JSON.stringify(waiting)}\n`, { mode: 0o600 }));
+    this.#begin();
+    return undefined;
+  }
+
+  /**
+   * Removes the PINs that an import set. A PIN is kept if its user has changed it since. Returns, for each
+   * user, whether the PIN was removed.
+   */
+  async takeBack(from: string, by: Actor): Promise<ReadonlyMap<UserId, boolean>> {
+    const { accounting } = this.#parts;
+    const taken = new Map<UserId, boolean>();
+    for (const { user, from: own } of this.#waiting.values())
+      if (own === from) taken.set(user, this.#waiting.delete(user));
+    this.#write((file) =>
+      replaceFile(file, Array.from(this.#waiting.values(), (each) => `${JSON.stringify(each)}\n`).join("")),
+    );
+    await this.#written;
+    const assigned = (await readFile(this.#assignedPinsFile(from), "utf8").catch(() => ""))
+      .split("\n")
+      .flatMap(parseLine<AssignedPin>);
+    for (const { user: id, mark } of assigned) {
+      const user = accounting.query({ name: "user", id });
+      if (user?.pin === undefined) continue;
+      const isUnchanged = fingerprintOf(user) === mark;
+      taken.set(
+        id,
+        isUnchanged &&
+          !isRefusal(await accounting.execute({ name: "change-user", by, user: id, change: { pin: "" } })),
+      );
+    }
+    await rm(this.#assignedPinsFile(from), { force: true });
+    return taken;
+  }
+
+  /**
+   * The path of the file that lists the PINs set by one import. The file is stored next to that import's undo
+   * record, and the two are deleted together.
+   */
+  #assignedPinsFile = (from: string): string => join(this.#parts.data, "imports", `${from}.pins`);
+
+  #write(action: (file: string) => Promise<unknown>): void {
+    const file = join(this.#parts.data, "list-pins.jsonl");
+    const failed = (error: unknown): void =>
+      this.#parts.log.warn("PINs of a list are not kept over a restart", { error });
+    this.#written = this.#written.then(() => action(file)).catch(failed);
+  }
+
+  #begin(): void {
+    if (this.#isStopped || this.#work || this.#waiting.size === 0) return;
+    this.#work = this.#setAll().then(
+      () => {
+        this.#work = undefined;
+        this.#begin();
+      },
+      (error: unknown) => {
+        this.#work = undefined;
+        this.#parts.log.error("PINs of a list could not be set", { error });
+      },
+    );
+  }
+
+  async #setAll(): Promise<void> {
+    // Entries added during the loop are visited too.
+    for (const next of this.#waiting.values()) {
+      while (!this.#isStopped && !(await this.#set(next))) await this.#parts.clock.sleep(retryDelayMs);
+      if (this.#isStopped) return;
+      if (this.#waiting.get(next.user) === next) this.#waiting.delete(next.user);
+    }
+    this.#write(async (file) => void (this.#waiting.size === 0 && (await rm(file, { force: true }))));
+  }
+
+  /** Sets one PIN, unless the user has one by now. Returns false if it must be retried later. */
+  async #set({ user: id, pin: sealed, from, by, onRefusal }: WaitingPin): Promise<boolean> {
+    const { accounting, secrets } = this.#parts;
+    const isDue = (): boolean => {
+      const user = accounting.query({ name: "user", id });
+      if (user === undefined || user.closed || user.pin !== undefined) return false;
+      // A PIN of unknown origin is never given to a member of staff.
+      return by !== undefined || !user.roles?.length;
+    };
+    const pin = secrets.unseal(sealed);
+    if (pin === undefined || !isDue()) return true;
+    try {
+      const hash = await secrets.hashSecret(pin);
+      const isWanted = isDue() && this.#waiting.has(id);
+      if (!isWanted) return true;
+      if (from !== undefined)
+        await appendFile(
+          this.#assignedPinsFile(from),
+          `${JSON.stringify({ user: id, mark: fingerprintOf({ pin: hash }) })}\n`,
+        );
+      const set = await accounting.execute({
+        name: "change-user",
+        by: by ? recallSender(accounting, by) : this.#by,
+        user: id,
+        change: { pin: hash },
+      });
+      if (!isRefusal(set)) return true;
+      this.#parts.log.warn("a PIN of a list was refused", { user: id, refused: set.refused });
+      onRefusal?.(set);
+      return true;
+    } catch (error) {
+      if (isFault(error, "overloaded")) return false;
+      throw error;
+    }
+  }
+}
+
+const fingerprintOf = ({ pin = "" }: Pick<User, "pin">): string =>
+  createHash("sha256").update(pin).digest("base64url").slice(0, 22);
+
+function parseLine<T>(line: string): readonly T[] {
+  try {
+    return [JSON.parse(line) as T];
+  } catch {
+    return []; // a last line truncated by a crash
+  }
+}

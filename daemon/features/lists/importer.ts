@@ -1,0 +1,446 @@
+// Adds and updates users in bulk from a spreadsheet, and records what is needed to undo the import.
+import type { Accounting } from "../../accounting.ts";
+import { defined } from "../../domain/defined.ts";
+import { isOpenPayment } from "../../domain/people/erasure-blockers.ts";
+import { type UserId, uuidTimeOf } from "../../domain/ids.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import {
+  emptyValue,
+  fieldsOfKind,
+  isPersonField,
+  personFieldNames,
+  pickFields,
+} from "../../domain/people/person-fields.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { User } from "../../domain/people/user.ts";
+import { flatMapInTurns, mapInTurns } from "../../runtime/event-loop.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import { type Random, uuidv7 } from "../../runtime/random.ts";
+import type { Secrets } from "../../runtime/secrets.ts";
+import type { ImportedPins } from "./imported-pins.ts";
+import { forEachConcurrently } from "./concurrency.ts";
+import { type ListPlan, type ListReading, planList, type ReadingChoices } from "./list-plan.ts";
+import {
+  type CreditSource,
+  type CreditSums,
+  type OpeningCreditDeps,
+  OpeningCredits,
+  refuseUnfitCredit,
+} from "./opening-credit.ts";
+import type { CreditTerms } from "../credit/index.ts";
+import { chooseCreditTerms } from "./credit-choice.ts";
+import { lacksRight, rowProblemOf } from "./refused-rows.ts";
+import {
+  type CodeChange,
+  type ImportRecord,
+  type ImportRecords,
+  type PastImport,
+  type ProfileChange,
+  type ProfilePart,
+  profileKeys,
+} from "./undo-records.ts";
+import { filterRecordByUser, type PrintHistory, spareWhoPrinted } from "./undo-selection.ts";
+import { undoUnitStep } from "./unit-steps.ts";
+import type { ImportPlan, PersonRow, RefusedRow, RowProblem } from "./user-import-plan.ts";
+
+interface ImporterDeps extends OpeningCreditDeps, PrintHistory {
+  readonly accounting: Pick<Accounting, "query" | "execute">;
+  readonly secrets: Pick<Secrets, "cardIndex" | "cardIndexes" | "codeIndex" | "codeIndexes" | "mac">;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly pins: Pick<ImportedPins, "add" | "takeBack">;
+  readonly records: ImportRecords;
+  readonly currency: string;
+  readonly zone: string;
+}
+
+export interface ImportPreview extends ListPlan {
+  readonly terms: CreditTerms;
+  /** The credit totals. Absent if the list has no credit. */
+  readonly credit?: CreditSums;
+}
+
+export interface ImportResult {
+  readonly id: string;
+  readonly added: number;
+  /** The rows of the people who were added. */
+  readonly newcomers: readonly PersonRow[];
+  /** The logins of all listed people, except those whose account the list ends. */
+  readonly logins: string[];
+  readonly reading: ListReading;
+  readonly changed: number;
+  readonly unchanged: number;
+  readonly refused: readonly RefusedRow[];
+  readonly ignored: readonly string[];
+  /** How many PINs are being set in the background. */
+  readonly pins: number;
+  readonly credit?: CreditSums;
+}
+
+/** Choices of the operator who imports a list. */
+export type ImportChoices = CreditSource & ReadingChoices;
+
+export interface ImportUndoResult {
+  readonly undone: number;
+  readonly kept: number;
+}
+
+interface UndoOptions {
+  /** Undo only this user's changes. The rest of the import can still be undone later. */
+  readonly only?: UserId | undefined;
+  /** Users for whom the caller has already undone something (`undone`) or had to leave it (`kept`). */
+  readonly undone?: Set<string>;
+  readonly kept?: Set<string>;
+}
+
+/** A user in the list, with all changes planned for them. */
+interface PersonStep {
+  readonly row: PersonRow;
+  readonly user: UserId;
+  readonly isNew: boolean;
+  readonly profile?: ProfileChange;
+  readonly cards: readonly { readonly number: string; readonly index: string }[];
+  readonly code?: CodeChange;
+  readonly pin?: string;
+}
+
+const listFields: ReadonlySet<string> = new Set([...fieldsOfKind("units"), "logins", "listKeys"]);
+
+const listPresentLogins = ({ changed, same }: ImportPlan, newcomers: readonly PersonRow[]): string[] =>
+  [...newcomers, ...changed.map(({ to }) => to), ...same].flatMap(({ login, isOff }) => (isOff ? [] : login));
+
+export class PeopleImporter {
+  readonly #deps: ImporterDeps;
+  readonly #credits: OpeningCredits;
+
+  constructor(context: ImporterDeps) {
+    this.#deps = context;
+    this.#credits = new OpeningCredits(context);
+  }
+
+  /** Shows what an import would do, without changing anything. `fields` is the operator's column mapping. */
+  async preview(
+    file: AsyncIterable<Uint8Array>,
+    choices: Omit<ImportChoices, "reason">,
+  ): Promise<ImportPreview | Refusal> {
+    const planned = await planList(this.#deps, file, choices);
+    if (isRefusal(planned)) return planned;
+    const terms = chooseCreditTerms(this.#deps, choices);
+    if (isRefusal(terms)) return terms;
+    const plan = refuseUnfitCredit(planned.plan, terms);
+    if (plan.credited.length > 0) await this.#deps.caughtUp();
+    const credit =
+      plan.credited.length === 0 ? {} : { credit: await this.#credits.sums(plan.credited, choices.from) };
+    return { ...planned, plan, terms, ...credit };
+  }
+
+  async run(
+    file: AsyncIterable<Uint8Array>,
+    by: Actor,
+    choices: ImportChoices,
+  ): Promise<ImportResult | Refusal> {
+    const preview = await this.preview(file, choices);
+    if (isRefusal(preview)) return preview;
+    const { plan, terms, reading } = preview;
+    if (reading.needsColumns) return refuse("bad-input", { field: "file", detail: "list-no-login" });
+    const keySteps = await this.#planKeys(plan);
+    const steps = [
+      ...(await mapInTurns(plan.added, (row) => this.#planAddition(row))),
+      ...(await mapInTurns(plan.changed, ({ user, to }) => this.#planChange(user, to))),
+    ];
+    const id = uuidv7(this.#deps.clock.now(), this.#deps.random);
+    const credits = await this.#creditsOf(plan, steps, choices.from);
+    const record = {
+      ...(await recordOf([...steps, ...keySteps])),
+      credits: credits.map(({ due }) => due),
+      terms,
+    };
+    return this.#deps.records.during(id, record, async () => {
+      const refused = [...plan.refused];
+      const newcomers: PersonRow[] = [];
+      let changed = plan.changed.length;
+      let pins = 0;
+      await forEachConcurrently(steps, async (step) => {
+        const refuseRow = (refusal: Refusal): void =>
+          void refused.push({
+            row: step.row.row,
+            why: rowProblemOf(refusal, "not-now"),
+            what: step.row.login,
+          });
+        const outcome = await (step.isNew ? this.#add(step, by) : this.#change(step, by));
+        if (outcome && !step.isNew) changed--;
+        if (outcome) return refuseRow(outcome);
+        if (step.isNew) newcomers.push(step.row);
+        refused.push(...(await this.#assignCardsAndCode(step, by)));
+        if (!step.pin) return;
+        const pinRefusal = this.#deps.pins.add(step.user, step.pin, {
+          by,
+          ...(step.isNew ? {} : { from: id }),
+        });
+        if (pinRefusal) refuseRow(pinRefusal);
+        else pins++;
+      });
+      await forEachConcurrently(keySteps, async (step) => void (await this.#change(step, by)));
+      await forEachConcurrently(credits, async ({ due, row }) => {
+        const refusal = await this.#credits.give(due, terms, by, choices.reason);
+        const why = refusal && lacksRight(refusal) ? "no-right-credit" : "credit-refused";
+        if (refusal) refused.push({ row: row.row, why, what: row.login });
+      });
+      const { unchanged } = plan;
+      const { before: after } = await this.#credits.sums(plan.credited, choices.from);
+      const credit = preview.credit ? { credit: { ...preview.credit, after } } : {};
+      return {
+        ...credit,
+        id,
+        added: newcomers.length,
+        newcomers: newcomers.toSorted((a, b) => a.row - b.row),
+        logins: listPresentLogins(plan, newcomers),
+        reading,
+        pins,
+        changed,
+        unchanged,
+        ignored: preview.ignored,
+        refused: refused.toSorted((a, b) => a.row - b.row),
+      };
+    });
+  }
+
+  findRecord = (id: string): Promise<ImportRecord | undefined> => this.#deps.records.read(id);
+
+  past = (): Promise<readonly PastImport[]> => this.#deps.records.past();
+
+  /**
+   * Undoes an import. Users who have since printed, got credit or been edited are left unchanged and counted
+   * as `kept`.
+   */
+  async undo(
+    id: string,
+    by: Actor,
+    { only, undone = new Set(), kept: retained = new Set() }: UndoOptions = {},
+  ): Promise<ImportUndoResult | Refusal> {
+    const whole = await this.#deps.records.read(id);
+    if (!whole) return refuse("no-such-thing", { kind: "import", name: id });
+    const { accounting, caughtUp } = this.#deps;
+    await caughtUp();
+    const selected = only === undefined ? whole : filterRecordByUser(whole, (user) => user === only);
+    const { record, printed } = await spareWhoPrinted(this.#deps, selected, uuidTimeOf(id));
+    for (const user of printed) retained.add(user);
+    const count = (user: string, isUndone: boolean | undefined): void => {
+      if (isUndone !== undefined) (isUndone ? undone : retained).add(user);
+    };
+    await forEachConcurrently(record.credits ?? [], async (credit) =>
+      count(credit.user, await this.#credits.takeBack(credit, record.terms ?? {}, by, "import undone")),
+    );
+    await forEachConcurrently(record.cards, async ({ user, index }) => {
+      const removed = await accounting.execute({ name: "remove-card", by, user, index });
+      if (isRefusal(removed) && lacksRight(removed)) count(user, false);
+    });
+    await forEachConcurrently(record.codes ?? [], async (change) =>
+      count(change.user, await this.#restoreCode(change, by)),
+    );
+    if (only === undefined)
+      for (const [user, isTaken] of await this.#deps.pins.takeBack(id, by)) count(user, isTaken);
+    await forEachConcurrently(record.changed, async (change) =>
+      count(change.user, await this.#restore(change, by)),
+    );
+    await forEachConcurrently(record.added, async (user) => count(user, await this.#remove(user, by)));
+    await forEachConcurrently(record.units ?? [], async (step) =>
+      count(`${step.kind} ${step.name}`, await undoUnitStep(accounting, step, by, id)),
+    );
+    if (only === undefined) await this.#deps.records.delete(id);
+    else
+      await this.#deps.records.extend(
+        id,
+        filterRecordByUser(whole, (user) => user !== only),
+      );
+    return { undone: [...undone].filter((user) => !retained.has(user)).length, kept: retained.size };
+  }
+
+  /** Plans to store the keys of people who are otherwise up to date, so that a later list finds them. */
+  #planKeys({ same }: ImportPlan): Promise<readonly PersonStep[]> {
+    return flatMapInTurns(same, (row) => {
+      const user = row.listKeys && this.#deps.accounting.query({ name: "user-by-login", login: row.login });
+      return user && String(user.listKeys) !== String(row.listKeys) ? [this.#planChange(user, row)] : [];
+    });
+  }
+
+  #creditsOf({ credited }: ImportPlan, steps: readonly PersonStep[], from: string) {
+    const people = new Map(steps.map(({ row, user }) => [row.login, user]));
+    return flatMapInTurns(credited, (row) => {
+      const user =
+        people.get(row.login) ?? this.#deps.accounting.query({ name: "user-by-login", login: row.login })?.id;
+      const due = user && this.#credits.due(user, row, from);
+      return due ? [{ row, due }] : [];
+    });
+  }
+
+  #planAddition(row: PersonRow): PersonStep {
+    const user = uuidv7(this.#deps.clock.now(), this.#deps.random) as UserId;
+    return { row, user, isNew: true, ...defined({ pin: row.pin }), ...this.#planCardsAndCode(row) };
+  }
+
+  #planChange(before: User, row: PersonRow): PersonStep {
+    const after = Object.fromEntries(
+      profileKeys.flatMap((key) =>
+        row[key] === undefined || String(row[key]) === String(before[key]) ? [] : [[key, row[key]]],
+      ),
+    ) as ProfilePart;
+    const profile =
+      Object.keys(after).length === 0
+        ? {}
+        : { profile: { user: before.id, before: partOf(before, after), after } };
+    const pin = row.pin === undefined || before.pin !== undefined ? {} : { pin: row.pin };
+    return { row, user: before.id, isNew: false, ...profile, ...pin, ...this.#planCardsAndCode(row, before) };
+  }
+
+  /**
+   * Works out which of the cards in an imported spreadsheet row are new to the user. Also checks whether the
+   * print code in that row differs from the user's current one.
+   */
+  #planCardsAndCode({ cards, code }: PersonRow, owner?: User): Pick<PersonStep, "cards" | "code"> {
+    const { accounting, secrets } = this.#deps;
+    const has = (index: string): boolean => owner?.cards.includes(index) ?? false;
+    const newCards = cards
+      .filter((number) => !secrets.cardIndexes(number).some(has))
+      .map((number) => ({ number, index: secrets.cardIndex(number) }));
+    if (code === undefined || (owner?.code !== undefined && secrets.codeIndexes(code).includes(owner.code)))
+      return { cards: newCards };
+    const before = owner && accounting.query({ name: "code", user: owner.id });
+    const after = { index: secrets.codeIndex(code), digits: code.length };
+    return {
+      cards: newCards,
+      code: { user: owner?.id ?? ("" as UserId), after, ...(before ? { before } : {}) },
+    };
+  }
+
+  /**
+   * Adds the user described by a spreadsheet row. That can be refused, for example because the
+   * user was added some other way after the file was read.
+   */
+  async #add({ user, row }: PersonStep, by: Actor): Promise<Refusal | undefined> {
+    const { login, name, limited = true } = row;
+    const outcome = await this.#deps.accounting.execute({
+      name: "add-user",
+      by,
+      user,
+      login,
+      limited,
+      displayName: name ?? login,
+      ...pickFields(row, personFieldNames),
+      ...defined({ endsAt: row.endsAt, listKeys: row.listKeys }),
+    });
+    if (isRefusal(outcome)) return outcome;
+    const { logins, release } = row;
+    const change = {
+      ...(logins ? { logins } : {}),
+      ...(release && release !== "default" ? { release } : {}),
+    };
+    // A refusal is ignored: if an additional login already belongs to another user, it stays with that user.
+    if (Object.keys(change).length > 0)
+      await this.#deps.accounting.execute({ name: "change-user", by, user, change });
+    return undefined;
+  }
+
+  async #change({ user, profile }: PersonStep, by: Actor): Promise<Refusal | undefined> {
+    if (!profile) return undefined;
+    const { after } = profile;
+    const change = { ...after, ...defined({ enteredEmail: after.email }) };
+    const outcome = await this.#deps.accounting.execute({ name: "change-user", by, user, change });
+    return isRefusal(outcome) ? outcome : undefined;
+  }
+
+  /** Gives a user the cards and print code from their spreadsheet row, and returns any refusals. */
+  async #assignCardsAndCode(
+    { user, row: { row, login, code: typed = "" }, cards, code }: PersonStep,
+    by: Actor,
+  ): Promise<RefusedRow[]> {
+    const { accounting } = this.#deps;
+    const refused: RefusedRow[] = [];
+    const note = (outcome: object, why: RowProblem, what: string): void => {
+      if (isRefusal(outcome))
+        refused.push({ row, why: rowProblemOf(outcome, why), what: lacksRight(outcome) ? login : what });
+    };
+    for (const { number, index } of cards) {
+      const outcome = await accounting.execute({
+        name: "add-card",
+        by,
+        user,
+        index,
+        ends: number.slice(-2).toUpperCase(),
+      });
+      note(outcome, "card-taken", number);
+    }
+    if (code)
+      note(await accounting.execute({ name: "set-code", by, user, ...code.after }), "code-refused", typed);
+    return refused;
+  }
+
+  /**
+   * Undoes an import's change to a user's profile. Returns false if the profile was edited after the import,
+   * and undefined if the import never changed it.
+   */
+  async #restore({ user: id, before, after }: ProfileChange, by: Actor): Promise<boolean | undefined> {
+    const user = this.#deps.accounting.query({ name: "user", id });
+    const isNow = (part: ProfilePart): boolean =>
+      user !== undefined && JSON.stringify(partOf(user, after)) === JSON.stringify(partOf(part, after));
+    if (isNow(before)) return undefined;
+    // An account that the list ended may have been closed since, which no undo reverses.
+    if (!isNow(after) || (user?.closed && after.endsAt)) return false;
+    const none = (key: string): string | number | boolean | readonly string[] =>
+      isPersonField(key) ? emptyValue(key) : listFields.has(key) ? [] : key === "endsAt" ? 0 : "";
+    const change = Object.fromEntries(
+      (Object.keys(after) as (keyof ProfilePart)[]).map((key) => [key, before[key] ?? none(key)]),
+    );
+    return !isRefusal(await this.#deps.accounting.execute({ name: "change-user", by, user: id, change }));
+  }
+
+  /**
+   * Undoes an import's change to a user's print code. Returns false if the code was changed after the import,
+   * and undefined if the import never changed it.
+   */
+  async #restoreCode({ user, before, after }: CodeChange, by: Actor): Promise<boolean | undefined> {
+    const { accounting } = this.#deps;
+    const now = accounting.query({ name: "code", user })?.index;
+    if (now === before?.index) return undefined;
+    if (now !== after.index) return false;
+    const restored = before
+      ? accounting.execute({ name: "set-code", by, user, ...before })
+      : accounting.execute({ name: "remove-code", by, user, index: after.index });
+    return !isRefusal(await restored);
+  }
+
+  async #remove(id: UserId, by: Actor): Promise<boolean | undefined> {
+    const { accounting, clock } = this.#deps;
+    const user = accounting.query({ name: "user", id });
+    if (!user || user.closed) return undefined;
+    const { own = 0, debt = 0, reserved = 0 } = accounting.query({ name: "user-credit", user: id }) ?? {};
+    const hasPaid = accounting
+      .query({ name: "payments", user: id })
+      .some((payment) => isOpenPayment(payment, clock.now()));
+    const isUsed =
+      accounting.query({ name: "jobs", user: id }).length > 0 || own + debt + reserved > 0 || hasPaid;
+    return (
+      !isUsed &&
+      !isRefusal(
+        await accounting.execute({ name: "close-user", by, user: id, jobs: [], reason: "import undone" }),
+      )
+    );
+  }
+}
+
+const recordOf = async (steps: readonly PersonStep[]): Promise<ImportRecord> => ({
+  added: await flatMapInTurns(steps, ({ isNew, user }) => (isNew ? [user] : [])),
+  changed: await flatMapInTurns(steps, ({ profile }) => (profile ? [profile] : [])),
+  cards: await flatMapInTurns(steps, ({ isNew, user, cards }) =>
+    isNew ? [] : cards.map(({ index }) => ({ user, index })),
+  ),
+  codes: await flatMapInTurns(steps, ({ isNew, code }) => (isNew || !code ? [] : [code])),
+  pins: await flatMapInTurns(steps, ({ isNew, pin, user }) => (isNew || !pin ? [] : [user])),
+});
+
+const partOf = (user: ProfilePart, keys: ProfilePart): ProfilePart =>
+  Object.fromEntries(
+    profileKeys.flatMap((key) =>
+      key in keys ? [[key, user[key] ?? (listFields.has(key) ? [] : key === "endsAt" ? 0 : undefined)]] : [],
+    ),
+  );

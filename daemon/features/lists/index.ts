@@ -1,0 +1,55 @@
+// Lists from spreadsheets and other products: imports of people and accounts, and the new school year.
+import { join } from "node:path";
+import type { OpenLedger } from "../../books/ledger-reader.ts";
+import type { StartupCore } from "../../core.ts";
+import type { CommandId } from "../../domain/ids.ts";
+import { AccountImporter } from "./account-importer.ts";
+import { PeopleImporter } from "./importer.ts";
+import { SchoolYear } from "./school-year.ts";
+import { ImportRecords } from "./undo-records.ts";
+import { ImportedPins } from "./imported-pins.ts";
+import type { ListsService } from "./service.ts";
+
+export { hasField, type ImportedList, type ListChoices, namesPeople } from "./columns.ts";
+export { forEachConcurrently } from "./concurrency.ts";
+export { canBook, choiceToStore, creditTermsOf } from "./credit-choice.ts";
+export type { ImportField } from "./import-fields.ts";
+export type { ImportedPins } from "./imported-pins.ts";
+export { readListSheet } from "./list-sheet.ts";
+export { measureGifts, type TermsChange } from "./listed-gifts.ts";
+export { createPersonReader, hasLeft } from "./listed-people.ts";
+export { loadTransliteration, toNameLogin } from "./made-logins.ts";
+export { lacksRight, rowProblemOf } from "./refused-rows.ts";
+export { identifyRows, type IdentityChoices } from "./row-identities.ts";
+export { type RefusedRow, type RowProblem, validateRowShape } from "./user-import-plan.ts";
+export { recallSender, rememberSender, type WaitingSender } from "./waiting-sender.ts";
+export { handlers } from "./handlers.ts";
+export type { ListsService } from "./service.ts";
+
+export interface StartedLists extends ListsService {
+  readonly pins: ImportedPins;
+  /** Tells whether the ledger has a row of this command. */
+  readonly isBooked: (id: CommandId) => boolean;
+}
+
+export function start(core: StartupCore, { ledger }: { readonly ledger: OpenLedger }): StartedLists {
+  const { data, config, clock, log, shutdown } = core;
+  const pins = new ImportedPins({ ...core, log: log.child("people") });
+  shutdown.add("PINs of lists", pins.start());
+  const parts = {
+    ...core,
+    pins,
+    records: new ImportRecords(join(data, "imports")),
+    isBooked: (id: CommandId) => ledger.books.findCommand(id).length > 0,
+    hasPrintedSince: ledger.books.hasPrintedSince,
+    caughtUp: () => ledger.keeper.caughtUp(),
+  };
+  const importer = new PeopleImporter(parts);
+  return {
+    importer,
+    accountImporter: new AccountImporter({ ...parts, language: config.language }),
+    schoolYear: new SchoolYear({ ...parts, importer, now: () => clock.now() }),
+    pins,
+    isBooked: parts.isBooked,
+  };
+}

@@ -1,0 +1,117 @@
+// Reads a list of people and plans its import, without changing anything.
+import type { Accounting } from "../../accounting.ts";
+import { normalizeLogin } from "../../domain/people/login.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { flatMapInTurns } from "../../runtime/event-loop.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import type { Secrets } from "../../runtime/secrets.ts";
+import type { SheetRow } from "../../runtime/sheets/sheet.ts";
+import { cellsOfField, ignoredColumns } from "../../runtime/sheets/table.ts";
+import { type ImportColumn, type ImportedList, type ListChoices, namesPeople } from "./columns.ts";
+import { addGroupToPlan } from "./join-group.ts";
+import { type ListSheet, readListSheet } from "./list-sheet.ts";
+import { type IdentityChoices, identifyRows, type RowIdentities } from "./row-identities.ts";
+import { type ImportPlan, type KnownPeople, planImport } from "./user-import-plan.ts";
+
+export interface ListPlanDeps {
+  readonly accounting: Pick<Accounting, "query">;
+  readonly secrets: Pick<Secrets, "cardIndexes" | "codeIndexes" | "mac">;
+  readonly clock: Clock;
+  readonly currency: string;
+  readonly zone: string;
+}
+
+/** How the operator wants a list to be read. */
+export interface ReadingChoices extends Omit<ListChoices, "currency">, IdentityChoices {
+  readonly sheet?: number | undefined;
+  /** If true, a row that has a login and names groups does not join `group`. */
+  readonly keepsListedGroups?: boolean;
+}
+
+/** How a list was read. */
+export interface ListReading
+  extends Pick<ListSheet, "sheets" | "sheet">,
+    Omit<RowIdentities, "byRow">,
+    Pick<ImportedList, "layout" | "headerRow" | "unreadEnds"> {
+  /** True if no column says who the people are. The plan is then empty. */
+  readonly needsColumns: boolean;
+  /**
+   * The logins of listed people who keep their end date: a past one or, at a new school year, a future one.
+   */
+  readonly keptEnds?: readonly string[];
+}
+
+export interface ListPlan {
+  readonly columns: readonly ImportColumn[];
+  /** The columns that contain data but are not imported. */
+  readonly ignored: readonly string[];
+  /** The first rows below the header. */
+  readonly firstRows: readonly SheetRow[];
+  readonly plan: ImportPlan;
+  readonly reading: ListReading;
+}
+
+const sampleRows = 6;
+
+export async function planList(
+  deps: ListPlanDeps,
+  file: AsyncIterable<Uint8Array>,
+  choices: ReadingChoices,
+): Promise<ListPlan | Refusal> {
+  const { accounting, secrets, clock, currency, zone } = deps;
+  const found = await readListSheet(file, clock, { ...choices, currency });
+  if (typeof found === "string") return refuse("bad-input", { field: "file", detail: `list-${found}` });
+  const { list: whole, sheets, sheet } = found;
+  const needsColumns = !namesPeople(whole);
+  const list = needsColumns ? { ...whole, rows: [] } : whole;
+  const identityDeps = { accounting, zone, mac: secrets.mac, now: clock.now() };
+  const { byRow, ...identities } = await identifyRows(list, identityDeps, { ...choices, checksLogins: true });
+  const people: KnownPeople = {
+    byLogin: (login) => accounting.query({ name: "user-by-login", login }),
+    byCard: (number) => accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(number) })?.id,
+    byCode: (code) => accounting.query({ name: "user-by-code", indexes: secrets.codeIndexes(code) })?.id,
+  };
+  const plan = await planImport(list, people, currency, byRow);
+  const mentioned = new Set([...identities.mentioned, ...listRefusedLogins(list, plan)]);
+  const { group = "", keepsListedGroups } = choices;
+  const joining = {
+    group,
+    isForAll: !keepsListedGroups || identities.loginsFrom !== undefined,
+    people,
+  };
+  const endsBy = keepsListedGroups ? Number.POSITIVE_INFINITY : clock.now();
+  const knownRows = [...plan.changed.map(({ to }) => to), ...plan.same];
+  const keptEnds = await flatMapInTurns(knownRows, ({ login, endsAt, isOff }) => {
+    const end = people.byLogin(login)?.endsAt;
+    return !isOff && endsAt === undefined && end !== undefined && end <= endsBy ? [login] : [];
+  });
+  const { columns, layout, headerRow, unreadEnds } = whole;
+  return {
+    columns,
+    ignored: ignoredColumns(whole),
+    firstRows: whole.rows.slice(0, sampleRows),
+    plan:
+      group === ""
+        ? plan
+        : await addGroupToPlan(plan, joining, (member) => accounting.query({ name: "groups-of", member })),
+    reading: {
+      sheets,
+      sheet,
+      ...identities,
+      mentioned,
+      layout,
+      headerRow,
+      unreadEnds,
+      needsColumns,
+      keptEnds,
+    },
+  };
+}
+
+/** Somebody whose row has a faulty cell is still in the list. */
+function listRefusedLogins(list: ImportedList, { refused }: ImportPlan): readonly string[] {
+  const numbers = new Set(refused.map(({ row }) => row));
+  return list.rows
+    .filter(({ row }) => numbers.has(row))
+    .flatMap((row) => cellsOfField(list, row, "login").map(normalizeLogin));
+}

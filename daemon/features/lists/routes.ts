@@ -1,0 +1,10 @@
+// All routes of imported lists.
+import { importRoutes } from "./routes/imports.ts";
+import { newcomerRoutes } from "./routes/newcomers.ts";
+import { schoolYearRoutes } from "./routes/school-year.ts";
+
+export { importFields, syncedFields } from "./import-fields.ts";
+export { creditAs, importQuery } from "./routes/imports.ts";
+export { readingQuery } from "./routes/list-reading.ts";
+
+export const routes = { ...importRoutes, ...newcomerRoutes, ...schoolYearRoutes };

@@ -1,0 +1,361 @@
+// API routes that preview, apply and undo imports of users and shared accounts, and preview price lists.
+import { z } from "zod";
+import { spans } from "../../../domain/calendar.ts";
+import { creditOrigins } from "../../../domain/money/credit-origin.ts";
+import { defineRoutes, note } from "../../../http/route.ts";
+import { ignoredColumns, refusedRow } from "../../../http/schemas/list-files.ts";
+import { moneyOut, time, typedLogin } from "../../../http/schemas/shapes.ts";
+import { lastDay } from "../../credit/routes.ts";
+import { priceFields } from "../../printers/routes.ts";
+import { importFields } from "../import-fields.ts";
+import { readingAnswer, readingQuery } from "./list-reading.ts";
+import { accountFields, accountUnits } from "../shared-accounts.ts";
+
+const field = z.enum(importFields);
+export type ImportFieldName = z.output<typeof field>;
+
+const credit = z
+  .object({ listed: moneyOut, before: moneyOut, after: moneyOut })
+  .exactOptional()
+  .meta(
+    note(
+      "Sums of the people who bring a credit: in the list, and on their accounts before and after",
+      "sommes des personnes qui apportent un crédit : dans la liste, et sur leurs comptes avant et après",
+    ),
+  );
+
+export const creditAs = z
+  .enum(creditOrigins)
+  .exactOptional()
+  .meta(
+    note(
+      "What the list's credit is: paid now, given by the site, or a balance from another product. Absent: a correction",
+      "ce qu'est le crédit de la liste : encaissé, offert, ou repris d'un autre produit. Absent : une correction",
+    ),
+  );
+
+export const importPreview = z
+  .object({
+    columns: z.array(z.object({ head: z.string(), field: field.exactOptional(), example: z.string() })),
+    added: z.int(),
+    changed: z.int(),
+    unchanged: z.int(),
+    /** The first thousand refused rows. */
+    refused: z.array(refusedRow),
+    refusedInAll: z.int(),
+    /** The first thousand accounts that end at once, because their people have left or are switched off. */
+    ending: z.array(z.object({ login: z.string(), name: z.string() })).exactOptional(),
+    endingInAll: z.int().exactOptional(),
+    /** The first rows, with a cell for each column. PINs are masked. */
+    sample: z
+      .array(z.object({ row: z.int(), cells: z.array(z.string()), login: z.string().exactOptional() }))
+      .exactOptional(),
+    /**
+     * The first thousand classes or departments, each with its first few people. The entry with an empty name
+     * holds the people who have no department.
+     */
+    departments: z
+      .array(
+        z.object({
+          name: z.string(),
+          people: z.int(),
+          first: z.array(z.object({ name: z.string(), login: z.string() })),
+        }),
+      )
+      .exactOptional(),
+    ignored: ignoredColumns,
+    credit,
+    ...readingAnswer,
+  })
+  .meta({ id: "ImportPreview" });
+export type ImportPreview = z.output<typeof importPreview>;
+
+/**
+ * `columns` names the field in each column, in order, such as `login,name,,card`. If it is omitted, the
+ * headings decide.
+ */
+export const importQuery = z.strictObject({
+  columns: z
+    .string()
+    .max(1000)
+    .regex(/^[A-Za-z]*(,[A-Za-z]*)*$/)
+    .transform((text) => text.split(",").map((each) => field.safeParse(each).data))
+    .exactOptional(),
+  from: z
+    .enum(["list", "gespage", "papercut"])
+    .default("list")
+    .meta(
+      note(
+        "Product of the credit: each person is given it once for each of them",
+        "produit d'où vient le crédit : chaque personne le reçoit une fois pour chacun",
+      ),
+    ),
+  creditAs,
+  creditUntil: lastDay,
+  ...readingQuery,
+});
+
+export type ImportQuery = z.output<typeof importQuery>;
+
+const accountField = z.enum(accountFields);
+export type AccountFieldName = z.output<typeof accountField>;
+
+const accountsQuery = z.strictObject({
+  columns: z
+    .string()
+    .max(1000)
+    .regex(/^[a-z]*(,[a-z]*)*$/)
+    .transform((text) => text.split(",").map((each) => accountField.safeParse(each).data))
+    .exactOptional(),
+  kind: z
+    .enum(accountUnits)
+    .default("activity")
+    .meta(note("What each account becomes", "ce que devient chaque compte")),
+  span: z
+    .enum(spans)
+    .exactOptional()
+    .meta(
+      note(
+        "Fills each budget up to its balance every such period",
+        "ramène chaque budget à son solde à chaque période",
+      ),
+    ),
+});
+
+const accountCounts = {
+  added: z.int(),
+  changed: z.int().meta(note("Known ones that get a budget", "déjà connus, qui reçoivent un budget")),
+  unchanged: z.int(),
+  members: z.int().meta(note("People who join one of them", "personnes rattachées à l'un d'eux")),
+  unlimited: z.int().meta(note("Accounts without a limit", "comptes sans limite")),
+  /** Refused rows, including rows that were only partly imported. */
+  refused: z.array(refusedRow),
+  ignored: ignoredColumns,
+  credit: z
+    .object({ listed: moneyOut, before: moneyOut, after: moneyOut })
+    .meta(
+      note(
+        "Sums of the accounts: in the list, and of their budgets before and after",
+        "sommes des comptes : dans la liste, et de leurs budgets avant et après",
+      ),
+    ),
+};
+
+export const accountsPreview = z
+  .object({
+    columns: z.array(
+      z.object({ head: z.string(), field: accountField.exactOptional(), example: z.string() }),
+    ),
+    ...accountCounts,
+  })
+  .meta({ id: "SharedAccountsPreview" });
+export type AccountsPreview = z.output<typeof accountsPreview>;
+
+const document = ["application/octet-stream"] as const;
+
+const priceField = z.enum(priceFields);
+export type PriceFieldName = z.output<typeof priceField>;
+
+export const priceListPreview = z
+  .object({
+    columns: z.array(z.object({ head: z.string(), field: priceField.exactOptional(), example: z.string() })),
+    /** The prices, with the fields of `PUT /api/v1/prices/{price}`. `a3` is the size factor for A3. */
+    prices: z.array(
+      z.object({
+        name: z.string(),
+        mono: moneyOut,
+        color: moneyOut,
+        a3: z.int().exactOptional().meta(note("permille of the price of A4", "pour mille du prix de l'A4")),
+        sheet: moneyOut.exactOptional(),
+        vat: z
+          .int()
+          .exactOptional()
+          .meta(note("VAT in the prices, in permille", "TVA comprise dans les prix, en pour mille")),
+      }),
+    ),
+    refused: z.array(refusedRow),
+  })
+  .meta({ id: "PriceListPreview" });
+export type PriceListPreview = z.output<typeof priceListPreview>;
+
+export const listedLogins = z
+  .array(z.string())
+  .meta(
+    note(
+      "The people of the list, for `POST /api/v1/slips`",
+      "les personnes de la liste, pour `POST /api/v1/slips`",
+    ),
+  );
+
+export const importRoutes = defineRoutes({
+  "POST /api/v1/imports/preview": {
+    summary: {
+      en: "Read a list of people (CSV or XLSX; the body is the file itself) and say what it would do. Changes nothing",
+      fr: "Lire une liste de personnes (CSV ou XLSX ; le corps est le fichier même) et dire ce qu'elle ferait. Ne change rien",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.import",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: importQuery.extend({
+      source: z
+        .string()
+        .max(64)
+        .exactOptional()
+        .meta(note("The source that the list is meant for", "la source à laquelle la liste est destinée")),
+    }),
+    answer: importPreview,
+    document,
+  },
+  "POST /api/v1/imports": {
+    summary: {
+      en: "Add and change people by a list. Nobody is removed, and an empty cell takes nothing away",
+      fr: "Ajouter et modifier des personnes par une liste. Personne n'est retiré, et une case vide n'enlève rien",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.import",
+    freshProof: "never",
+    approval: "when-large",
+    repeat: "runs-again",
+    query: importQuery,
+    answer: z.object({
+      id: z.string(),
+      added: z.int(),
+      changed: z.int(),
+      unchanged: z.int(),
+      refused: z.array(refusedRow),
+      ignored: ignoredColumns,
+      logins: listedLogins,
+      pins: z
+        .int()
+        .meta(
+          note(
+            "PINs that are set in the background, a fifth of a second each",
+            "codes PIN préparés en arrière-plan, un cinquième de seconde chacun",
+          ),
+        ),
+      credit,
+      ...readingAnswer,
+    }),
+    document,
+  },
+  "POST /api/v1/imports/accounts/preview": {
+    summary: {
+      en: "Read a list of shared accounts, such as PaperCut's, and say what it would do. Changes nothing",
+      fr: "Lire une liste de comptes partagés, comme ceux de PaperCut, et dire ce qu'elle ferait. Ne change rien",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: accountsQuery,
+    answer: accountsPreview,
+    document,
+  },
+  "POST /api/v1/imports/accounts": {
+    summary: {
+      en: "Make a department or an activity of each shared account, with its credit as a budget and its people as members",
+      fr: "Faire de chaque compte partagé un département ou une activité : son solde devient un budget, ses utilisateurs des membres",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "when-large",
+    repeat: "runs-again",
+    query: accountsQuery,
+    answer: z.object({ id: z.string(), ...accountCounts }),
+    document,
+  },
+  "POST /api/v1/prices/preview": {
+    summary: {
+      en: "Read a list of prices (CSV or XLSX; the body is the file itself), one profile a row. Changes nothing",
+      fr: "Lire une liste de prix (CSV ou XLSX ; le corps est le fichier même), un tarif par ligne. Ne change rien",
+    },
+    subject: "prices",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({
+      columns: z
+        .string()
+        .max(1000)
+        .regex(/^[A-Za-z0-9]*(,[A-Za-z0-9]*)*$/)
+        .transform((text) => text.split(",").map((each) => priceField.safeParse(each).data))
+        .exactOptional(),
+    }),
+    answer: priceListPreview,
+    document,
+  },
+  "GET /api/v1/imports": {
+    summary: {
+      en: "The last imports, newest first, as long as they can be taken back",
+      fr: "Les derniers imports, le plus récent d'abord, tant qu'on peut les reprendre",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.import",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({
+      imports: z.array(
+        z.object({
+          id: z.string(),
+          at: time,
+          added: z.int(),
+          changed: z.int(),
+          units: z
+            .int()
+            .exactOptional()
+            .meta(
+              note(
+                "Departments or activities, where it brought shared accounts",
+                "départements ou activités, s'il apportait des comptes partagés",
+              ),
+            ),
+          partial: z
+            .boolean()
+            .meta(
+              note(
+                "It broke off, and a part of the list was taken in",
+                "interrompu : une partie de la liste est importée",
+              ),
+            ),
+        }),
+      ),
+      pins: z.int().meta(note("PINs that are not set yet", "codes PIN encore en préparation")),
+    }),
+  },
+  "DELETE /api/v1/imports/{import}": {
+    summary: {
+      en: "Take one of the last five imports back. `kept`: people who printed, have credit or were changed since, and stay as they are",
+      fr: "Reprendre l'un des cinq derniers imports. `kept` : les personnes qui ont imprimé, ont du crédit ou ont changé depuis, et restent telles quelles",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.import",
+    freshProof: "always",
+    approval: "when-large",
+    repeat: "runs-again",
+    params: z.object({ import: z.uuid() }),
+    query: z.strictObject({
+      login: typedLogin
+        .exactOptional()
+        .meta(
+          note(
+            "Only of this person; the rest can still be taken back",
+            "seulement de cette personne ; le reste peut encore être annulé",
+          ),
+        ),
+    }),
+    answer: z.object({ undone: z.int(), kept: z.int() }),
+  },
+});

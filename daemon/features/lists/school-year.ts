@@ -1,0 +1,295 @@
+// Starts a new school year in one undoable step: imports the list of current pupils, sets an end date for
+// leavers, and grants credit and a quota.
+import { firstDayOfNextSpan, type Span } from "../../domain/calendar.ts";
+import { defined } from "../../domain/defined.ts";
+import { includesGroup, type Membership } from "../../domain/people/group-nesting.ts";
+import { type CommandId, undoIdOf, type UserId } from "../../domain/ids.ts";
+import type { Actor } from "../../domain/money/ledger.ts";
+import { type Money, money } from "../../domain/money/money.ts";
+import type { Quota } from "../../domain/limits/quota.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { foldForSearch } from "../../domain/search-text.ts";
+import { isUserActive, type User } from "../../domain/people/user.ts";
+import { filterInTurns, flatMapInTurns, inTurns, yieldToEventLoop } from "../../runtime/event-loop.ts";
+import { readUploadBytes } from "../../runtime/sheets/sheet-reader.ts";
+import { forEachConcurrently } from "./concurrency.ts";
+import type {
+  ImportChoices,
+  ImportPreview,
+  ImportResult,
+  ImportUndoResult,
+  PeopleImporter,
+} from "./importer.ts";
+import { nextCreditCommandId, type OpeningCreditDeps } from "./opening-credit.ts";
+import type { ImportRecords, YearRecord } from "./undo-records.ts";
+import type { PersonRow } from "./user-import-plan.ts";
+
+export interface YearChoices extends ImportChoices {
+  /** The group that every imported user joins. Only members of this group can be marked as leaving. */
+  readonly group: string;
+  /** When the leavers' accounts end, in ms since 1970. If absent, nobody leaves. */
+  readonly leaveAt?: number | undefined;
+  /**
+   * Free credit for everyone in the imported list of pupils, valid through the day `until`. Each user gets it
+   * once, even if the import is repeated.
+   */
+  readonly grant?: { readonly amount: Money; readonly until: string } | undefined;
+  /** A page quota for each member of the group. */
+  readonly quota?: { readonly pages: number; readonly span: Span } | undefined;
+}
+
+export interface YearSums {
+  /** The number of group members, not counting leavers. */
+  readonly people: number;
+  /** The total credit of everyone in the group or the list. */
+  readonly credit: number;
+}
+
+interface YearCounts {
+  readonly granted: number;
+  readonly before: YearSums;
+  readonly after: YearSums;
+}
+
+export type YearPreview = ImportPreview & YearCounts & { readonly leavers: readonly User[] };
+export type YearResult = ImportResult & YearCounts & { readonly left: number };
+
+interface SchoolYearDeps extends OpeningCreditDeps {
+  readonly importer: Pick<PeopleImporter, "preview" | "run" | "undo">;
+  readonly records: Pick<ImportRecords, "read" | "extend">;
+  readonly now: () => number;
+  readonly zone: string;
+}
+
+/** Users read per query. */
+const usersPerPage = 200;
+
+export class SchoolYear {
+  readonly #deps: SchoolYearDeps;
+
+  constructor(context: SchoolYearDeps) {
+    this.#deps = context;
+  }
+
+  /** Shows what starting the year would do, without changing anything. */
+  async preview(file: AsyncIterable<Uint8Array>, choices: YearChoices): Promise<YearPreview | Refusal> {
+    const { group, leaveAt, grant, quota } = choices;
+    const preview = await this.#deps.importer.preview(file, { ...choices, keepsListedGroups: true });
+    if (isRefusal(preview)) return preview;
+    if (quota && wouldWidenOffer(this.#quotaOf(group), quota.span))
+      return refuse("bad-input", { field: "pages", detail: "other-period" });
+    const rows = rowsOf(preview);
+    const { mentioned, needsColumns } = preview.reading;
+    const listed = new Set([...listAllRows(preview).map(({ login }) => login), ...mentioned]);
+    const members = await this.#members(group);
+    const leavers =
+      leaveAt === undefined || needsColumns
+        ? []
+        : members.filter((user) => mayLeave(user) && !listed.has(user.login));
+    const before = await this.#sums(members, rows);
+    const opening = (preview.credit?.after ?? 0) - (preview.credit?.before ?? 0);
+    const memberLogins = new Set(members.map(({ login }) => login));
+    const joining = await filterInTurns(
+      rows,
+      (row) => !memberLogins.has(row.login) && this.#isIn(group, row),
+    );
+    const ended = preview.plan.changed.filter(({ to }) => to.isOff && memberLogins.has(to.login)).length;
+    const people = before.people + joining.length - leavers.length - ended;
+    if (grant) await this.#deps.caughtUp();
+    const granted = grant
+      ? (await filterInTurns(rows, ({ login }) => this.#isDue(login, grant.until))).length
+      : 0;
+    const after = { people, credit: before.credit + opening + granted * (grant?.amount ?? 0) };
+    return { ...preview, leavers, granted, before, after };
+  }
+
+  async run(file: AsyncIterable<Uint8Array>, by: Actor, choices: YearChoices): Promise<YearResult | Refusal> {
+    const { accounting, zone, importer, records } = this.#deps;
+    const bytes = await readUploadBytes(file);
+    if (bytes === "too-large") return refuse("bad-input", { field: "file", detail: "list-too-large" });
+    const preview = await this.preview(asSingleChunk(bytes), choices);
+    if (isRefusal(preview)) return preview;
+    const imported = await importer.run(asSingleChunk(bytes), by, { ...choices, keepsListedGroups: true });
+    if (isRefusal(imported)) return imported;
+    const year = await this.#recordOf(preview, choices);
+    await records.extend(imported.id, { year });
+    let left = 0;
+    let granted = 0;
+    await forEachConcurrently(year.leavers, async ({ user }) => {
+      const ended = await accounting.execute({
+        name: "change-user",
+        by,
+        user,
+        change: { endsAt: year.leaveAt },
+      });
+      if (!isRefusal(ended)) left++;
+    });
+    await forEachConcurrently(year.grants, async ({ user, id, amount, next }) => {
+      const grant = { user, amount: money(amount), next, zone, reason: choices.reason };
+      const outcome = await accounting.execute({ name: "grant-credit", by, id: id as CommandId, ...grant });
+      if (!isRefusal(outcome)) granted++;
+    });
+    if (year.quota)
+      await accounting.execute({ name: "set-quota", by, quota: { ...year.quota.after, now: true } });
+    const members = await this.#members(choices.group);
+    const stays = members.filter(({ endsAt }) => endsAt === undefined || endsAt !== choices.leaveAt);
+    const after = {
+      people: stays.length,
+      credit: (await this.#sums(members, rowsOf(preview))).credit,
+    };
+    return { ...imported, left, granted, before: preview.before, after };
+  }
+
+  /**
+   * Undoes the import that started a school year, for all users or just for the user `only`. Users who have
+   * since printed, paid or been edited are left unchanged.
+   */
+  async undo(id: string, by: Actor, only?: UserId): Promise<ImportUndoResult | Refusal> {
+    const { accounting, isBooked, caughtUp, importer, records, zone } = this.#deps;
+    const year = (await records.read(id))?.year;
+    if (!year) return importer.undo(id, by, { only });
+    await caughtUp();
+    const undone = new Set<string>();
+    const retained = new Set<string>();
+    const isSelected = ({ user }: { readonly user: UserId }): boolean => only === undefined || user === only;
+    await forEachConcurrently(year.leavers.filter(isSelected), async ({ user, endsAt = 0 }) => {
+      const now = accounting.query({ name: "user", id: user });
+      if (now?.endsAt !== year.leaveAt) return;
+      const isBack =
+        !now.closed &&
+        !isRefusal(await accounting.execute({ name: "change-user", by, user, change: { endsAt } }));
+      (isBack ? undone : retained).add(user);
+    });
+    await forEachConcurrently(year.grants.filter(isSelected), async ({ user, id: grant, amount, next }) => {
+      if (!isBooked(grant as CommandId)) return;
+      const taken = { user, amount: money(amount), next, zone, reason: "import undone" };
+      const outcome = await accounting.execute({
+        name: "take-back-grant",
+        by,
+        id: undoIdOf(grant),
+        ...taken,
+      });
+      (isRefusal(outcome) ? retained : undone).add(user);
+    });
+    if (year.quota && only === undefined) await this.#restoreQuota(year.quota, by);
+    return importer.undo(id, by, { only, undone, kept: retained });
+  }
+
+  async #restoreQuota({ before, after }: NonNullable<YearRecord["quota"]>, by: Actor): Promise<void> {
+    const now = this.#quotaOf(after.owner.name);
+    if (JSON.stringify(now?.limits) !== JSON.stringify(after.limits)) return;
+    const { version: _version, ...former } = before ?? { ...after, limits: {} };
+    await this.#deps.accounting.execute({ name: "set-quota", by, quota: { ...former, now: true } });
+  }
+
+  #isDue(login: string, until: string): boolean {
+    const user = this.#deps.accounting.query({ name: "user-by-login", login });
+    return user === undefined || this.#grantIdFor(user.id, until) !== undefined;
+  }
+
+  /**
+   * Returns the command id for giving a user this school year's free credit, or undefined if they already
+   * have it.
+   */
+  #grantIdFor = (user: UserId, until: string): string | undefined =>
+    nextCreditCommandId(this.#deps.isBooked, `year.${until}.${user}`);
+
+  async #recordOf(
+    preview: YearPreview,
+    { group, leaveAt = 0, grant, quota }: YearChoices,
+  ): Promise<YearRecord> {
+    const { zone } = this.#deps;
+    const people = await this.#findUserIds(rowsOf(preview));
+    const before = this.#quotaOf(group);
+    const after: Quota | undefined = quota && {
+      owner: { kind: "group", name: group },
+      limits: { ...(before?.span === quota.span ? before.limits : {}), pages: quota.pages },
+      ...defined({ offered: before?.offered }),
+      span: quota.span,
+      zone,
+    };
+    return {
+      leaveAt,
+      leavers: preview.leavers.map(({ id: user, endsAt }) => ({ user, ...defined({ endsAt }) })),
+      grants: grant
+        ? await flatMapInTurns(people, (user) => {
+            const id = this.#grantIdFor(user, grant.until);
+            return id === undefined
+              ? []
+              : [{ user, id, amount: grant.amount, next: firstDayOfNextSpan("day", grant.until) }];
+          })
+        : [],
+      ...(after ? { quota: { after, ...defined({ before }) } } : {}),
+    };
+  }
+
+  #quotaOf = (group: string): Quota | undefined =>
+    this.#deps.accounting
+      .query({ name: "quotas" })
+      .find(({ owner }) => owner.kind === "group" && foldForSearch(owner.name) === foldForSearch(group));
+
+  #isIn = (group: string, member: Membership): boolean =>
+    includesGroup(this.#deps.accounting.query({ name: "groups-of", member }), group);
+
+  async #members(group: string): Promise<readonly User[]> {
+    const { accounting, now } = this.#deps;
+    const found: User[] = [];
+    for (let after: UserId | undefined; ; ) {
+      const page = accounting.query({ name: "users-after", limit: usersPerPage, ...defined({ after }) });
+      found.push(
+        ...page.filter(
+          (user) => isUserActive(user, now()) && user.visit === undefined && this.#isIn(group, user),
+        ),
+      );
+      after = page.at(-1)?.id;
+      if (page.length < usersPerPage) return found;
+      await yieldToEventLoop();
+    }
+  }
+
+  #findUserIds = (rows: readonly PersonRow[]): Promise<UserId[]> =>
+    flatMapInTurns(
+      rows,
+      ({ login }) => this.#deps.accounting.query({ name: "user-by-login", login })?.id ?? [],
+    );
+
+  async #sums(members: readonly User[], rows: readonly PersonRow[]): Promise<YearSums> {
+    const { accounting } = this.#deps;
+    const listed = await this.#findUserIds(rows);
+    const people = new Set<UserId>();
+    for await (const user of inTurns([...members.map(({ id }) => id), ...listed])) people.add(user);
+    let credit = 0;
+    for await (const user of inTurns(people))
+      credit += accounting.query({ name: "user-credit", user })?.balance ?? 0;
+    return { people: members.length, credit };
+  }
+}
+
+/**
+ * A quota has one period, so its limits on colour and money cannot stay when the pages get another. Without them
+ * a quota that offers would offer every page in colour.
+ */
+const wouldWidenOffer = (quota: Quota | undefined, span: Span): boolean =>
+  quota?.offered !== undefined &&
+  quota.span !== span &&
+  (quota.limits.color ?? quota.limits.amount) !== undefined;
+
+async function* asSingleChunk(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
+  yield bytes;
+}
+
+/** The rows of those who stay or come. */
+const rowsOf = (preview: ImportPreview): readonly PersonRow[] =>
+  listAllRows(preview).filter(({ isOff }) => !isOff);
+
+const listAllRows = ({ plan }: ImportPreview): readonly PersonRow[] => [
+  ...plan.added,
+  ...plan.changed.map(({ to }) => to),
+  ...plan.same,
+];
+
+/**
+ * Says whether the import is allowed to mark a user as leaving when they are missing from the new year's list
+ * of pupils. Users from a directory leave only when the directory says so, and users with a role always stay.
+ */
+const mayLeave = ({ roles = [], sources = [] }: User): boolean => roles.length === 0 && sources.length === 0;

@@ -1,0 +1,202 @@
+// Parses another product's export of shared accounts: one department or activity per row, with its balance
+// and members. Pure.
+import { defined } from "../../domain/defined.ts";
+import { normalizeLogin } from "../../domain/people/login.ts";
+import { type Money, money } from "../../domain/money/money.ts";
+import { foldForSearch } from "../../domain/search-text.ts";
+import {
+  isTotalLabel,
+  normalizeAmountHeader,
+  normalizeHeader,
+  parseAmountCell,
+  parseYesNoCell,
+} from "../../runtime/sheets/cells.ts";
+import type { SheetRow } from "../../runtime/sheets/sheet.ts";
+import {
+  buildImportTable,
+  type CellProblem,
+  cellsOfField,
+  findMisplacedCell,
+  type ImportTable,
+  maxHeaderSearchRows,
+  type RefusedCell,
+} from "../../runtime/sheets/table.ts";
+import type { LongWork } from "../../domain/long-work.ts";
+
+export const accountFields = [
+  "name",
+  "part",
+  "enabled",
+  "credit",
+  "limited",
+  "users",
+  "groups",
+  "comment",
+] as const;
+export type AccountField = (typeof accountFields)[number];
+
+/** What an imported shared account can become in Quoin: an activity or a department. */
+export const accountUnits = ["activity", "department"] as const;
+export type AccountUnit = (typeof accountUnits)[number];
+
+const headersByField: Readonly<Record<AccountField, string>> = {
+  name: "compte nomducompte compteparent nomducompteparent comptepartage activite departement service projet centredecout nom account accountname parentaccount parentaccountname parentname sharedaccount activity department project costcenter name",
+  part: "souscompte nomdusouscompte subaccount subaccountname",
+  enabled: "actif active enabled",
+  credit: "credit solde balance creditbalance creditrestant accountbalance budget montant",
+  limited: "limite restricted restrictedstatus restriction limited",
+  users: "utilisateurs personnes membres identifiants users members allowedusers logins",
+  groups: "groupes groups allowedgroups",
+  comment: "commentaire commentaires remarque notes note comment comments",
+};
+
+/**
+ * The columns of PaperCut's format, which has no headers. The account's code and invoice options are skipped.
+ */
+const papercutColumns: readonly (AccountField | undefined)[] = [
+  "name",
+  "part",
+  "enabled",
+  undefined,
+  "credit",
+  "limited",
+  "users",
+  "groups",
+  undefined,
+  undefined,
+  "comment",
+];
+
+export interface SharedAccount {
+  readonly row: number;
+  /** The short name that identifies the department or activity. */
+  readonly name: string;
+  /** The full name, if it differs from `name`. */
+  readonly title?: string;
+  readonly comment?: string;
+  readonly closed: boolean;
+  readonly credit: Money;
+  /** True if printing stops when the account's credit is used up. */
+  readonly limited: boolean;
+  /** False if the row says nothing of money. Such an account only sorts prints, and pays for none. */
+  readonly hasMoney: boolean;
+  readonly logins: readonly string[];
+  /** The member groups' names, normalised for comparison. */
+  readonly groups: readonly string[];
+  readonly isForAll: boolean;
+}
+
+/** The reasons for skipping a row or part of it. Each has a translated message. */
+export type AccountProblem =
+  | CellProblem
+  | "no-name"
+  | "long-name"
+  | "twice"
+  | "unknown-people"
+  | "other-department"
+  | "too-many"
+  | "kept-budget"
+  | "kept-quota"
+  | "debt"
+  | "not-now";
+
+export type AccountRemark = RefusedCell<AccountProblem>;
+
+export interface AccountList {
+  readonly table: ImportTable<AccountField>;
+  readonly accounts: readonly SharedAccount[];
+  readonly refused: readonly AccountRemark[];
+}
+
+/** Parses a list of shared accounts. `chosen` is the operator's choice of field for each column, in order. */
+export function* parseAccountList(
+  rows: readonly SheetRow[],
+  currency: string,
+  chosen?: readonly (AccountField | undefined)[],
+): LongWork<AccountList> {
+  const fieldOf = (head: string): AccountField | undefined =>
+    accountFields.find((field) =>
+      headersByField[field].split(" ").includes(normalizeAmountHeader(head, currency)),
+    );
+  const isAmount = (cell: string): boolean => parseAmountCell(cell, currency) !== undefined;
+  const headAt = rows
+    .slice(0, maxHeaderSearchRows)
+    .findIndex(({ cells }) => cells.filter(fieldOf).length >= 2 && !cells.some(isAmount));
+  const fields = chosen ?? rows[headAt]?.cells.map(fieldOf) ?? papercutColumns;
+  const isSuspect = (head: string, cells: readonly string[]): boolean =>
+    !fields.includes("credit") &&
+    /solde|balance|credit|montant|amount|budget/.test(normalizeHeader(head)) &&
+    cells.some(isAmount);
+  const table = buildImportTable(rows, { headAt, fields, isChosen: chosen !== undefined, isSuspect });
+  const accounts = new Map<string, SharedAccount>();
+  const refused: AccountRemark[] = [];
+  for (const row of table.rows) {
+    yield;
+    const parsed = findMisplacedCell(table, row, ["credit"]) ?? parseAccountRow(table, row, currency);
+    const before = "why" in parsed ? undefined : accounts.get(foldForSearch(parsed.name));
+    if ("why" in parsed) refused.push(parsed);
+    else if (before) refused.push({ row: row.row, why: "twice", what: String(before.row) });
+    else accounts.set(foldForSearch(parsed.name), parsed);
+  }
+  return { table, accounts: [...accounts.values()], refused };
+}
+
+const maxNameLength = 64;
+const maxTitleLength = 200;
+const maxCommentLength = 1_000;
+
+function parseAccountRow(
+  table: ImportTable<AccountField>,
+  each: SheetRow,
+  currency: string,
+): SharedAccount | AccountRemark {
+  const { row } = each;
+  const cell = (field: AccountField): string =>
+    (cellsOfField(table, each, field)[0] ?? "").replaceAll(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, " ").trim();
+  const splitCell = (field: AccountField): readonly string[] =>
+    cell(field)
+      .split(/[,;|]/)
+      .map((each) => each.trim())
+      .filter((each) => each !== "");
+  const fullName = [cell("name"), cell("part")].filter((part) => part !== "").join(" / ");
+  if (!/[\p{L}\p{N}]/u.test(cell("name"))) return { row, why: "no-name", what: "" };
+  if (isTotalLabel(cell("name")) && cell("users") + cell("groups") + cell("enabled") === "")
+    return { row, why: "total", what: "" };
+  // Reject a file without headers that has only names and amounts. It cannot be in PaperCut's format, whose
+  // second column is a name.
+  if (
+    table.width === undefined &&
+    /^-?\d+([.,]\d+)?$/.test(cell("part")) &&
+    cell("enabled") + cell("credit") === ""
+  )
+    return { row, why: "unclear-column", what: "2" };
+  const badAnswer = [cell("enabled"), cell("limited")].find(
+    (answer) => answer !== "" && parseYesNoCell(answer) === undefined,
+  );
+  if (badAnswer !== undefined) return { row, why: "bad-answer", what: badAnswer };
+  // Remove commas and equals signs, which are separators in name lists and group prices.
+  const name = fullName.replace(/[,=]+/g, " ").replace(/\s+/g, " ").trim();
+  if (name === "" || name.length > maxNameLength || fullName.length > maxTitleLength)
+    return { row, why: "long-name", what: fullName.slice(0, maxNameLength) };
+  const typed = cell("credit");
+  const limited = cell("limited");
+  const credit = typed === "" ? money(0) : parseAmountCell(typed, currency);
+  if (credit === undefined) return { row, why: "bad-credit", what: typed };
+  const groups = splitCell("groups").map(foldForSearch);
+  const isAll = (group: string): boolean => /^\W*(all users|tous les utilisateurs)\W*$/.test(group);
+  return {
+    row,
+    name,
+    credit,
+    ...defined({
+      title: name === fullName ? undefined : fullName,
+      comment: cell("comment").slice(0, maxCommentLength) || undefined,
+    }),
+    closed: parseYesNoCell(cell("enabled")) === false,
+    limited: parseYesNoCell(limited) ?? typed !== "",
+    hasMoney: typed !== "" || limited !== "",
+    logins: splitCell("users").map(normalizeLogin),
+    groups: groups.filter((group) => !isAll(group)),
+    isForAll: groups.some(isAll),
+  };
+}

@@ -1,0 +1,181 @@
+// Records what each recent import changed, one file per import, so that it can be undone.
+import { mkdir, readdir, rm } from "node:fs/promises";
+import { join } from "node:path";
+import type { Refill } from "../../domain/limits/budget.ts";
+import { defined } from "../../domain/defined.ts";
+import type { UserId } from "../../domain/ids.ts";
+import type { Money } from "../../domain/money/money.ts";
+import type { UnitKind } from "../../domain/people/organisational-unit.ts";
+import { isPersonField, type PersonFieldName } from "../../domain/people/person-fields.ts";
+import type { Quota } from "../../domain/limits/quota.ts";
+import type { PrintCode, User } from "../../domain/people/user.ts";
+import { readLongJsonFile, replaceLongJsonFile } from "../../runtime/long-json-file.ts";
+import { importFields } from "./import-fields.ts";
+import type { CreditTerms } from "../credit/index.ts";
+import type { ImportedCredit } from "./opening-credit.ts";
+import { mapInTurns } from "../../runtime/event-loop.ts";
+
+/**
+ * The steps of one import. They are written before the first step runs, so that even an interrupted import
+ * can be undone.
+ */
+export interface ImportRecord {
+  readonly added: readonly UserId[];
+  readonly changed: readonly ProfileChange[];
+  readonly cards: readonly { readonly user: UserId; readonly index: string }[];
+  /** The print codes that were changed. Absent in imports recorded by older versions. */
+  readonly codes?: readonly CodeChange[];
+  /** Existing users who got their first PIN. Absent in imports recorded by older versions. */
+  readonly pins?: readonly UserId[];
+  /** The opening balances that were booked. Absent in imports recorded by older versions. */
+  readonly credits?: readonly ImportedCredit[];
+  /** How they were booked. Absent in imports recorded by older versions, which booked corrections. */
+  readonly terms?: CreditTerms;
+  /** The departments or activities that an import of shared accounts created or gave a budget. */
+  readonly units?: readonly UnitStep[];
+  /** Set if the import also started a new school year. */
+  readonly year?: YearRecord;
+  /** Set once the import has finished; absent if it is running or was interrupted. */
+  readonly ended?: true;
+}
+
+export interface YearRecord {
+  readonly leaveAt: number;
+  /** The users who leave. `endsAt` is the end date each had before. */
+  readonly leavers: readonly { readonly user: UserId; readonly endsAt?: number }[];
+  readonly grants: readonly (ImportedCredit & { readonly next: string })[];
+  readonly quota?: { readonly before?: Quota; readonly after: Quota };
+}
+
+export interface ProfileChange {
+  readonly user: UserId;
+  readonly before: ProfilePart;
+  readonly after: ProfilePart;
+}
+
+export interface CodeChange {
+  readonly user: UserId;
+  readonly before?: PrintCode;
+  readonly after: PrintCode;
+}
+
+/** A department or activity that an import created or gave a budget. */
+export interface UnitStep {
+  readonly kind: UnitKind;
+  readonly name: string;
+  readonly isNew: boolean;
+  /** The budget that was opened, with its first balance. */
+  readonly budget?: { readonly amount: Money; readonly unlimited?: true; readonly refill?: Refill };
+  /** The quota that was set instead, below the feature level of budgets. `before` is absent if there was none. */
+  readonly quota?: { readonly before?: Quota; readonly after: Quota };
+}
+
+/** A summary of a recent import. */
+export interface PastImport {
+  readonly id: string;
+  /** When the import ran, in ms since 1970. */
+  readonly at: number;
+  readonly added: number;
+  readonly changed: number;
+  /** How many departments or activities were imported. Absent for an import of users. */
+  readonly units?: number;
+  /** True if the import was interrupted. */
+  readonly partial: boolean;
+}
+
+const otherKeys = ["name", "limited", "logins", "release", "endsAt", "listKeys"] as const;
+type ProfileKey = PersonFieldName | (typeof otherKeys)[number];
+export type ProfilePart = Partial<Pick<User, ProfileKey>>;
+
+/** The fields of a user's record that a list changes. */
+export const profileKeys = [...importFields, "endsAt", "listKeys"].filter(
+  (field): field is ProfileKey => isPersonField(field) || otherKeys.some((key) => key === field),
+);
+
+/**
+ * How many recent imports can be undone. The undo records contain personal data, so only a few are kept:
+ * enough to leave time to notice a mistake.
+ */
+const maxUndoableImports = 5;
+
+/** Stores the records of recent imports and tracks which imports are running. */
+export class ImportRecords {
+  readonly #directory: string;
+  readonly #underWay = new Set<string>();
+
+  constructor(directory: string) {
+    this.#directory = directory;
+  }
+
+  /**
+   * Saves an import's undo record, runs the import (`action`), then marks the record as ended. The import
+   * cannot be undone while it runs.
+   */
+  async during<T>(id: string, record: ImportRecord, action: () => Promise<T>): Promise<T> {
+    await this.#write(id, record);
+    this.#underWay.add(id);
+    try {
+      const result = await action();
+      await this.#write(id, { ...record, ended: true });
+      return result;
+    } finally {
+      this.#underWay.delete(id);
+    }
+  }
+
+  /** Reads an import's record. Returns undefined if there is none or the import is still running. */
+  async read(id: string): Promise<ImportRecord | undefined> {
+    if (this.#underWay.has(id)) return undefined;
+    try {
+      return (await readLongJsonFile(this.#file(id))) as unknown as ImportRecord;
+    } catch {
+      return undefined;
+    }
+  }
+
+  /** Adds fields to the record of a finished import. */
+  async extend(id: string, fields: Partial<ImportRecord>): Promise<void> {
+    const record = await this.read(id);
+    if (record) await this.#write(id, { ...record, ...fields });
+  }
+
+  delete = (id: string): Promise<void> => rm(this.#file(id), { force: true });
+
+  /** Imports that can be undone, newest first. */
+  async past(): Promise<readonly PastImport[]> {
+    const ids = (await this.#files()).map((name) => name.slice(0, -".json".length));
+    const past: PastImport[] = [];
+    for (const id of ids.toReversed()) {
+      const record = await this.read(id);
+      if (!record) continue;
+      const changed = new Set(record.pins);
+      for (const changes of [record.changed, record.cards, record.codes ?? []])
+        await mapInTurns<{ user: UserId }, unknown>(changes, ({ user }) => changed.add(user));
+      past.push({
+        id,
+        at: Number.parseInt(id.replace("-", "").slice(0, 12), 16),
+        added: record.added.length,
+        changed: changed.size,
+        ...defined({ units: record.units?.length }),
+        partial: record.ended !== true,
+      });
+    }
+    return past;
+  }
+
+  #file = (id: string): string => join(this.#directory, `${id}.json`);
+
+  async #write(id: string, record: ImportRecord): Promise<void> {
+    await mkdir(this.#directory, { recursive: true, mode: 0o700 });
+    await replaceLongJsonFile(this.#file(id), record);
+    for (const name of (await this.#files()).slice(0, -maxUndoableImports))
+      for (const each of [name, name.replace(/json$/, "pins")])
+        await rm(join(this.#directory, each), { force: true });
+  }
+
+  /** Lists the record files, oldest first: their names start with a timestamp. */
+  async #files(): Promise<readonly string[]> {
+    const names = await readdir(this.#directory).catch(() => []);
+    return names.filter((name) => name.endsWith(".json")).toSorted();
+  }
+}

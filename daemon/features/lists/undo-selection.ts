@@ -1,0 +1,64 @@
+// Selects the steps of an import that are undone.
+import type { UserId } from "../../domain/ids.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import type { ImportRecord } from "./undo-records.ts";
+
+export interface PrintHistory {
+  readonly clock: Clock;
+  /** Says whether a user has printed at or after a time, in ms since 1970. */
+  readonly hasPrintedSince: (user: UserId, since: number) => boolean;
+}
+
+/** People who are looked up in the ledger before yielding to the event loop. */
+const lookupsPerSlice = 200;
+
+/**
+ * Leaves their account, their credit and their shared accounts to the people who have printed since the import.
+ * Their balance does not show a print that a budget, the establishment or a quota paid.
+ */
+export async function spareWhoPrinted(
+  { clock, hasPrintedSince }: PrintHistory,
+  whole: ImportRecord,
+  since: number,
+): Promise<{ readonly record: ImportRecord; readonly printed: ReadonlySet<UserId> }> {
+  const { added, credits = [], changed, units } = whole;
+  const members = units ? changed : [];
+  const people = new Set([...added, ...[...credits, ...members].map(({ user }) => user)]);
+  const printed = new Set<UserId>();
+  for (const [i, user] of [...people].entries()) {
+    if (hasPrintedSince(user, since)) printed.add(user);
+    if ((i + 1) % lookupsPerSlice === 0) await clock.sleep(0);
+  }
+  const record = {
+    ...whole,
+    added: added.filter((user) => !printed.has(user)),
+    credits: credits.filter(({ user }) => !printed.has(user)),
+    changed: units ? changed.filter(({ user }) => !printed.has(user)) : changed,
+  };
+  return { record, printed };
+}
+
+/**
+ * Reduces an import's undo record to the selected users. Departments and activities are dropped, since they
+ * belong to no single user.
+ */
+export function filterRecordByUser(
+  record: ImportRecord,
+  isSelected: (user: UserId) => boolean,
+): ImportRecord {
+  const filterSelected = <T extends { readonly user: UserId }>(all: readonly T[] = []): readonly T[] =>
+    all.filter(({ user }) => isSelected(user));
+  const { added, changed, cards, codes, pins = [], credits, year, units: _units, ...rest } = record;
+  return {
+    ...rest,
+    added: added.filter(isSelected),
+    changed: filterSelected(changed),
+    cards: filterSelected(cards),
+    codes: filterSelected(codes),
+    pins: pins.filter(isSelected),
+    credits: filterSelected(credits),
+    ...(year
+      ? { year: { ...year, leavers: filterSelected(year.leavers), grants: filterSelected(year.grants) } }
+      : {}),
+  };
+}

@@ -1,0 +1,303 @@
+// Plans a user import by sorting a list's rows into new users, changed users and unusable rows.
+import { defined } from "../../domain/defined.ts";
+import { isLogin, normalizeLogin } from "../../domain/people/login.ts";
+import {
+  fieldsOfKind,
+  mapFields,
+  type PersonProfile,
+  personFields,
+  textFields,
+} from "../../domain/people/person-fields.ts";
+import type { ReleaseMode, User } from "../../domain/people/user.ts";
+import {
+  isPin,
+  isScientificNotation,
+  isTotalLabel,
+  parseAmountCell,
+  parseYesNoCell,
+} from "../../runtime/sheets/cells.ts";
+import type { SheetRow } from "../../runtime/sheets/sheet.ts";
+import {
+  type CellProblem,
+  cellsOfField,
+  findMisplacedCell,
+  type RefusedCell,
+} from "../../runtime/sheets/table.ts";
+import { rowsInTurns } from "../../runtime/sheets/rows-in-turns.ts";
+import { hasField, type ImportedList } from "./columns.ts";
+import type { ImportField } from "./import-fields.ts";
+
+/** Whose account a row is, and until when. */
+export interface RowIdentity {
+  readonly login: string;
+  readonly name?: string;
+  readonly listKeys?: readonly string[];
+  /** When the account ends, in ms since 1970. 0 lifts its end. */
+  readonly endsAt?: number;
+  /** Set if the person has left or is switched off. The row then changes nothing but the end. */
+  readonly isOff?: true;
+}
+
+/** A user's fields as given in one row. An empty cell leaves the field unchanged. */
+export interface PersonRow extends PersonProfile, RowIdentity {
+  readonly row: number;
+  readonly limited?: boolean;
+  /** The user's additional logins (aliases). */
+  readonly logins?: readonly string[];
+  readonly release?: ReleaseMode;
+  readonly cards: readonly string[];
+  readonly code?: string;
+  /** An initial PIN, ignored if the user already has one. */
+  readonly pin?: string;
+  /** Credit, in ten-thousandths of the currency unit. */
+  readonly credit?: number;
+}
+
+/** The reasons for refusing a row. Each has a translated message. */
+export type RowProblem =
+  | CellProblem
+  | "no-login"
+  | "bad-login"
+  | "twice"
+  | "no-name"
+  | "no-person"
+  | "bad-name"
+  | "bad-number"
+  | "same-person"
+  | "same-number"
+  | "which-person"
+  | "no-such-login"
+  | "login-of-another"
+  | "bad-date"
+  | "either-date"
+  | "has-left"
+  | "not-ended"
+  | "kept-elsewhere"
+  | "credit-needs-login"
+  | "bad-email"
+  | "spoilt-card"
+  | "bad-card"
+  | "bad-pin"
+  | "bad-end"
+  | "bad-alias"
+  | "alias-twice"
+  | "credit-refused"
+  | "debt-not-carried"
+  | "card-twice"
+  | "card-taken"
+  | "card-withheld" // a source's card is another user's, or one too many
+  | "code-refused" // the user's code is too short or already taken; the message never says which
+  | "too-long"
+  | "group-hidden" // a cloud does not show who is in this group
+  | "closed" // a list does not reopen an account that it knows only by its login
+  | "no-right" // whoever sent the list may not make this change; the next four say why
+  | "no-right-above"
+  | "no-right-groups"
+  | "no-right-scans"
+  | "no-right-credit"
+  | "not-now"; // someone else changed the user after the list was read
+
+export type RefusedRow = RefusedCell<RowProblem>;
+
+export interface ImportPlan {
+  readonly added: readonly PersonRow[];
+  readonly changed: readonly { readonly user: User; readonly to: PersonRow }[];
+  readonly unchanged: number;
+  /** The rows that change nothing. */
+  readonly same: readonly PersonRow[];
+  /** All accepted rows that have a credit. */
+  readonly credited: readonly PersonRow[];
+  readonly refused: readonly RefusedRow[];
+}
+
+/** Lookups of the existing users. */
+export interface KnownPeople {
+  byLogin(login: string): User | undefined;
+  /** Owner of a card. */
+  byCard(number: string): User["id"] | undefined;
+  byCode(code: string): User["id"] | undefined;
+}
+
+const maxCellLength = 200;
+const maxGroupNameLength = 64;
+
+export async function planImport(
+  list: ImportedList,
+  people: KnownPeople,
+  currency: string,
+  identities: ReadonlyMap<number, RowIdentity | RefusedRow> = new Map(),
+): Promise<ImportPlan> {
+  const added = [] as PersonRow[];
+  const changed = [] as { user: User; to: PersonRow }[];
+  const refused = [] as RefusedRow[];
+  const logins = new Map<string, number>();
+  const cards = new Map<string, number>();
+  const credited: PersonRow[] = [];
+  const same: PersonRow[] = [];
+  for await (const each of rowsInTurns(list.rows)) {
+    const identity = identities.get(each.row);
+    const parsed =
+      identity && "why" in identity
+        ? identity
+        : (validateRowShape(list, each) ?? parsePersonRow(list, each, currency, identity));
+    const problem =
+      "why" in parsed
+        ? parsed
+        : (findDuplicate(parsed, logins, cards) ?? findTakenCardOrCode(parsed, people));
+    if (problem) {
+      refused.push(problem);
+      continue;
+    }
+    const person = parsed as PersonRow;
+    logins.set(person.login, person.row);
+    for (const card of person.cards) cards.set(card, person.row);
+    if (person.credit) credited.push(person);
+    const user = people.byLogin(person.login);
+    if (!user) added.push(person);
+    else if (isChange(user, person, people)) changed.push({ user, to: person });
+    else same.push(person);
+  }
+  return { added, changed, unchanged: same.length, same, credited, refused };
+}
+
+/**
+ * Refuses a spreadsheet row that holds totals instead of a user, or whose cells appear to have shifted into
+ * the wrong columns. A real user called Total or Sum is accepted if the row has more than a login and a
+ * balance.
+ */
+export function validateRowShape(list: ImportedList, row: SheetRow): RefusedRow | undefined {
+  const hasDetails = (["name", "firstName", "lastName", "email", "card"] as const).some((field) =>
+    cellsOfField(list, row, field).some(
+      (cell) => !isTotalLabel(cell) && (field === "card" || /^\D/.test(cell)),
+    ),
+  );
+  const labels = (["login", "name", "lastName"] as const).flatMap((field) => cellsOfField(list, row, field));
+  if (!hasDetails && labels.slice(0, 1).some(isTotalLabel)) return { row: row.row, why: "total", what: "" };
+  return findMisplacedCell(list, row, ["credit"]);
+}
+
+function parsePersonRow(
+  list: ImportedList,
+  each: SheetRow,
+  currency: string,
+  identity?: RowIdentity,
+): PersonRow | RefusedRow {
+  const { row, cells } = each;
+  if (identity?.isOff) return { row, cards: [], ...identity };
+  const allCells = (field: ImportField): readonly string[] => cellsOfField(list, each, field);
+  const firstCell = (field: ImportField): string | undefined => allCells(field)[0];
+  const refuseRow = (problem: RowProblem, detail = ""): RefusedRow => ({ row, why: problem, what: detail });
+  const login = identity?.login ?? normalizeLogin(firstCell("login") ?? "");
+  if (login === "") return refuseRow("no-login");
+  if (!isLogin(login)) return refuseRow("bad-login", login);
+  const texts = mapFields(textFields, firstCell);
+  // Exports have long cells in columns that are not read, such as a person's licences.
+  const isRead = (i: number): boolean => list.columns[i]?.field !== undefined || hasField(list, "login");
+  const long = cells.find((cell, i) => cell.length > maxCellLength && isRead(i)) ?? findTooLong(texts);
+  if (long !== undefined) return refuseRow("too-long", `${long.slice(0, 40)}…`);
+  const { email } = texts;
+  if (email !== undefined && !/^[^\s@]+@[^\s@]+$/.test(email)) return refuseRow("bad-email", email);
+  const cards = allCells("card").map((card) => card.replace(/\s+/g, ""));
+  const spoilt = cards.find(isScientificNotation);
+  if (spoilt !== undefined) return refuseRow("spoilt-card", spoilt);
+  const badCard = cards.find((card) => !/^[\x21-\x7e]{4,64}$/.test(card));
+  if (badCard !== undefined) return refuseRow("bad-card", badCard);
+  const code = firstCell("code")?.replace(/\s+/g, "");
+  if (code !== undefined && !/^\d{4,16}$/.test(code)) return refuseRow("code-refused", code);
+  const pin = firstCell("pin")?.replace(/\s+/g, "");
+  if (pin !== undefined && !isPin(pin)) return refuseRow("bad-pin");
+  const typedCredit = firstCell("credit");
+  const credit = typedCredit === undefined ? undefined : parseAmountCell(typedCredit, currency);
+  if (typedCredit !== undefined && credit === undefined) return refuseRow("bad-credit", typedCredit);
+  const name =
+    firstCell("name") ??
+    [firstCell("firstName"), firstCell("lastName")].filter((part) => part !== undefined).join(" ");
+  const splitCells = (field: ImportField): readonly string[] =>
+    allCells(field)
+      .flatMap((cell) => cell.split(/[,;|]/).map((each) => each.trim().slice(0, maxGroupNameLength)))
+      .filter((each) => each !== "" && !each.includes("="));
+  const groups = splitCells("groups");
+  const activities = splitCells("activities");
+  const logins = splitCells("logins")
+    .map(normalizeLogin)
+    .filter((each) => each !== login);
+  const badLogin = logins.find((each) => !isLogin(each));
+  if (badLogin !== undefined) return refuseRow("bad-login", badLogin);
+  const limited = firstCell("limited");
+  const asksActivity = firstCell("asksActivity");
+  const release = firstCell("release");
+  const badAnswer = [limited, asksActivity].find(
+    (cell) => cell !== undefined && parseYesNoCell(cell) === undefined,
+  );
+  if (badAnswer !== undefined) return refuseRow("bad-answer", badAnswer);
+  return {
+    row,
+    login,
+    cards,
+    ...(name === "" ? {} : { name }),
+    ...defined(texts),
+    ...(groups.length === 0 ? {} : { groups }),
+    ...(activities.length === 0 ? {} : { activities }),
+    ...(limited === undefined ? {} : { limited: parseYesNoCell(limited) === true }),
+    ...(logins.length === 0 ? {} : { logins }),
+    ...(asksActivity === undefined ? {} : { asksActivity: parseYesNoCell(asksActivity) === true }),
+    ...(release === undefined ? {} : { release: releaseOf(release) }),
+    ...defined({ code, pin, credit }),
+    ...identity,
+  };
+}
+
+/** Finds a text that is longer than its field allows. */
+function findTooLong(
+  texts: Readonly<Record<(typeof textFields)[number], string | undefined>>,
+): string | undefined {
+  const field = textFields.find((name) => (texts[name]?.length ?? 0) > personFields[name].maxLength);
+  return field && texts[field];
+}
+
+const releaseOf = (cell: string): ReleaseMode =>
+  /^man/i.test(cell) ? "manual" : /^auto/i.test(cell) ? "automatic" : "default";
+
+function findDuplicate(
+  { row, login, cards }: PersonRow,
+  logins: ReadonlyMap<string, number>,
+  seenCards: ReadonlyMap<string, number>,
+) {
+  const before = logins.get(login);
+  if (before !== undefined) return { row, why: "twice", what: String(before) } as const;
+  const card = cards.find((each) => seenCards.has(each));
+  return card === undefined
+    ? undefined
+    : ({ row, why: "card-twice", what: String(seenCards.get(card)) } as const);
+}
+
+function findTakenCardOrCode(
+  { row, login, cards, code }: PersonRow,
+  people: KnownPeople,
+): RefusedRow | undefined {
+  const own = people.byLogin(login)?.id;
+  const isOthers = (holder: User["id"] | undefined): boolean => holder !== undefined && holder !== own;
+  const card = cards.find((each) => isOthers(people.byCard(each)));
+  if (card !== undefined) return { row, why: "card-taken", what: card };
+  return code !== undefined && isOthers(people.byCode(code))
+    ? { row, why: "code-refused", what: code }
+    : undefined;
+}
+
+export function isChange(user: User, to: PersonRow, people: KnownPeople): boolean {
+  const differs = (["name", "limited", "release", ...textFields] as const).some(
+    (key) => to[key] !== undefined && to[key] !== user[key],
+  );
+  const groups = ([...fieldsOfKind("units"), "logins"] as const).some(
+    (key) => to[key] !== undefined && to[key].join() !== (user[key] ?? []).join(),
+  );
+  const hasNewCardOrCode =
+    to.cards.some((card) => people.byCard(card) !== user.id) ||
+    (to.code !== undefined && people.byCode(to.code) !== user.id);
+  const isFirstPin = to.pin !== undefined && user.pin === undefined;
+  const changesAsksActivity = fieldsOfKind("switch").some(
+    (key) => to[key] !== undefined && to[key] !== (user[key] ?? false),
+  );
+  const movesEnd = to.endsAt !== undefined && to.endsAt !== (user.endsAt ?? 0);
+  return movesEnd || differs || groups || hasNewCardOrCode || changesAsksActivity || isFirstPin;
+}

@@ -1,0 +1,5 @@
+// All English texts of imported lists.
+import { imports } from "./words/imports.en.ts";
+import { listReading } from "./words/list-reading.en.ts";
+
+export const words = { ...imports, ...listReading };

@@ -1,0 +1,5 @@
+// Tous les textes français des listes importées.
+import { imports } from "./words/imports.fr.ts";
+import { listReading } from "./words/list-reading.fr.ts";
+
+export const words = { ...imports, ...listReading };

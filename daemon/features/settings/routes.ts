@@ -1,0 +1,6 @@
+// All routes of the settings.
+import { establishmentRoutes } from "./routes/establishment.ts";
+import { placeRoutes } from "./routes/place.ts";
+import { settingsRoutes } from "./routes/settings.ts";
+
+export const routes = { ...establishmentRoutes, ...placeRoutes, ...settingsRoutes };

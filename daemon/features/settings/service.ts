@@ -1,0 +1,11 @@
+// What the handlers of the settings need in addition to `Core`.
+import type { Core } from "../../core.ts";
+import type { LocaleService } from "./locale.ts";
+
+export interface SettingsService {
+  readonly locale: LocaleService;
+  /** Restarts the box a moment later, so that the response can still be sent. */
+  readonly restart: () => void;
+}
+
+export type SettingsContext = Core & SettingsService;

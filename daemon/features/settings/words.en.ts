@@ -1,0 +1,6 @@
+// All English texts of the settings.
+import { establishment } from "./words/establishment.en.ts";
+import { settingPlaces } from "./words/setting-places.en.ts";
+import { settingsPage } from "./words/settings-page.en.ts";
+
+export const words = { ...establishment, ...settingPlaces, ...settingsPage };

@@ -1,0 +1,3 @@
+// All commands of updates.
+export { stickCommand } from "./cli/stick.ts";
+export { updateCommand } from "./cli/updates.ts";

@@ -1,0 +1,73 @@
+// Lists the budgets that a manager may see.
+import type { Core } from "../../core.ts";
+import type { User } from "../../domain/people/user.ts";
+import type { HandlerAnswer } from "../../http/route.ts";
+import { budgetsFrom } from "../../state/feature-levels.ts";
+import { toBudgetView } from "./budget-setup.ts";
+import type { budgetRoutes } from "./routes/budgets.ts";
+import { toQuotaLineViews } from "./views.ts";
+import { findReach } from "../../http/operator-scope.ts";
+import { type LongWork, mapInSteps } from "../../domain/long-work.ts";
+import { type BudgetOwner, toBudgetName } from "../../domain/limits/purse.ts";
+import type { QuotaLine } from "../../domain/limits/quota.ts";
+import { isRefusal, type Refusal } from "../../domain/refusal.ts";
+import { describeBudgets } from "../../http/budget-standings.ts";
+import { pageIfAsked, type PageQuery } from "../../http/lists.ts";
+
+const maxLines = 20;
+
+/**
+ * Returns a filter for the budgets that a user may see. A department head sees only their departments, and no
+ * activities.
+ */
+function budgetFilterFor(core: Core, me: User | undefined) {
+  const reach = me ? findReach(core, me, "reports.see") : "everywhere";
+  return ({ kind, name }: { readonly kind: string; readonly name: string }): boolean =>
+    reach === "everywhere"
+      ? kind === "department" || kind === "activity"
+      : kind === "department" && reach.departments.includes(name);
+}
+
+/** Lists the budgets, and the quotas of departments and activities that are closest to being used up. */
+export function* listBudgets(
+  core: Core,
+  me: User | undefined,
+  query: PageQuery,
+): LongWork<HandlerAnswer<(typeof budgetRoutes)["GET /api/v1/budgets"]> | Refusal> {
+  const { accounting } = core;
+  const titleOf = (owner: BudgetOwner): string =>
+    accounting.query({ name: "unit-title", kind: owner.kind, unit: owner.name });
+  const page = yield* pageIfAsked(accounting.query({ name: "budgets" }), query, {
+    id: ({ owner }) => toBudgetName(owner),
+    text: ({ owner, code = "" }) => `${owner.name} ${titleOf(owner)} ${code}`,
+    order: ({ owner }) => titleOf(owner),
+  });
+  if (isRefusal(page)) return page;
+  const { rows, ...rest } = page;
+  const isSeen = budgetFilterFor(core, me);
+  const owners = accounting
+    .query({ name: "quotas" })
+    .flatMap(({ owner }) => (isSeen(owner) ? [owner as BudgetOwner] : []));
+  const lines = yield* mapInSteps(owners, (owner) =>
+    accounting.query({ name: "quota-lines", owner }).map((line) => ({ line, owner })),
+  );
+  const part = ({ left, limit }: QuotaLine): number => (limit === 0 ? 0 : left / limit);
+  const mayConvert = accounting.query({ name: "level" }) >= budgetsFrom;
+  const convertible = yield* mapInSteps(mayConvert ? owners : [], (owner) =>
+    accounting.query({ name: "convertible-quota", owner }),
+  );
+  return {
+    lines: lines
+      .flat()
+      .sort((a, b) => part(a.line) - part(b.line))
+      .slice(0, maxLines)
+      .flatMap(({ line, owner }) =>
+        toQuotaLineViews(core, [line]).map((view) => ({ ...view, title: titleOf(owner) })),
+      ),
+    budgets: yield* describeBudgets(core, rows, (standing) => toBudgetView(core, standing)),
+    convertible: convertible
+      .filter((each) => each !== undefined)
+      .map(({ owner, ...quota }) => ({ ...owner, ...quota })),
+    ...rest,
+  };
+}

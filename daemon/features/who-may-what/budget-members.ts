@@ -1,0 +1,125 @@
+// Lists a budget's members and what they spent, and adds or removes one: for operators, and for its head.
+import { beginningOf } from "../../runtime/days.ts";
+import type { Core } from "../../core.ts";
+import type { Actor } from "../../domain/access/actor.ts";
+import type { BudgetStanding } from "../../domain/limits/budget.ts";
+import { defined } from "../../domain/defined.ts";
+import type { UserId } from "../../domain/ids.ts";
+import type { LongWork } from "../../domain/long-work.ts";
+import { everyActivity, type UnitKind } from "../../domain/people/organisational-unit.ts";
+import { type BudgetOwner, budgetAccount, isSameBudget, namesBudget } from "../../domain/limits/purse.ts";
+import { spanAt } from "../../domain/limits/quota.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { foldForSearch, splitSearchWords } from "../../domain/search-text.ts";
+import { describeBudgets } from "../../http/budget-standings.ts";
+import { noSuchUser } from "../../http/find-user.ts";
+import { userNameOf } from "../../http/person-names.ts";
+import { toBudgetView } from "./budget-setup.ts";
+import type { BudgetUseView } from "./routes/budget-members.ts";
+import type { BudgetView } from "./routes/budgets.ts";
+
+/** How many people of one department, activity or group are listed. */
+const maxListed = 500;
+
+export function* listHeadedBudgets(core: Core, head: UserId): LongWork<BudgetView[]> {
+  const led = new Set(core.accounting.query({ name: "units-led-by", user: head }).map(budgetAccount));
+  const budgets = led.size === 0 ? [] : core.accounting.query({ name: "budgets" });
+  const own = budgets.filter(({ owner }) => led.has(budgetAccount(owner)));
+  const views = yield* describeBudgets(core, own, (standing) =>
+    standing.manager === head ? [toBudgetView(core, standing)] : [],
+  );
+  return views.flat();
+}
+
+const isLedBy = ({ accounting }: Core, { manager, budget }: BudgetStanding, user: UserId): boolean =>
+  manager === user &&
+  accounting.query({ name: "units-led-by", user }).some((unit) => isSameBudget(unit, budget.owner));
+
+/** With `head`, the budgets of other people are answered like those that do not exist. */
+function findBudget(core: Core, owner: BudgetOwner, head: UserId | undefined): BudgetStanding | Refusal {
+  const standing = core.accounting.query({ name: "budget", owner });
+  return standing && (head === undefined || isLedBy(core, standing, head))
+    ? standing
+    : refuse("no-such-thing", { kind: "budget", name: owner.name });
+}
+
+function listMembers(
+  { accounting }: Core,
+  owner: BudgetOwner,
+  words: readonly string[],
+): Pick<BudgetUseView, "members" | "hasMoreMembers"> {
+  const units: readonly { readonly kind: UnitKind; readonly name: string }[] = [
+    owner,
+    ...(owner.kind === "activity" ? [{ kind: owner.kind, name: everyActivity }] : []),
+    ...accounting
+      .query({ name: "payers" })
+      .flatMap(({ owner: { kind, name }, ...setting }) =>
+        kind === "group" && namesBudget(setting, owner) ? [{ kind, name }] : [],
+      ),
+  ];
+  const pages = units.map((unit) =>
+    accounting.query({
+      name: "people",
+      unit,
+      sort: "login",
+      down: false,
+      words,
+      closed: false,
+      limit: maxListed,
+    }),
+  );
+  const among = pages.flatMap(({ users }) => users.map(({ id }) => id));
+  return {
+    members: accounting
+      .query({ name: "budget-members", owner, among })
+      .filter(({ login, name }) => words.every((word) => foldForSearch(`${name} ${login}`).includes(word)))
+      .map(({ login, name }) => ({ login, name }))
+      .toSorted((a, b) => a.name.localeCompare(b.name)),
+    hasMoreMembers: pages.some(({ total }) => total > maxListed),
+  };
+}
+
+export async function showBudgetUse(
+  core: Core,
+  { search = "", ...owner }: BudgetOwner & { readonly search?: string },
+  head?: UserId,
+): Promise<BudgetUseView | Refusal> {
+  const standing = findBudget(core, owner, head);
+  if (isRefusal(standing)) return standing;
+  const { accounting, books, clock } = core;
+  const period = standing.budget.refill ?? { span: "year", zone: core.zone };
+  const since = spanAt(period, clock.now()).first;
+  const { spenders, movements } = await books.budgetUse(standing.account, beginningOf(since, period.zone));
+  const nameOf = (id: UserId): { name?: string } => {
+    const user = accounting.query({ name: "user", id });
+    return defined({ name: user?.name || undefined });
+  };
+  return {
+    ...listMembers(core, standing.budget.owner, splitSearchWords(search)),
+    since,
+    spenders: spenders.map(({ user, amount }) => ({ ...nameOf(user), amount })),
+    movements: movements.map(({ user, kind, ...movement }) =>
+      kind === "charge" || kind === "refund"
+        ? { ...movement, kind, ...nameOf(user) }
+        : { ...movement, kind: "allocation" },
+    ),
+  };
+}
+
+/** Only the exact login finds a person, so that a head cannot search the people of the site. */
+export async function setMember(
+  core: Core,
+  { login, ...owner }: BudgetOwner & { readonly login: string },
+  change: { readonly by: Actor; readonly user?: UserId; readonly isMember: boolean },
+): Promise<{ done: true; userName?: string } | Refusal> {
+  const standing = findBudget(core, owner, change.user);
+  if (isRefusal(standing)) return standing;
+  const member = core.accounting.query({ name: "user-by-login", login })?.id;
+  if (!member) return noSuchUser(login);
+  const outcome = await core.accounting.execute({ name: "set-budget-member", owner, member, ...change });
+  // Return the person's name only for a member, so that removing a non-member does not reveal who has that
+  // login.
+  return isRefusal(outcome) || !change.isMember
+    ? outcome
+    : { ...outcome, ...userNameOf(core, { user: member, login }) };
+}

@@ -1,0 +1,110 @@
+// Saves the terms of budgets, allocates money to them, and shows them as the API does.
+import type { Core } from "../../core.ts";
+import type { Actor } from "../../domain/access/actor.ts";
+import type { BudgetStanding } from "../../domain/limits/budget.ts";
+import { defined } from "../../domain/defined.ts";
+import type { CommandId } from "../../domain/ids.ts";
+import type { Money } from "../../domain/money/money.ts";
+import { type BudgetOwner, isSameBudget, toBudgetName } from "../../domain/limits/purse.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { Call } from "../../http/handler.ts";
+import { say } from "../../words/index.ts";
+import type { BudgetView, budgetRoutes } from "./routes/budgets.ts";
+
+export function toBudgetView({ accounting }: Core, standing: BudgetStanding): BudgetView {
+  const { budget, title, balance, reserved, lent, spendable, warnBelow, nextRefill, manager } = standing;
+  const { owner, pays = false, unlimited = false, code, refill, version = 0 } = budget;
+  const head = manager && accounting.query({ name: "user", id: manager });
+  return {
+    ...owner,
+    title,
+    purse: toBudgetName(owner),
+    balance,
+    reserved,
+    lent,
+    spendable,
+    pays,
+    unlimited,
+    warnBelow,
+    version,
+    ...defined({
+      code,
+      manager: head?.login,
+      managerName: head?.name,
+      refill: refill && {
+        way: refill.way,
+        amount: refill.amount,
+        span: refill.span,
+        ...defined({ ceiling: refill.ceiling, next: nextRefill }),
+      },
+    }),
+  };
+}
+
+export function showBudget(core: Core, owner: BudgetOwner): BudgetView | Refusal {
+  const standing = core.accounting.query({ name: "budget", owner });
+  return standing
+    ? toBudgetView(core, standing)
+    : refuse("no-such-thing", { kind: "budget", name: owner.name });
+}
+
+/** Finds a department or an activity, whatever capitals and accents were typed. */
+function findOwner({ accounting }: Core, typed: BudgetOwner): BudgetOwner | undefined {
+  const { kind } = typed;
+  if (accounting.query({ name: "unit", kind, unit: typed.name })) return { kind, name: typed.name };
+  const owners = accounting.query({ name: "units", kind }).map(({ unit: { name } }) => ({ kind, name }));
+  return owners.find((owner) => isSameBudget(owner, typed));
+}
+
+type BudgetTerms = Call<(typeof budgetRoutes)["PATCH /api/v1/budgets/{kind}/{name}"]>["body"];
+
+/** Opens a budget or changes its terms. Its department or activity may get its people later. */
+export async function saveBudget(
+  core: Core,
+  typed: BudgetOwner,
+  { version, refill, ...terms }: BudgetTerms,
+  by: Actor,
+): Promise<BudgetView | Refusal> {
+  const outcome = await core.accounting.execute({
+    name: "set-budget",
+    by,
+    owner: findOwner(core, typed) ?? typed,
+    change: {
+      ...terms,
+      ...(refill === undefined ? {} : { refill: refill && { ...refill, zone: core.zone } }),
+    },
+    ...defined({ version }),
+  });
+  return isRefusal(outcome) ? outcome : showBudget(core, typed);
+}
+
+interface Allocation {
+  readonly id: CommandId;
+  readonly by: Actor;
+  readonly amount: Money;
+  readonly reason: string;
+}
+
+/** Allocates money. A name that is neither a budget nor a department or activity is taken for a typing mistake. */
+export async function allocate(
+  core: Core,
+  typed: BudgetOwner,
+  allocation: Allocation,
+): Promise<{ balance: Money } | Refusal> {
+  const owner =
+    core.accounting.query({ name: "budget", owner: typed })?.budget.owner ?? findOwner(core, typed);
+  if (!owner) return refuse("no-such-thing", { kind: "budget", name: typed.name });
+  return core.accounting.execute({ name: "allocate-budget", owner, ...allocation });
+}
+
+/** Replaces the quota of money of a department or an activity by a budget that pays. */
+export async function convertQuota(
+  core: Core,
+  typed: BudgetOwner,
+  request: Pick<Allocation, "id" | "by">,
+): Promise<BudgetView | Refusal> {
+  const owner = findOwner(core, typed) ?? typed;
+  const reason = say(core.config.language, "budget.reason.quota");
+  const outcome = await core.accounting.execute({ name: "convert-quota", owner, reason, ...request });
+  return isRefusal(outcome) ? outcome : showBudget(core, owner);
+}

@@ -1,0 +1,147 @@
+// Converts the overview of groups, and the people who are exceptions to it, to the form that the API returns.
+import type { Core } from "../../core.ts";
+import type { PrinterFunction } from "../../domain/limits/access-right.ts";
+import { defined } from "../../domain/defined.ts";
+import type { GroupCard } from "../../domain/limits/group-overview.ts";
+import { pricesAt } from "../../domain/jobs/price.ts";
+import { toBudgetName } from "../../domain/limits/purse.ts";
+import { foldForSearch } from "../../domain/search-text.ts";
+import { finishInTurns, mapInTurns } from "../../runtime/event-loop.ts";
+import { toPayerView } from "./payer-setup.ts";
+import type { ExceptionsQuery, ExceptionsView, OverviewQuery, OverviewView } from "./routes/overview.ts";
+import { toQuotaView, toRightsRow, toRulesView } from "./views.ts";
+import { describeBudgets } from "../../http/budget-standings.ts";
+
+const maxDisagreements = 10;
+
+type Outline = NonNullable<OverviewView["outline"]>;
+
+function listDisputes(all: readonly GroupCard[], shown: readonly GroupCard[]): Outline["disputes"] {
+  const rightsOf = new Map(shown.map(({ name }) => [name, new Set<PrinterFunction>()]));
+  for (const { name, disagreements } of all)
+    for (const { function: right, winner } of disagreements.slice(0, maxDisagreements)) {
+      if (right === undefined) continue;
+      rightsOf.get(name)?.add(right);
+      rightsOf.get(winner)?.add(right);
+    }
+  return [...rightsOf].flatMap(([group, rights]) => [...rights].map((right) => ({ group, function: right })));
+}
+
+/** Keeps the cards that the request asks for, and the last one, which is everybody's. */
+function selectCards(
+  all: readonly GroupCard[],
+  query: OverviewQuery,
+): { selected: readonly GroupCard[]; outline?: Outline } {
+  if (Object.keys(query).length === 0) return { selected: all };
+  const wanted = foldForSearch(query.search?.trim() ?? "");
+  const included = foldForSearch(query.include ?? "");
+  const groups = all.slice(0, -1);
+  const warned = groups.filter(({ obstacle, disagreements }) => obstacle || disagreements.length > 0);
+  const found = (query.warned ? warned : groups).filter(({ name, title }) =>
+    foldForSearch(`${title} ${name}`).includes(wanted),
+  );
+  const kept = new Set([...found.slice(0, query.limit), all.at(-1)]);
+  const selected = all.filter((card) => kept.has(card) || foldForSearch(card.name) === included);
+  return {
+    selected,
+    outline: {
+      groups: all.map(({ name, title, openPrinters, rules }) => ({
+        name,
+        title,
+        openPrinters,
+        rules: [...rules],
+      })),
+      found: found.length,
+      warned: warned.length,
+      disputes: listDisputes(all, selected),
+    },
+  };
+}
+
+export async function showOverview(
+  core: Core,
+  query: OverviewQuery,
+  signal: AbortSignal,
+): Promise<OverviewView> {
+  const { accounting, clock } = core;
+  const overview = await finishInTurns(accounting.query({ name: "group-overview" }), signal);
+  const { selected, outline } = selectCards(overview.cards, query);
+  const cards = await mapInTurns(selected, (card) => toCardView(core, card));
+  const printers = accounting.query({ name: "printers" });
+  const shownRules = new Set(cards.flatMap(({ rules }) => rules));
+  const shownPrices = new Set([
+    ...printers.map(({ price }) => price),
+    ...overview.cards.flatMap(({ shares }) => Array.from(shares ?? [], ([price]) => price)),
+  ]);
+  return {
+    cards,
+    ...defined({ outline }),
+    rules: toRulesView({ accounting }, accounting.query({ name: "rules" })).rules.filter(({ id }) =>
+      shownRules.has(id),
+    ),
+    prices: accounting
+      .query({ name: "prices" })
+      .filter(({ name }) => shownPrices.has(name))
+      .map((profile) => {
+        const { name, mono, color, groups, version = 1 } = pricesAt(profile, clock.now());
+        return { name, mono, color, groups: { ...groups }, version };
+      }),
+    printers: printers.map(({ name, title = name, groups = [] }) => ({ name, title, groups: [...groups] })),
+    budgets: await listBudgetChoices(core),
+  };
+}
+
+const listBudgetChoices = (core: Core): Promise<OverviewView["budgets"]> =>
+  finishInTurns(
+    describeBudgets(
+      core,
+      core.accounting.query({ name: "budgets" }),
+      ({ budget, title, manager, warnBelow }) => ({
+        ...budget.owner,
+        title,
+        purse: toBudgetName(budget.owner),
+        unlimited: budget.unlimited ?? false,
+        warns: manager !== undefined && warnBelow > 0,
+        version: budget.version ?? 0,
+      }),
+    ),
+  );
+
+export async function listExceptions(
+  core: Core,
+  { search = "", limit }: ExceptionsQuery,
+): Promise<ExceptionsView> {
+  const { people, total } = core.accounting.query({ name: "limit-exceptions", search, limit });
+  return {
+    people: people.map(({ user: { login, name }, quota, payer }) => ({
+      login,
+      name,
+      ...defined({ quota: quota && toQuotaView(core, quota), payer: payer && toPayerView(core, payer) }),
+    })),
+    total,
+    budgets: await listBudgetChoices(core),
+  };
+}
+
+function toCardView(core: Core, card: GroupCard): OverviewView["cards"][number] {
+  const { name, title, depth, people, quota, payer, rights, rightsRow = name, shares, disagreements } = card;
+  return {
+    name,
+    title,
+    depth,
+    people,
+    openPrinters: card.openPrinters,
+    parents: [...card.parents],
+    purses: [...card.purses],
+    rules: [...card.rules],
+    shares: Array.from(shares ?? [], ([price, permille]) => ({ price, permille })),
+    disagreements: disagreements.slice(0, maxDisagreements).map(({ loser: _loser, ...rest }) => rest),
+    disagreementCount: disagreements.length,
+    ...defined({
+      quota: quota && toQuotaView(core, quota),
+      payer: payer && toPayerView(core, payer),
+      rights: rights && toRightsRow(rightsRow, rights),
+      obstacle: card.obstacle,
+    }),
+  };
+}

@@ -1,0 +1,94 @@
+// Tries the release of a made-up document, and puts the answer into sentences.
+import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
+import type { Quote } from "../../domain/jobs/price.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
+import {
+  type Explanation,
+  type ReleaseStep,
+  stepTopics,
+  toRefusedStep,
+} from "../../domain/jobs/release-step.ts";
+import type { User } from "../../domain/people/user.ts";
+import type { Call } from "../../http/handler.ts";
+import { type Language, say } from "../../words/index.ts";
+import { refusalSentence } from "../../words/refusal-sentence.ts";
+import { costSentence, stepSentence, waySentence } from "../../words/release-steps.ts";
+import type { TrialView, trialRoutes } from "./routes/trial.ts";
+
+type TrialRequest = Call<(typeof trialRoutes)["POST /api/v1/limits/trial"]>["body"];
+
+export function tryRelease(
+  core: Core,
+  user: User,
+  request: TrialRequest,
+  language: Language,
+): TrialView | Refusal {
+  const { accounting } = core;
+  const { login: _login, printer, queue, at, ...document } = request;
+  const { pages, colorPages, activity } = document;
+  if (colorPages > pages) return refuse("bad-input", { field: "colorPages", detail: "too-big", n: pages });
+  if (queue !== undefined && !accounting.query({ name: "queue", queue }))
+    return refuse("no-such-thing", { kind: "queue", name: queue });
+  if (activity !== undefined && !mayUseActivity(core, user, activity))
+    return refuse("no-such-thing", { kind: "activity", name: activity });
+  const answer =
+    accounting.query({ name: "printer", printer }) &&
+    accounting.query({ name: "try-release", user: user.id, printer, document, ...defined({ queue, at }) });
+  return answer
+    ? { ...toTrialView(core, answer, language), ...defined({ queue: answer.queue }) }
+    : refuse("no-such-thing", { kind: "printer", name: printer });
+}
+
+const mayUseActivity = ({ accounting }: Core, { id }: User, activity: string): boolean =>
+  accounting.query({ name: "activities-of", user: id, search: activity, limit: 1 }).activities[0]?.name ===
+  activity;
+
+function toTrialView(core: Core, explanation: Explanation, language: Language): TrialView {
+  const { quote, question, refusal, steps } = explanation;
+  const verdict = refusal ? "refused" : question ? "asks" : "allowed";
+  const reason = refusal ?? question;
+  const sentence = reason && refusalSentence(language, reason, core.currency, core.zone);
+  const refusedAt = refusal ? stepTopics.indexOf(toRefusedStep(refusal).topic) : 0;
+  const ways = explanation.ways.map((way) => ({
+    way: way.way,
+    ...("pages" in way ? { pages: way.pages } : "copies" in way ? { copies: way.copies } : {}),
+    ...("missing" in way ? { missing: way.missing } : {}),
+    ...toCost(way.quote),
+    sentence: `${waySentence(language, way, core.currency)} ${costSentence(language, way.quote, core.currency)}`,
+    steps: way.steps
+      .filter(({ topic }) => stepTopics.indexOf(topic) >= refusedAt)
+      .map((step) => toStepView(core, step, language)),
+  }));
+  const isColorOnly = ways[0]?.way === "black" && refusal?.refused !== "account-limit-reached";
+  return {
+    verdict,
+    title: say(language, `trial.verdict.${isColorOnly ? "color" : verdict}`),
+    summary:
+      quote && !refusal
+        ? costSentence(language, quote, core.currency)
+        : (ways[0]?.sentence ?? sentence ?? ""),
+    ...defined({ code: reason?.refused, sentence, cost: quote && toCost(quote) }),
+    steps: steps.map((step) => toStepView(core, step, language)),
+    ways,
+  };
+}
+
+const toCost = ({ total, purse, offered }: Quote): NonNullable<TrialView["cost"]> => ({
+  price: total,
+  purse: purse ?? "credit",
+  offered: offered?.use.pages ?? 0,
+});
+
+const toStepView = (
+  { currency, zone }: Core,
+  step: ReleaseStep,
+  language: Language,
+): TrialView["steps"][number] => ({
+  topic: step.topic,
+  outcome: step.outcome,
+  code: step.code,
+  facts: { ...step.with },
+  title: say(language, `step.topic.${step.topic}`),
+  sentence: stepSentence(language, step, currency, zone),
+});

@@ -1,0 +1,164 @@
+// API routes for the budgets of departments and activities.
+import { z } from "zod";
+import { refillWays } from "../../../domain/limits/budget.ts";
+import { spans } from "../../../domain/calendar.ts";
+import { budgetKinds } from "../../../domain/limits/purse.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { amount, done, moneyOut, purse, text, version } from "../../../http/schemas/shapes.ts";
+import { quotaLine } from "./quotas.ts";
+import { optionalPageView, pageQuery } from "../../../http/schemas/lists.ts";
+
+const kind = z.enum(budgetKinds);
+export const budgetParams = z.object({ kind, name: text });
+/** `add`: the amount is added each period, up to `ceiling`. `fill-up`: the balance is raised to the amount. */
+const way = z.enum(refillWays);
+const span = z.enum(spans);
+
+export const budgetView = z
+  .object({
+    kind,
+    name: z.string(),
+    title: z.string(),
+    /** How jobs and payers name this budget. */
+    purse,
+    balance: moneyOut,
+    /** Set aside for prints under way and for accepted orders. */
+    reserved: moneyOut,
+    /** Set aside for other boxes, which can spend it while cut off from the cluster. */
+    lent: moneyOut,
+    spendable: moneyOut,
+    /** True if it pays for its members wherever nothing else is set or chosen. */
+    pays: z.boolean(),
+    /** True if it goes on paying when it is empty. */
+    unlimited: z.boolean(),
+    code: z.string().exactOptional(),
+    refill: z
+      .object({
+        way,
+        amount: moneyOut,
+        ceiling: moneyOut.exactOptional(),
+        span,
+        next: z.iso.date().exactOptional(),
+      })
+      .exactOptional(),
+    /** The balance below which its head is warned. */
+    warnBelow: moneyOut,
+    /** The login of its head. */
+    manager: z.string().exactOptional(),
+    managerName: z.string().exactOptional(),
+    version,
+  })
+  .meta({ id: "Budget" });
+export type BudgetView = z.output<typeof budgetView>;
+
+const convertibleQuota = z.object({
+  kind,
+  name: z.string(),
+  title: z.string(),
+  limit: moneyOut,
+  left: moneyOut,
+  span,
+});
+export type ConvertibleQuotaView = z.output<typeof convertibleQuota>;
+
+export const budgetRoutes = defineRoutes({
+  "GET /api/v1/budgets": {
+    summary: {
+      en: "Every budget, and the quotas of departments and activities that are nearest to their end",
+      fr: "Tous les budgets, et les quotas les plus entamés des départements et des activités",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "reports.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.object(pageQuery),
+    answer: z.object({
+      ...optionalPageView,
+      lines: z.array(quotaLine.extend({ title: z.string() })),
+      budgets: z.array(budgetView),
+      /** The quotas of money that can become budgets. */
+      convertible: z.array(convertibleQuota),
+    }),
+  },
+  "GET /api/v1/budgets/{kind}/{name}": {
+    summary: { en: "A budget's balance and terms", fr: "Le solde et les réglages d'un budget" },
+    subject: "books",
+    who: "operator",
+    permission: "money.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: budgetParams,
+    answer: budgetView,
+  },
+  "PATCH /api/v1/budgets/{kind}/{name}": {
+    summary: {
+      en: "Open a budget, or change its terms. What is left out stays",
+      fr: "Ouvrir un budget, ou changer ses réglages. Ce qui est omis reste tel quel",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: budgetParams,
+    body: z.strictObject({
+      pays: z.boolean().exactOptional(),
+      unlimited: z.boolean().exactOptional(),
+      /** An empty value removes the code. */
+      code: z.string().trim().max(64).exactOptional(),
+      /** `null` ends the refills. */
+      refill: z
+        .strictObject({ way, amount, ceiling: amount.exactOptional(), span })
+        .nullable()
+        .exactOptional(),
+      /** 0 for no warning. `null` for a tenth of the balance after the last allocation or refill. */
+      warnBelow: amount.nullable().exactOptional(),
+      version: version.exactOptional(),
+    }),
+    answer: budgetView,
+  },
+  "DELETE /api/v1/budgets/{kind}/{name}": {
+    summary: { en: "Remove a budget whose balance is 0", fr: "Supprimer un budget dont le solde est nul" },
+    subject: "books",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: budgetParams,
+    answer: done,
+  },
+  "POST /api/v1/budgets/{kind}/{name}/from-quota": {
+    summary: {
+      en: "Replace a quota of money by a budget that pays, with what is left of it",
+      fr: "Remplacer un quota en argent par un budget qui paie, avec ce qu'il en reste",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "by-key",
+    params: budgetParams,
+    answer: budgetView,
+  },
+  "POST /api/v1/budgets/{kind}/{name}/allocations": {
+    summary: {
+      en: "Allocate money to a budget. A negative amount takes an allocation back",
+      fr: "Allouer une somme à un budget. Un montant négatif reprend une allocation",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.correct",
+    freshProof: "never",
+    approval: "never",
+    repeat: "by-key",
+    params: budgetParams,
+    body: z.strictObject({ amount, reason: text }),
+    answer: z.object({ balance: moneyOut }),
+  },
+});

@@ -1,0 +1,163 @@
+// The overview of who may do what: for each group its settings, and what they come to for its people.
+import { z } from "zod";
+import { printerFunctions } from "../../../domain/limits/access-right.ts";
+import { disagreementSubjects } from "../../../domain/limits/group-disagreements.ts";
+import { obstacles } from "../../../domain/limits/group-overview.ts";
+import { budgetKinds } from "../../../domain/limits/purse.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { count, moneyOut, purse, queryBoolean, version } from "../../../http/schemas/shapes.ts";
+import { payerView } from "./payers.ts";
+import { quotaView } from "./quotas.ts";
+import { rightsRow } from "./rights.ts";
+import { ruleView } from "./rules.ts";
+
+const disagreement = z.object({
+  about: z.enum(disagreementSubjects),
+  function: z.enum(printerFunctions).exactOptional(),
+  /** The group whose setting applies instead, and to how many people. */
+  winner: z.string(),
+  people: z.int(),
+  /** Set if that group says `never`. */
+  never: z.literal(true).exactOptional(),
+  /** Set if only these people would gain the right if that group said `no` instead. */
+  freesOnlyThem: z.literal(true).exactOptional(),
+});
+
+const card = z.object({
+  /** `*` for everybody. */
+  name: z.string(),
+  title: z.string(),
+  /** 0 for a group that is in no other. */
+  depth: z.int(),
+  parents: z.array(z.string()),
+  people: z.int(),
+  /** The number of printers at which somebody who is only in this group, and those around it, may print. */
+  openPrinters: z.int(),
+  quota: quotaView.exactOptional(),
+  payer: payerView.exactOptional(),
+  /** The purses that pay for its people, whatever setting chose them. */
+  purses: z.array(purse),
+  rights: rightsRow.exactOptional(),
+  /** The ids of the rules that are on and name it. */
+  rules: z.array(z.string()),
+  /** Its share of the price in each profile that has one. */
+  shares: z.array(z.object({ price: z.string(), permille: z.int() })),
+  /** Where its settings lose to another group's: the ten that concern the most people, and their number. */
+  disagreements: z.array(disagreement),
+  disagreementCount: z.int(),
+  /** Why none of its people can print. */
+  obstacle: z.enum(obstacles).exactOptional(),
+});
+
+const budgets = z.array(
+  z.object({
+    kind: z.enum(budgetKinds),
+    name: z.string(),
+    title: z.string(),
+    purse,
+    /** True if it goes on paying when it is empty. */
+    unlimited: z.boolean(),
+    /** True if it has a head who is warned before it ends. */
+    warns: z.boolean(),
+    version,
+  }),
+);
+
+/** Without any parameter, the answer has every card. It always has everybody's. */
+const overviewQuery = z.strictObject({
+  search: z.string().max(100).exactOptional(),
+  /** Finds only the groups with a warning. */
+  warned: queryBoolean.exactOptional(),
+  limit: z.coerce.number().int().min(0).max(1_000_000).exactOptional(),
+  /** A group whose card is wanted whatever the other parameters say. */
+  include: z.string().max(1000).exactOptional(),
+});
+export type OverviewQuery = z.output<typeof overviewQuery>;
+
+const outline = z.object({
+  /** Every group, then everybody. */
+  groups: z.array(card.pick({ name: true, title: true, openPrinters: true, rules: true })),
+  /** The number of groups that match `search` and `warned`. */
+  found: z.int(),
+  /** The number of groups with a warning. */
+  warned: z.int(),
+  /** The rights on which a returned card disagrees with any group, whichever wins. */
+  disputes: z.array(z.object({ group: z.string(), function: z.enum(printerFunctions) })),
+});
+
+const overview = z
+  .object({
+    /** Each group after the first group that it is in. Everybody comes last. */
+    cards: z.array(card),
+    /** Describes the whole list. Set if the request has a parameter. */
+    outline: outline.exactOptional(),
+    rules: z.array(ruleView),
+    /** The profiles that printers use or that give a group a share. */
+    prices: z.array(
+      z.object({
+        name: z.string(),
+        mono: moneyOut,
+        color: moneyOut,
+        groups: z.record(z.string(), z.int()),
+        version,
+      }),
+    ),
+    printers: z.array(z.object({ name: z.string(), title: z.string(), groups: z.array(z.string()) })),
+    budgets,
+  })
+  .meta({ id: "GroupOverview" });
+export type OverviewView = z.output<typeof overview>;
+
+const exceptionsQuery = z.strictObject({
+  search: z.string().max(100).exactOptional(),
+  limit: count(1000).default(50),
+});
+export type ExceptionsQuery = z.output<typeof exceptionsQuery>;
+
+const exceptions = z
+  .object({
+    /** The first of those that the search finds, by name. */
+    people: z.array(
+      z.object({
+        login: z.string(),
+        name: z.string(),
+        quota: quotaView.exactOptional(),
+        payer: payerView.exactOptional(),
+      }),
+    ),
+    total: z.int(),
+    budgets,
+  })
+  .meta({ id: "LimitExceptions" });
+export type ExceptionsView = z.output<typeof exceptions>;
+
+export const overviewRoutes = defineRoutes({
+  "GET /api/v1/limits/overview": {
+    summary: {
+      en: "Each group with its payer, quota, rights, rules and prices, where groups disagree, and who cannot print",
+      fr: "Chaque groupe avec son payeur, son quota, ses droits, ses règles et ses prix, les désaccords, et qui ne peut pas imprimer",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: overviewQuery,
+    answer: overview,
+  },
+  "GET /api/v1/limits/exceptions": {
+    summary: {
+      en: "The people whose own quota or payer replaces those of their groups",
+      fr: "Les personnes dont le quota ou le payeur remplace ceux de leurs groupes",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: exceptionsQuery,
+    answer: exceptions,
+  },
+});

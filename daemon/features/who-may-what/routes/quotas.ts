@@ -1,0 +1,166 @@
+// API routes for quotas, and for the activities (projects or cost centres) to which a user may charge jobs.
+import { z } from "zod";
+import { spans } from "../../../domain/calendar.ts";
+import { beyondQuotaChoices, quotaUnits } from "../../../domain/limits/quota.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { done, text, version } from "../../../http/schemas/shapes.ts";
+
+const ownerKind = z.enum(["user", "group", "department", "activity"]);
+/** Login of a user, or the name of a group, a department or an activity. */
+const params = z.object({ kind: ownerKind, name: z.string().trim().min(1).max(200) });
+const span = z.enum(spans);
+const beyond = z.enum(beyondQuotaChoices);
+const limit = z.int().min(0).max(1e13);
+const limits = { pages: limit.exactOptional(), color: limit.exactOptional(), amount: limit.exactOptional() };
+
+/** Present if the quota offers what it counts. Beyond it a job is refused, or paid from credit. */
+const offer = { offered: z.literal(true).exactOptional(), beyond: beyond.exactOptional() };
+
+export const quotaView = z
+  .object({
+    kind: ownerKind,
+    name: z.string(),
+    ...limits,
+    /** True if `pages` counts sheets of paper instead of printed sides. */
+    sheets: z.boolean(),
+    ...offer,
+    span,
+    version,
+  })
+  .meta({ id: "Quota" });
+export type QuotaView = z.output<typeof quotaView>;
+
+export const quotaLine = z
+  .object({
+    kind: ownerKind,
+    name: z.string(),
+    unit: z.enum([...quotaUnits, "sheets"]),
+    limit: z.int(),
+    used: z.int(),
+    left: z.int(),
+    ...offer,
+    /**
+     * Parts of the quota reserved for individual boxes, which can use them while cut off from the cluster.
+     */
+    aside: z.array(
+      z.object({
+        box: z.string(),
+        amount: z.int(),
+        /** True if the box is unreachable. */
+        cutOff: z.literal(true).exactOptional(),
+      }),
+    ),
+    span,
+    /** The day on which the quota resets. */
+    next: z.iso.date(),
+  })
+  .meta({ id: "QuotaLine" });
+export type QuotaLineView = z.output<typeof quotaLine>;
+
+const lines = z.object({ lines: z.array(quotaLine) });
+
+export const quotaRoutes = defineRoutes({
+  "GET /api/v1/quotas": {
+    summary: { en: "Every quota", fr: "Tous les quotas" },
+    subject: "people",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ quotas: z.array(quotaView) }),
+  },
+  "GET /api/v1/quotas/{kind}/{name}": {
+    summary: {
+      en: "What is left of the quotas of one owner",
+      fr: "Ce qu'il reste des quotas d'une personne, d'un département ou d'une activité",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: lines,
+  },
+  "PUT /api/v1/quotas/{kind}/{name}": {
+    summary: {
+      en: "Set a quota. That of a group holds for each of its people",
+      fr: "Fixer un quota. Celui d'un groupe vaut pour chacun de ses membres",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({
+      ...limits,
+      sheets: z.boolean().default(false),
+      /** If true, what the quota counts costs nothing. If false, the quota only caps what is paid for. */
+      offered: z.boolean().default(false),
+      /** Needs `offered`. Defaults to `refuse`. */
+      beyond: beyond.exactOptional(),
+      span: span.default("month"),
+      /** If true, changed limits apply at once instead of from the next day, month or year. */
+      now: z.boolean().default(false),
+      version: version.exactOptional(),
+    }),
+    answer: quotaView,
+  },
+  "DELETE /api/v1/quotas/{kind}/{name}": {
+    summary: { en: "Remove a quota", fr: "Retirer un quota" },
+    subject: "people",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: done,
+  },
+  "POST /api/v1/quotas/{kind}/{name}/reset": {
+    summary: { en: "Count from 0 again", fr: "Remettre le compteur à zéro" },
+    subject: "people",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: done,
+  },
+  "GET /api/v1/me/quotas": {
+    summary: { en: "What is left of my quotas", fr: "Ce qu'il reste de mes quotas" },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({ activity: text.exactOptional() }),
+    answer: lines,
+  },
+  "GET /api/v1/me/activities": {
+    summary: {
+      en: "What I may print for: the one chosen last comes first",
+      fr: "Les activités que je peux imputer : la dernière choisie d'abord",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({
+      search: z.string().max(100).exactOptional(),
+      limit: z.coerce.number().int().min(1).max(200).default(50),
+    }),
+    answer: z.object({
+      activities: z.array(z.object({ name: z.string(), title: z.string().exactOptional() })),
+      total: z.int(),
+    }),
+  },
+});

@@ -1,0 +1,117 @@
+// Access rights: what the people of a group may do at printers.
+import { z } from "zod";
+import { maxPrintersPerRightChange, printerFunctions } from "../../../domain/limits/access-right.ts";
+import { defineRoutes, note } from "../../../http/route.ts";
+import { printerName, text, typedLogin } from "../../../http/schemas/shapes.ts";
+
+const ticks = z.partialRecord(z.enum(printerFunctions), z.boolean());
+const functions = z.array(z.enum(printerFunctions));
+export const rightsRow = z.object({
+  group: z.string(),
+  /** Rights that apply at every printer. Here and below, a `never` reads `false`. */
+  all: ticks,
+  /** Rights that apply at the printers of a printer group, keyed by the printer group's name. */
+  printerGroups: z.record(z.string(), ticks).exactOptional(),
+  printers: z.record(z.string(), ticks),
+  /** The functions whose `false` is a `never`, which no other right overrules. Absent if there are none. */
+  never: z
+    .object({
+      all: functions,
+      printerGroups: z.record(z.string(), functions),
+      printers: z.record(z.string(), functions),
+    })
+    .exactOptional(),
+});
+export type RightsRow = z.output<typeof rightsRow>;
+
+export const rightRoutes = defineRoutes({
+  "GET /api/v1/rights": {
+    summary: {
+      en: "Who may do what at which printer: a row for each group, and * for everybody else",
+      fr: "Qui peut faire quoi sur quelle imprimante : une ligne par groupe, et * pour tous les autres",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.object({
+      printer: z
+        .string()
+        .max(64)
+        .exactOptional()
+        .meta(
+          note(
+            "leaves out the cells of all other printers; if it is empty, those of every printer",
+            "omet les cases des autres imprimantes ; vide, celles de toutes les imprimantes",
+          ),
+        ),
+    }),
+    answer: z.object({
+      rights: z.array(
+        rightsRow.extend({
+          /**
+           * Only in answers for one `printer`: true if the whole row has nothing but `never`, so the row `*`
+           * still applies.
+           */
+          onlyNever: z.boolean().exactOptional(),
+        }),
+      ),
+    }),
+  },
+  "GET /api/v1/users/{login}/rights": {
+    summary: {
+      en: "What a person may do at a printer, or anywhere, and the group that decides it",
+      fr: "Ce qu'une personne peut faire sur une imprimante, ou partout, et le groupe qui en décide",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: z.object({ login: typedLogin }),
+    query: z.strictObject({ printer: printerName.exactOptional() }),
+    answer: z.object({
+      rights: z.array(
+        z.object({
+          function: z.enum(printerFunctions),
+          allowed: z.boolean(),
+          /**
+           * The user group whose access right decided the result. `*` stands for users in no other group.
+           * Absent if no right applies.
+           */
+          group: z.string().exactOptional(),
+          /** Set if that group's right is `never`. */
+          never: z.literal(true).exactOptional(),
+        }),
+      ),
+      /** How many printers there are, and at how many the person may print, and print in colour. */
+      printers: z.object({ all: z.int(), print: z.int(), color: z.int() }),
+    }),
+  },
+  "PUT /api/v1/rights/{group}": {
+    summary: {
+      en: "Tick functions for a group, at every printer, a group of them, or one. null takes a tick away, never wins over every yes",
+      fr: "Cocher des fonctions pour un groupe, sur toutes les imprimantes, un groupe d'imprimantes ou une. null retire la coche, never l'emporte sur tout oui",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: z.object({ group: text }),
+    body: z.strictObject({
+      ticks: z.partialRecord(z.enum(printerFunctions), z.union([z.boolean().nullable(), z.literal("never")])),
+      /** Needed to replace a `never`. Without it `false` leaves one as it is, and `true` or `null` is refused. */
+      liftsNever: z.boolean().exactOptional(),
+      printer: printerName.exactOptional(),
+      /** Several printers that get the same ticks, in place of `printer` and `printerGroup`. */
+      printers: z.array(printerName).min(1).max(maxPrintersPerRightChange).exactOptional(),
+      printerGroup: text.exactOptional(),
+    }),
+    answer: rightsRow,
+  },
+});

@@ -1,0 +1,176 @@
+// Print rules, and their simulation on past jobs.
+import { z } from "zod";
+import { jobSources } from "../../../domain/jobs/job.ts";
+import { maxRules, maxNamesInCondition } from "../../../domain/limits/print-rule.ts";
+import { unrecordedFacts } from "../../../domain/limits/rule-trial.ts";
+import { maxWatermarkMessageLength } from "../../../domain/jobs/watermark.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { hours } from "../../../http/schemas/hours.ts";
+import {
+  amount,
+  groupName,
+  login,
+  moneyOut,
+  printerName,
+  queueName,
+  text,
+  time,
+  version,
+  byName,
+  maxSettingsBodyBytes,
+} from "../../../http/schemas/shapes.ts";
+
+const count = z.int().min(0).max(1_000_000);
+const names = z.array(text).min(1).max(maxNamesInCondition);
+
+/**
+ * Builds the schema of a print rule's conditions from the given schemas for a queue, a printer and an amount
+ * of money. Requests pass schemas that parse names and amounts; responses pass plain types.
+ */
+const conditionSchema = <Q extends z.ZodType, P extends z.ZodType, M extends z.ZodType>(
+  queue: Q,
+  printer: P,
+  money: M,
+) => ({
+  groups: names.exactOptional(),
+  departments: names.exactOptional(),
+  logins: names.exactOptional(),
+  queues: z.array(queue).min(1).max(maxNamesInCondition).exactOptional(),
+  printers: z.array(printer).min(1).max(maxNamesInCondition).exactOptional(),
+  pagesOver: count.exactOptional(),
+  colorPagesOver: count.exactOptional(),
+  costOver: money.exactOptional(),
+  color: z.boolean().exactOptional(),
+  twoSided: z.boolean().exactOptional(),
+  size: z.enum(["a3", "a4", "a5", "letter"]).exactOptional(),
+  format: text.exactOptional(),
+  /** A pattern for the job's title, in which `*` matches anything. */
+  title: text.exactOptional(),
+  hours: hours.exactOptional(),
+  /** The ways by which the job may have arrived. */
+  sources: z.array(z.enum(jobSources)).min(1).max(jobSources.length).exactOptional(),
+  /** Whether the document is marked as confidential: by its queue, its owner, its cover sheet or an earlier rule. */
+  label: z.enum(["confidential", "none"]).exactOptional(),
+  /** Before the job, a quota has less than this left. Never true for somebody without such a quota. */
+  pagesLeftUnder: count.min(1).exactOptional(),
+  colorPagesLeftUnder: count.min(1).exactOptional(),
+  amountLeftUnder: money.exactOptional(),
+});
+
+/** Whom a rule asks: a person by login, any member of a group, or the head of the owner's department or class. */
+const approver = z.discriminatedUnion("kind", [
+  z.strictObject({ kind: z.literal("person"), name: login }),
+  z.strictObject({ kind: z.literal("group"), name: groupName }),
+  z.strictObject({ kind: z.enum(["department-head", "class-head"]) }),
+]);
+
+const actionSchema = <P extends z.ZodType>(printer: P) =>
+  z.discriminatedUnion("do", [
+    z.strictObject({ do: z.literal("black") }),
+    z.strictObject({ do: z.literal("two-sided") }),
+    z.strictObject({ do: z.literal("confidential") }),
+    z.strictObject({ do: z.literal("refuse"), message: text.exactOptional() }),
+    z.strictObject({ do: z.literal("ask"), message: text.exactOptional() }),
+    z.strictObject({ do: z.literal("approve"), approver }),
+    z.strictObject({ do: z.literal("suggest"), printer }),
+    z.strictObject({ do: z.literal("redirect"), printer }),
+    z.strictObject({ do: z.literal("activity"), activity: text }),
+    /** Stamps name, date, printer, number and `message` at the foot of each side; with `diagonal`, also across it. */
+    z.strictObject({
+      do: z.literal("watermark"),
+      message: text.max(maxWatermarkMessageLength).exactOptional(),
+      diagonal: z.literal(true).exactOptional(),
+    }),
+    /** Sends a mail to this address for each matching print. */
+    z.strictObject({ do: z.literal("mail"), to: z.email().max(254) }),
+    /** Share of the price that is paid, in permille. */
+    z.strictObject({ do: z.literal("price"), permille: z.int().min(0).max(10_000) }),
+  ]);
+
+const ruleFields = {
+  id: z.string().min(1).max(64),
+  title: text.exactOptional(),
+  off: z.literal(true).exactOptional(),
+};
+const rule = z.strictObject({
+  ...ruleFields,
+  when: z.strictObject(conditionSchema(queueName, printerName, amount)),
+  action: actionSchema(printerName),
+});
+export const ruleView = z.object({
+  ...ruleFields,
+  when: z.object(conditionSchema(z.string(), z.string(), moneyOut)),
+  action: actionSchema(z.string()),
+});
+const rulesView = z
+  .object({
+    rules: z.array(ruleView),
+    version,
+    at: time.exactOptional(),
+    by: z.string().exactOptional(),
+    byName,
+  })
+  .meta({ id: "PrintRules" });
+export type RulesView = z.output<typeof rulesView>;
+
+export const ruleRoutes = defineRoutes({
+  "POST /api/v1/rules/trial": {
+    summary: {
+      en: "Which of the last prints a rule would have touched",
+      fr: "Les dernières impressions qu'une règle aurait touchées",
+    },
+    subject: "prices",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ rule }),
+    answer: z.object({
+      /** Number of past prints that the rule was tested against. */
+      looked: z.int(),
+      touched: z.int(),
+      saved: z.object({ amount: moneyOut, sheets: z.int() }),
+      /** Conditions that past prints do not record. They were taken to match, so the figures are upper bounds. */
+      unknown: z.array(z.enum(unrecordedFacts)),
+      /** The newest prints that the rule matched. */
+      jobs: z.array(
+        z.object({
+          number: z.int(),
+          title: z.string(),
+          at: time,
+          login: z.string().exactOptional(),
+          userName: z.string().exactOptional(),
+        }),
+      ),
+    }),
+  },
+  "GET /api/v1/rules": {
+    summary: {
+      en: "Print rules in their order, and their earlier versions",
+      fr: "Les règles d'impression dans leur ordre, et leurs versions précédentes",
+    },
+    subject: "prices",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ now: rulesView, before: z.array(rulesView) }),
+  },
+  "PUT /api/v1/rules": {
+    summary: {
+      en: "Set all print rules, in their order",
+      fr: "Fixer toutes les règles d'impression, dans leur ordre",
+    },
+    subject: "prices",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    maxBodyBytes: maxSettingsBodyBytes,
+    body: z.strictObject({ rules: z.array(rule).max(maxRules), version: version.exactOptional() }),
+    answer: rulesView,
+  },
+});

@@ -1,0 +1,100 @@
+// The trial of a release: what a terminal would answer to a person with a made-up document.
+import { z } from "zod";
+import { maxDocumentPages, maxTicketCopies } from "../../../domain/jobs/document.ts";
+import { stepOutcomes, stepTopics, trialSizes, wayNames } from "../../../domain/jobs/release-step.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import {
+  moneyOut,
+  printerName,
+  purse,
+  queueName,
+  text,
+  time,
+  typedLogin,
+} from "../../../http/schemas/shapes.ts";
+
+/** The first moment of the year 2200. */
+const latestTime = 7_258_118_400_000;
+
+const step = z
+  .object({
+    topic: z.enum(stepTopics),
+    outcome: z.enum(stepOutcomes),
+    /** For a step that refuses or asks, the code of the refusal. */
+    code: z.string(),
+    facts: z.record(z.string(), z.union([z.string(), z.number()])),
+    title: z.string(),
+    sentence: z.string(),
+  })
+  .meta({ id: "ReleaseStep" });
+
+const price = {
+  /** What the purse pays. */
+  price: moneyOut,
+  purse,
+  /** Sides that quotas offer. */
+  offered: z.int(),
+};
+
+const trialView = z
+  .object({
+    verdict: z.enum(["allowed", "asks", "refused"]),
+    /** The verdict in a few words. */
+    title: z.string(),
+    /** What the print costs the person, or else the first way out, or else why it is refused. */
+    summary: z.string(),
+    /** The code of the refusal or the question, and the sentence that a terminal shows for it. */
+    code: z.string().exactOptional(),
+    sentence: z.string().exactOptional(),
+    queue: z.string().exactOptional(),
+    /** Absent if the print is refused before it has a price. */
+    cost: z.object(price).exactOptional(),
+    steps: z.array(step),
+    /** Changes after which the print is allowed. Each has the steps from the one that refused. */
+    ways: z.array(
+      z.object({
+        way: z.enum(wayNames),
+        pages: z.int().exactOptional(),
+        copies: z.int().exactOptional(),
+        missing: moneyOut.exactOptional(),
+        ...price,
+        sentence: z.string(),
+        steps: z.array(step),
+      }),
+    ),
+  })
+  .meta({ id: "ReleaseTrial" });
+export type TrialView = z.output<typeof trialView>;
+
+export const trialRoutes = defineRoutes({
+  "POST /api/v1/limits/trial": {
+    summary: {
+      en: "What a terminal would answer to a person with a document, step by step",
+      fr: "Ce qu'un terminal répondrait à une personne pour un document, étape par étape",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({
+      login: typedLogin,
+      printer: printerName,
+      /** Defaults to a queue of the printer, a pull queue before others. */
+      queue: queueName.exactOptional(),
+      /** Defaults to now. */
+      at: time.min(0).max(latestTime).exactOptional(),
+      pages: z.int().min(1).max(maxDocumentPages).default(1),
+      /** How many of the pages have colour. */
+      colorPages: z.int().min(0).max(maxDocumentPages).default(0),
+      size: z.enum(trialSizes).default("a4"),
+      sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]).default("one-sided"),
+      copies: z.int().min(1).max(maxTicketCopies).default(1),
+      title: text.exactOptional(),
+      activity: text.exactOptional(),
+      purse: purse.exactOptional(),
+    }),
+    answer: trialView,
+  },
+});

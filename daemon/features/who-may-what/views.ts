@@ -1,0 +1,99 @@
+// Converts quotas, access rights and print rules to the form that the API returns.
+import type { Core } from "../../core.ts";
+import {
+  type GroupRights,
+  listTicks,
+  type PrinterFunction,
+  printerFunctions,
+  type Ticks,
+} from "../../domain/limits/access-right.ts";
+import { defined } from "../../domain/defined.ts";
+import type { UserId } from "../../domain/ids.ts";
+import type { RuleBook } from "../../domain/limits/print-rule.ts";
+import type { Quota, QuotaLine, QuotaOwner } from "../../domain/limits/quota.ts";
+import { byNameOf } from "../../http/person-names.ts";
+import type { Language } from "../../words/index.ts";
+import type { QuotaLineView, QuotaView } from "./routes/quotas.ts";
+import type { RightsRow } from "./routes/rights.ts";
+import type { RulesView } from "./routes/rules.ts";
+import type { LimitsContext } from "./service.ts";
+
+const toDisplayOwner = ({ accounting }: Core, { kind, name }: QuotaOwner): QuotaOwner => ({
+  kind,
+  name: kind === "user" ? (accounting.query({ name: "user", id: name as UserId })?.login ?? name) : name,
+});
+
+export const toQuotaView = (
+  core: Core,
+  { owner, limits, sheets, offered, span, version = 1 }: Quota,
+): QuotaView => ({
+  ...toDisplayOwner(core, owner),
+  ...limits,
+  sheets: sheets ?? false,
+  ...(offered ? { offered: true, ...offered } : {}),
+  span,
+  version,
+});
+
+/** Converts quota balances for the API, replacing the ids of owners and boxes with names. */
+export const toQuotaLineViews = (core: Core, lines: readonly QuotaLine[]): QuotaLineView[] =>
+  lines.map(({ owner, aside, ...line }) => ({
+    ...toDisplayOwner(core, owner),
+    ...line,
+    ...(line.beyond ? { offered: true as const } : {}),
+    aside: aside.map(({ box, amount }) => ({
+      box: core.accounting.query({ name: "box", id: box })?.name ?? box,
+      amount,
+    })),
+  }));
+
+/**
+ * Marks the parts of a quota that are set aside for boxes that are now unreachable. Those boxes might already
+ * have used these parts.
+ */
+export async function flagCutOffBoxes(
+  { cluster }: LimitsContext,
+  lines: readonly QuotaLineView[],
+  language: Language,
+): Promise<QuotaLineView[]> {
+  const silent = new Set(
+    (await cluster.view(language)).boxes.flatMap(({ name, state }) => (state === "silent" ? [name] : [])),
+  );
+  return lines.map((line) => ({
+    ...line,
+    aside: line.aside.map((part) => (silent.has(part.box) ? { ...part, cutOff: true as const } : part)),
+  }));
+}
+
+const mapValues = <T, U>(record: Readonly<Record<string, T>>, map: (value: T) => U): Record<string, U> =>
+  Object.fromEntries(Object.entries(record).map(([key, value]) => [key, map(value)]));
+
+const toBooleans = (ticks: Ticks): RightsRow["all"] => mapValues(ticks, (tick) => tick === true);
+const listNever = (ticks: Ticks): PrinterFunction[] =>
+  printerFunctions.filter((name) => ticks[name] === "never");
+
+export function toRightsRow(group: string, row: GroupRights): RightsRow {
+  const { all, printers = {}, printerGroups } = row;
+  const never = {
+    all: listNever(all),
+    printerGroups: mapValues(printerGroups ?? {}, listNever),
+    printers: mapValues(printers, listNever),
+  };
+  return {
+    group,
+    all: toBooleans(all),
+    printers: mapValues(printers, toBooleans),
+    ...(printerGroups ? { printerGroups: mapValues(printerGroups, toBooleans) } : {}),
+    ...(listTicks(row).includes("never") ? { never } : {}),
+  };
+}
+
+export const toRulesView = (
+  core: Pick<Core, "accounting">,
+  { rules, version = 1, at, by }: RuleBook = { rules: [], zone: "", version: 0 },
+): RulesView => ({
+  rules: structuredClone(rules) as unknown as RulesView["rules"],
+  version,
+  ...defined({ at, by }),
+  ...byNameOf(core, { by, at }),
+});

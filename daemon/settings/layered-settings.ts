@@ -1,0 +1,418 @@
+// A running box's settings, layered from its own settings file, then the --config file, then command-line
+// flags. All changes, from the console, the first-run wizard or certificates, go through `change`.
+import assert from "node:assert";
+import { basename, join } from "node:path";
+import {
+  type Config,
+  type ConfigProblem,
+  formatOwnSettings,
+  formatSettingValue,
+  type LayeredConfig,
+  type Listen,
+  liveSettingNames,
+  loadLayers,
+  loadLayersInSteps,
+  noOwnSettings,
+  type OwnSettings,
+  ownMetadataKeys,
+  parseTypedValueInSteps,
+  readChangeHistory,
+  type Setting,
+  type SettingsFile,
+  settings,
+} from "../../config/index.ts";
+import { defined } from "../domain/defined.ts";
+import type { LongWork } from "../domain/long-work.ts";
+import { type Refusal, refuse } from "../domain/refusal.ts";
+import { Fault } from "../runtime/faults.ts";
+import {
+  ownSettingsFileName,
+  readOptional,
+  readOwnSettings,
+  sealStoredSettings,
+  unreadableFault,
+  writeOwnSettings,
+} from "./settings-file.ts";
+import { findStrayPasswords, isTrustStray, trustSetting } from "./server-passwords.ts";
+import { finishInTurns, yieldToEventLoop } from "../runtime/event-loop.ts";
+
+/** The listen addresses that can be given as command-line flags. */
+export type ListenFlags = Readonly<Partial<Record<"http" | "https" | "ipp" | "ipps", Listen>>>;
+
+export interface SettingsSources {
+  readonly data: string;
+  /** The path of the --config file, which is never written. */
+  readonly file?: string;
+  readonly flags: ListenFlags;
+  /** Validates settings beyond their schema. `running` are the settings that they would replace. */
+  readonly judge: (config: Config, running?: Config) => readonly SettingProblem[];
+  /** Set if the last change was rolled back: why the box could not start with it. */
+  readonly undone?: string;
+}
+
+export interface SettingProblem {
+  readonly setting: string;
+  readonly sentence: string;
+  readonly why?: ConfigProblem["why"];
+}
+
+export type SettingSource = "default" | "box" | "file" | "flag" | "cluster";
+
+export interface SettingState extends Setting {
+  /** The value as written, or "" if there is none. A secret's value is never returned. */
+  readonly text: string;
+  readonly source: SettingSource;
+  /** Where the value is fixed, such as "quoin.yaml:12" or "--http". */
+  readonly where?: string;
+  /** True if the setting was changed but needs a restart to take effect. */
+  readonly waits: boolean;
+  readonly changed?: { readonly at: number; readonly by: string };
+}
+
+export interface SettingsChange {
+  /** The new text of each setting, or null to reset it to its default. */
+  readonly values: Readonly<Record<string, string | null>>;
+  /**
+   * The revision of the settings that the person making this change last saw. The change is refused if it
+   * touches a setting that has changed since that revision. If absent, no such check is made.
+   */
+  readonly since?: number;
+  readonly by: string;
+  /** When the change was made, in ms since 1970. */
+  readonly at: number;
+}
+
+export type SettingsRefusal = Refusal & { readonly misfits?: readonly SettingProblem[] };
+
+/**
+ * Validates the settings and returns the problems, each prefixed with the name of the file that causes it.
+ */
+const listProblems = ({ config, written }: LayeredConfig, { judge }: SettingsSources): string[] =>
+  judge(config).map(({ setting, sentence }) =>
+    [written.get(setting)?.file, sentence].filter((part) => part !== undefined).join(": "),
+  );
+
+/**
+ * Reads the box's own settings file and the --config file. Throws a config-invalid Fault that lists every
+ * problem and how to fix it.
+ */
+export async function readSettings(sources: SettingsSources): Promise<BoxSettings> {
+  const { text: own, unreadable } = await readOwnSettings(sources.data);
+  const configText = sources.file === undefined ? undefined : await readOptional(sources.file);
+  if (sources.file !== undefined && configText === undefined)
+    throw unreadableFault(sources.file, "there is no such file");
+  const given = sources.file === undefined ? undefined : { name: sources.file, text: configText ?? "" };
+  const files = layers(sources, own, given);
+  const loaded = loadLayers(files);
+  const problems =
+    "config" in loaded ? listProblems(loaded, sources) : loaded.map(({ sentence }) => sentence);
+  if (problems.length > 0 || !("config" in loaded)) {
+    const path = join(sources.data, ownSettingsFileName);
+    const remedy =
+      own === undefined
+        ? []
+        : [`The box wrote ${path} itself: mend it there, or move it away and the box has its defaults.`];
+    throw new Fault(
+      "config-invalid",
+      [
+        ...problems,
+        ...(problems.some((problem) => problem.includes(ownSettingsFileName)) ? remedy : []),
+      ].join("\n"),
+      {
+        retry: "never",
+      },
+    );
+  }
+  return new BoxSettings(sources, loaded, { ...defined({ own, given }), unreadable });
+}
+
+/** The contents of the box's own file and the --config file at startup. */
+interface SettingsTexts {
+  readonly own?: string;
+  readonly given?: SettingsFile;
+  readonly unreadable?: readonly string[];
+}
+
+/** The settings in force, and the changes that wait for the next start. */
+export class BoxSettings {
+  /** Settings with which the box runs. */
+  readonly config: Config;
+  readonly undone: string | undefined;
+  /** Saved secrets that were missing at startup, because the key that encrypted them is lost. */
+  readonly unreadable: readonly string[];
+  readonly #sources: SettingsSources;
+  /** The --config file as read at startup. Later edits take effect only after a restart. */
+  readonly #configFile: SettingsFile | undefined;
+  #ownText: string | undefined;
+  #latest: LayeredConfig;
+  /** The content of the box's own settings file, without the changes that wait for the next start. */
+  #inForce: { readonly text: string | undefined; readonly settings: OwnSettings };
+  #listed: { readonly of: LayeredConfig; readonly states: readonly SettingState[] } | undefined;
+  #queue: Promise<unknown> = Promise.resolve();
+  readonly #followers: ((changed: readonly string[]) => Promise<unknown>)[] = [];
+
+  constructor(
+    sources: SettingsSources,
+    loaded: LayeredConfig,
+    { own, given, unreadable = [] }: SettingsTexts,
+  ) {
+    this.unreadable = unreadable;
+    this.#sources = sources;
+    this.#configFile = given;
+    this.#ownText = own;
+    this.#latest = loaded;
+    this.config = loaded.config;
+    this.#inForce = { text: own, settings: this.#ownNow() };
+    this.undone = sources.undone;
+  }
+
+  /** The last known-good content of the box's own file: as at startup, plus the changes already in effect. */
+  get startedWith(): string | undefined {
+    return this.#inForce.text;
+  }
+
+  get revision(): number {
+    return readChangeHistory(this.#latest.notes).revision;
+  }
+
+  /** The settings including changes that wait for a restart. */
+  get wanted(): Config {
+    return this.#latest.config;
+  }
+
+  /** Says whether a change waits for the next start. */
+  get waits(): boolean {
+    return settings.some((setting) => this.#waits(setting));
+  }
+
+  /** Returns a setting's value as its file has it, without defaults. */
+  writtenValue(name: string): unknown {
+    return this.#latest.written.get(name)?.value;
+  }
+
+  /** The list is kept until the next change, because writing a hundred terminals as text takes long. */
+  list(): readonly SettingState[] {
+    if (this.#listed?.of !== this.#latest) this.#listed = { of: this.#latest, states: this.#listStates() };
+    return this.#listed.states;
+  }
+
+  #listStates(): readonly SettingState[] {
+    const { changed } = readChangeHistory(this.#latest.notes);
+    return settings.map((setting) => {
+      const { name } = setting;
+      const last = changed[name];
+      return {
+        ...setting,
+        ...this.#describeValue(setting),
+        waits: this.#waits(setting),
+        ...(last === undefined ? {} : { changed: { at: last.at, by: last.by } }),
+      };
+    });
+  }
+
+  /**
+   * Registers a listener that gets the names of the changed settings. It is awaited before `change` resolves.
+   */
+  follow(listener: (changed: readonly string[]) => Promise<unknown>): void {
+    this.#followers.push(listener);
+  }
+
+  /** Applies a change atomically and resolves once it is on disk. Changes run one at a time. */
+  change(request: SettingsChange): Promise<SettingsRefusal | undefined> {
+    return this.#inTurn(() => this.#change(request));
+  }
+
+  /** Encrypts the secrets in the box's own file, now and at every later change. */
+  sealSecrets(): Promise<void> {
+    return this.#inTurn(() => sealStoredSettings(this.#sources.data));
+  }
+
+  /** Empties the name in each record of who changed a setting for which `isErased` is true. */
+  forgetAuthors(isErased: (login: string, at: number) => boolean): Promise<void> {
+    const forget = (own: OwnSettings): OwnSettings => ({
+      ...own,
+      changed: Object.fromEntries(
+        Object.entries(own.changed).map(([name, change]) => [
+          name,
+          isErased(change.by, change.at) ? { ...change, by: "" } : change,
+        ]),
+      ),
+    });
+    return this.#inTurn(async () => {
+      const before = this.#ownNow();
+      if (!Object.values(before.changed).some(({ by, at }) => isErased(by, at))) return;
+      const text = formatOwnSettings(forget(before));
+      const loaded = await finishInTurns(loadLayersInSteps(layers(this.#sources, text, this.#configFile)));
+      assert("config" in loaded, "the settings are valid whoever changed them");
+      await writeOwnSettings(this.#sources.data, text);
+      this.#ownText = text;
+      this.#latest = loaded;
+      const inForce = forget(this.#inForce.settings);
+      this.#inForce = { text: this.#inForce.text && formatOwnSettings(inForce), settings: inForce };
+    });
+  }
+
+  #inTurn<T>(task: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(task);
+    this.#queue = result.catch(() => undefined);
+    return result;
+  }
+
+  async #change(request: SettingsChange): Promise<SettingsRefusal | undefined> {
+    const { values, since, by, at } = request;
+    const names = Object.keys(values);
+    const before = this.#ownNow();
+    const misfits = names.flatMap((name) => this.#findChangeProblems(name));
+    if (misfits.length > 0) return refuseFields(misfits);
+    const revision = before.revision + 1;
+    const conflicting = names.find(
+      (name) =>
+        since !== undefined && (since > before.revision || (before.changed[name]?.revision ?? 0) > since),
+    );
+    if (conflicting !== undefined)
+      return refuse("settings-changed", { setting: conflicting, by: before.changed[conflicting]?.by ?? "" });
+    const changed = { ...before.changed, ...changesBy(names, { revision, at, by }) };
+    const parsed = await finishInTurns(parseValues(values));
+    await yieldToEventLoop();
+    const text = formatOwnSettings({ revision, changed, values: withValues(before.values, parsed) });
+    // With a hundred terminals, writing the settings takes a whole turn.
+    await yieldToEventLoop();
+    const loaded = await finishInTurns(loadLayersInSteps(layers(this.#sources, text, this.#configFile)));
+    const problems = "config" in loaded ? this.#sources.judge(loaded.config, this.config) : loaded;
+    if (problems.length > 0 || !("config" in loaded)) return refuseFields(problems);
+    const [stray] = findStrayPasswords(this.#latest.config, loaded.config, names);
+    if (stray) {
+      const { setting, isRemoved } = stray;
+      // A password is deleted with its server, or it would be sent to the next server that is set.
+      if (isRemoved) return this.#change({ ...request, values: { ...values, [setting]: null } });
+      return refuseFields([{ setting, sentence: "", why: { code: "type-again" } }]);
+    }
+    if (!names.includes(trustSetting) && isTrustStray(this.#latest.config, loaded.config))
+      return this.#change({ ...request, values: { ...values, [trustSetting]: null } });
+    await writeOwnSettings(this.#sources.data, text);
+    this.#ownText = text;
+    this.#latest = loaded;
+    for (const { name, path } of settings)
+      if (liveSettingNames.has(name)) setIn(this.config, path, settingIn(loaded.config, path));
+    this.#inForce = this.#inForceAfter(parsed, { revision, at, by });
+    for (const listener of this.#followers) await listener(names);
+    return undefined;
+  }
+
+  #inForceAfter(
+    values: OwnSettings["values"],
+    change: OwnSettings["changed"][string],
+  ): { text: string | undefined; settings: OwnSettings } {
+    if (!this.waits) return { text: this.#ownText, settings: this.#ownNow() };
+    const taken = Object.entries(values).filter(([name]) => liveSettingNames.has(name));
+    if (taken.length === 0) return this.#inForce;
+    const { settings: before } = this.#inForce;
+    const names = taken.map(([name]) => name);
+    const after: OwnSettings = {
+      revision: change.revision,
+      changed: { ...before.changed, ...changesBy(names, change) },
+      values: withValues(before.values, Object.fromEntries(taken)),
+    };
+    return { text: formatOwnSettings(after), settings: after };
+  }
+
+  #ownNow(): OwnSettings {
+    if (this.#ownText === undefined) return noOwnSettings;
+    const values = Array.from(this.#latest.each[0] ?? [], ([name, { value }]) => [name, value]);
+    return { ...readChangeHistory(this.#latest.notes), values: Object.fromEntries(values) };
+  }
+
+  #describeValue({
+    name,
+    entry,
+    secret,
+    standard,
+  }: Setting): Pick<SettingState, "text" | "source" | "where"> {
+    const flag = this.#flag(name);
+    if (flag !== undefined)
+      return {
+        text: formatSettingValue(flag, entry),
+        source: "flag",
+        where: `--${name.replace("listen.", "")}`,
+      };
+    const written = this.#latest.written.get(name);
+    if (written === undefined) return { text: secret ? "" : standard, source: "default" };
+    const text = secret ? "" : formatSettingValue(written.value, entry);
+    const isOwn = written.file === join(this.#sources.data, ownSettingsFileName);
+    return isOwn
+      ? { text, source: "box" }
+      : { text, source: "file", where: `${basename(written.file)}:${written.line}` };
+  }
+
+  #findChangeProblems(name: string): SettingProblem[] {
+    const setting = settings.find((each) => each.name === name);
+    if (setting === undefined)
+      return [{ setting: name, sentence: "", why: { code: "unknown", with: { name } } }];
+    const { source, where = "" } = this.#describeValue(setting);
+    return source === "file" || source === "flag"
+      ? [{ setting: name, sentence: "", why: { code: "fixed", with: { where } } }]
+      : [];
+  }
+
+  #waits({ name, path }: Setting): boolean {
+    if (this.#flag(name) !== undefined) return false;
+    return (
+      JSON.stringify(settingIn(this.config, path)) !== JSON.stringify(settingIn(this.#latest.config, path))
+    );
+  }
+
+  #flag(name: string): Listen | undefined {
+    return name.startsWith("listen.")
+      ? this.#sources.flags[name.replace("listen.", "") as keyof ListenFlags]
+      : undefined;
+  }
+}
+
+const refuseFields = (misfits: readonly SettingProblem[]): SettingsRefusal => ({
+  ...refuse("bad-input", { field: misfits[0]?.setting ?? "" }),
+  misfits,
+});
+
+const changesBy = (
+  names: readonly string[],
+  change: OwnSettings["changed"][string],
+): OwnSettings["changed"] => Object.fromEntries(names.map((name) => [name, change]));
+
+/** A setting that is reset to its default gets the value undefined. */
+function* parseValues(typed: SettingsChange["values"]): LongWork<OwnSettings["values"]> {
+  const values: Record<string, unknown> = {};
+  for (const [name, text] of Object.entries(typed))
+    values[name] = text === null ? undefined : yield* parseTypedValueInSteps(name, text);
+  return values;
+}
+
+const withValues = (before: OwnSettings["values"], changed: OwnSettings["values"]): OwnSettings["values"] =>
+  defined({ ...before, ...changed });
+
+function layers(
+  { data }: Pick<SettingsSources, "data">,
+  own: string | undefined,
+  configFile: SettingsFile | undefined,
+): SettingsFile[] {
+  return [
+    ...(own === undefined
+      ? []
+      : [{ text: own, name: join(data, ownSettingsFileName), notes: ownMetadataKeys }]),
+    ...(configFile === undefined ? [] : [configFile]),
+  ];
+}
+
+const settingIn = (config: Config, path: readonly (string | number)[]): unknown =>
+  path.reduce<unknown>(
+    (inner, step) => (inner as Record<string | number, unknown> | undefined)?.[step],
+    config,
+  );
+
+function setIn(config: Config, path: readonly (string | number)[], value: unknown): void {
+  const section = settingIn(config, path.slice(0, -1)) as Record<string | number, unknown>;
+  section[path.at(-1) ?? ""] = value;
+}
+
+/** Time zone of the site: from the settings, or the machine's own. */
+export const zoneOf = ({ timeZone }: Pick<Config, "timeZone">): string =>
+  timeZone ?? Intl.DateTimeFormat().resolvedOptions().timeZone;

@@ -1,0 +1,238 @@
+// Opens the core of a box for `daemon/box.ts`, and registers each part for the shutdown.
+import { ProxyWatch } from "../runtime/proxy-watch.ts";
+import { yieldToEventLoop } from "../runtime/event-loop.ts";
+import { join } from "node:path";
+import type { Config } from "../../config/index.ts";
+import about from "../../package.json" with { type: "json" };
+import { BoxAccounting } from "../accounting.ts";
+import { anonymizeActionId, type Books, openBooks } from "../books/index.ts";
+import { createLedgerReader } from "../books/ledger-reader.ts";
+import { LedgerReader } from "../books/reading.ts";
+import { assertStoreNotLost, identifyBox, type MoneyMovement } from "../boxes/box-id.ts";
+import type { Decide, Engine } from "../boxes/engine.ts";
+import { openEngine } from "../boxes/engine-start.ts";
+import { startLedgerReplication } from "../boxes/ledger-replication-timer.ts";
+import { createCutOffStatus, type EngineAccess, openEngineAccess } from "../boxes/offline-adapter.ts";
+import { createTitleTexts, type TitleTexts, withOpenTitles } from "../boxes/title-encryption.ts";
+import { createClockCheck, skewOf, type WatchedClock } from "../upkeep/clock-check.ts";
+import type { StartupCore } from "../core.ts";
+import type { BoxId, UserId } from "../domain/ids.ts";
+import { type BoxSettings, zoneOf } from "../settings/layered-settings.ts";
+import { startLedgerMaintenance } from "../upkeep/maintenance.ts";
+import { openMail } from "./open-mail.ts";
+import { openOutgoing } from "./outgoing.ts";
+import { enginesOf, findConversionTools } from "../printing/documents/convert/installed-converters.ts";
+import { recordSettings } from "../settings/recorded-settings.ts";
+import { recordRefusedCommand } from "../access/refusal-events.ts";
+import type { Clock } from "../runtime/clock.ts";
+import { type MachineTime, watchClock } from "../runtime/clock-watch.ts";
+import type { Log } from "../runtime/log.ts";
+import { endProcess } from "../runtime/machine.ts";
+import type { HashCost } from "../runtime/password-hashing.ts";
+import { newSalt, systemRandom } from "../runtime/random.ts";
+import { openSecrets } from "../runtime/secrets.ts";
+import { createSecurityEvents, type RecordSecurityEvent } from "../runtime/security-events.ts";
+import type { Shutdown } from "../runtime/shutdown.ts";
+import { TitleSeal } from "../runtime/title-seal.ts";
+import type * as decisions from "../state/decide/on-keys.ts";
+import type { Secrecy } from "../state/transaction-view.ts";
+
+interface CoreParts {
+  readonly data: string;
+  readonly hashCost: HashCost | undefined;
+  readonly clock: Clock;
+  readonly machine: MachineTime | undefined;
+  readonly settings: BoxSettings;
+  readonly money: MoneyMovement;
+  /** Passed in, because only `daemon/box.ts` may import the decisions. */
+  readonly decideOnKeys: typeof decisions.decideOnKeys;
+  readonly newId: () => string;
+  readonly log: Log;
+  readonly securityLog: Log;
+  readonly shutdown: Shutdown;
+}
+
+const { version } = about;
+const random = systemRandom;
+const createSecrecy = (titles: TitleSeal): Secrecy => ({
+  salt: () => newSalt(random),
+  namelessAct: anonymizeActionId,
+  mark: (title) => titles.mark(title),
+});
+
+/** Opens the state, the ledger, the keys and the other services that all features share. */
+export async function openCore(parts: CoreParts) {
+  const { data, settings, money, decideOnKeys, newId, clock, machine, log, shutdown } = parts;
+  const { config } = settings;
+  const { currency } = config;
+  const { engine, texts, secrecy, books, inUse, failed, diskFailed } = await openData(parts);
+  const box = await identifyBox({
+    data,
+    store: engine.replica,
+    books,
+    currency,
+    money,
+    newId,
+    now: clock.now,
+  });
+  const secrets = await unlockSecrets(parts, inUse);
+  const watched: WatchedClock = {};
+  const isClockRight = createClockCheck(watched, books, clock);
+  const securityEvents = createSecurityEvents({ log: parts.securityLog, clock });
+  shutdown.add("security events", securityEvents.flush);
+  const recordSecurityEvent = securityEvents.record;
+  const base = { data, box, config, clock, random, log, recordSecurityEvent, shutdown };
+  const { accounting, access, keeper, verifier } = await openLedger(engine, {
+    ...base,
+    texts,
+    secrecy,
+    books,
+    failed: diskFailed,
+    watched,
+    isClockRight,
+    decideOnKeys,
+    newId,
+    keys: secrets.fingerprints,
+  });
+  const time = await watchClock({ data, clock, machine, log: log.child("clock") });
+  shutdown.add("clock", () => time.stop());
+  watched.time = time;
+  const reading = new LedgerReader(join(data, "books.sqlite"), clock);
+  const reporting = new LedgerReader(join(data, "books.sqlite"), clock);
+  shutdown.add("reading", async () => void (await Promise.all([reading.close(), reporting.close()])));
+  const ledger = { books, keeper, verifier, reading };
+  const outgoing = openOutgoing({ accounting, settings, clock });
+  const core: Omit<StartupCore, "catchUp"> = {
+    ...base,
+    ...outgoing,
+    ...openMail({ ...base, ...outgoing, accounting, settings, secrets }),
+    version,
+    startedAt: clock.now(),
+    proxyWatch: new ProxyWatch(clock),
+    role: engine.role,
+    settings,
+    currency,
+    zone: zoneOf(config),
+    accounting,
+    indexed: accounting.learnPeople(yieldToEventLoop),
+    books: createLedgerReader({ ...ledger, reporting, accounting, clock }),
+    cutOff: createCutOffStatus(access),
+    secrets,
+    time,
+    newId,
+  };
+  return { core, engine, access, ledger, failed, isClockRight };
+}
+
+async function openData({ data, settings: { config }, decideOnKeys, clock, log, shutdown }: CoreParts) {
+  const { promise: failed, resolve } = Promise.withResolvers<Error>();
+  const titles = new TitleSeal(data);
+  const secrecy = createSecrecy(titles);
+  const decideWithSecrecy: Decide = (command, read, stamp) =>
+    decideOnKeys(command, read, { ...stamp, secrecy });
+  const hooks = { kill: endProcess, failed: resolve, decide: decideWithSecrecy };
+  const sealed = await openEngine({ data, config, version, clock, random, log, shutdown, ...hooks });
+  const texts = createTitleTexts(sealed, titles);
+  const engine = withOpenTitles(sealed, texts);
+  const books = openBooks(join(data, "books.sqlite"));
+  shutdown.add("books", () => books.close());
+  const inUse = engine.replica.revision > 0;
+  assertStoreNotLost(data, inUse, books.rows);
+  return { engine, texts, secrecy, books, inUse, failed, diskFailed: resolve };
+}
+
+async function unlockSecrets(
+  { data, hashCost, clock, log }: CoreParts,
+  inUse: boolean,
+): Promise<Awaited<ReturnType<typeof openSecrets>>> {
+  const secrets = await openSecrets({ directory: join(data, "secrets"), random, clock, inUse, hashCost });
+  if (secrets.made && inUse)
+    log.warn("the key of the spool is new: documents taken before cannot be opened", { data });
+  return secrets;
+}
+
+interface LedgerParts extends Pick<CoreParts, "decideOnKeys" | "newId" | "clock"> {
+  readonly recordSecurityEvent: RecordSecurityEvent;
+  readonly texts: TitleTexts;
+  readonly secrecy: Secrecy;
+  readonly isClockRight: () => boolean;
+  readonly watched: WatchedClock;
+  readonly data: string;
+  readonly failed: (error: Error) => void;
+  readonly books: Books;
+  readonly box: BoxId;
+  readonly config: Config;
+  /** Fingerprints of the keys under which users' secrets are stored. */
+  readonly keys: Readonly<Record<string, string>>;
+  readonly log: Log;
+  readonly shutdown: Shutdown;
+}
+
+/** Starts command processing and the copying of the resulting rows into the ledger. */
+async function openLedger(engine: Engine, parts: LedgerParts) {
+  const { clock } = parts;
+  const past = { isKnown: () => true };
+  const { accounting, access } = await openAccounting(engine, { ...parts, past });
+  const together = startLedgerReplication({ ...parts, engine, accounting, clock, past });
+  const incarnation = (): string => incarnationOf(engine.replica);
+  return {
+    accounting,
+    access,
+    ...startLedgerMaintenance({
+      ...parts,
+      accounting,
+      clock,
+      incarnation,
+      ...(together ? { together } : {}),
+    }),
+  };
+}
+
+interface AccountingParts extends LedgerParts {
+  readonly past: { isKnown: () => boolean };
+}
+
+async function openAccounting(
+  engine: Engine,
+  parts: AccountingParts,
+): Promise<{ accounting: BoxAccounting; access: EngineAccess }> {
+  const { clock, books, past, box, config, secrecy, shutdown, watched, decideOnKeys } = parts;
+  const machine = findConversionTools();
+  const departmentsHeadedBy = (user: UserId): readonly string[] =>
+    accounting.query({ name: "departments-headed-by", user });
+  const userSigningInBy = (email: string): UserId | undefined =>
+    accounting.query({ name: "user-signing-in-by", email })?.id;
+  const delegatingOperators = (user: UserId): readonly UserId[] =>
+    accounting.query({ name: "delegating-operators", user });
+  const decide: Decide = (command, read, stamp) =>
+    decideOnKeys(
+      command,
+      read,
+      { ...stamp, ...skewOf(watched), secrecy, departmentsHeadedBy, delegatingOperators, userSigningInBy },
+      books.findCommand,
+    );
+  const propose = engine.start({ box, decide, now: () => clock.now(), knowsPast: () => past.isKnown() });
+  const access = await openEngineAccess({ ...parts, engine, propose, decide, clock });
+  const { store } = engine;
+  const accounting = new BoxAccounting({
+    box,
+    replica: access.replica,
+    booked: engine.replica,
+    now: clock.now,
+    propose: access.propose,
+    onRefusal: (command, code) => recordRefusedCommand(parts.recordSecurityEvent, command, code),
+    ...(access.offline ? { sleep: clock.sleep } : {}),
+    ...(store ? { store } : {}),
+    engines: enginesOf(await machine),
+    // With no domains configured, users of any domain are accepted.
+    domains: config.people.domains.length > 0 ? config.people.domains : "any",
+  });
+  shutdown.add("accounting", () => accounting.close());
+  // Only a standalone box writes its settings to the store. A cluster member is already registered there, and
+  // must not overwrite the records that it shares with the other boxes.
+  if (engine.role === "alone") await recordSettings({ ...parts, accounting });
+  return { accounting, access };
+}
+
+const incarnationOf = (replica: Engine["replica"]): string =>
+  (JSON.parse(replica.get("/q/meta")?.value ?? "{}") as { incarnation?: string }).incarnation ?? "";

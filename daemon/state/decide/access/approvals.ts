@@ -1,0 +1,138 @@
+// Decides two-person approvals: an action above a limit waits for an administrator other than the requester.
+import {
+  type ApprovalRule,
+  approvalTimeoutMs,
+  isAwaitingApproval,
+  type LargeAct,
+  maxLargeActs,
+} from "../../../domain/access/approval.ts";
+import type { BoxId } from "../../../domain/ids.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { isActiveAdministrator } from "../../../domain/people/user.ts";
+import { keys } from "../../keys.ts";
+import { findActingUser, listPeopleBehind } from "../../people-behind.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { withoutEmpty } from "../empty-fields.ts";
+import { tracksControl } from "./key-makers.ts";
+
+export interface ApprovalCommands {
+  "set-approval-rule": { input: { rule: ApprovalRule }; answer: ApprovalRule };
+  "ask-approval": {
+    input: { act: Pick<LargeAct, "id" | "kind" | "box" | "people" | "amount" | "user" | "rule" | "subject"> };
+    answer: LargeAct;
+  };
+  /**
+   * Approves or rejects a pending action. Only another administrator may approve; the requester may withdraw
+   * it.
+   */
+  "judge-act": { input: { act: string; approved: boolean }; answer: LargeAct };
+  /** The box reports that it has carried out an approved action, or failed to. */
+  "end-act": { input: { act: string; box: BoxId; failed?: true }; answer: { done: true } };
+}
+
+export const approvalCommands: CommandTable<ApprovalCommands> = {
+  "set-approval-rule": {
+    decide: setApprovalRule,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "ask-approval": {
+    decide: askApproval,
+    level: 2,
+    // Only a voting box of the cluster is allowed to send this command. The reason is that the same box
+    // carries out the action later, once it is approved, without a browser session to authorise it.
+    observer: "voter",
+    // Asking for approval needs no permission, because roles are checked when the approved action is
+    // executed.
+    permission: "none",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "judge-act": {
+    decide: judgeAct,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "end-act": {
+    decide: endAct,
+    level: 2,
+    observer: "itself",
+    permission: "none",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof ApprovalCommands> = CommandOf<ApprovalCommands, N>;
+
+const listLargeActs = (view: View): Readonly<Record<string, LargeAct>> => view.get(keys.largeActs) ?? {};
+const findLargeAct = (view: View, id: string): LargeAct | undefined =>
+  Object.hasOwn(listLargeActs(view), id) ? listLargeActs(view)[id] : undefined;
+
+/** Updates the approval limits. A limit of 0 removes that limit. */
+function setApprovalRule(command: Command<"set-approval-rule">, view: View): ApprovalRule {
+  const rule = withoutEmpty<ApprovalRule>({ ...view.get(keys.approvalRule), ...command.rule });
+  view.put(keys.approvalRule, rule);
+  appendAuditRow(view, command, "approval rule set", JSON.stringify(command.rule));
+  return rule;
+}
+
+/** Queues an action for approval. Idempotent for the same id; refused if the list is full. */
+function askApproval(command: Command<"ask-approval">, view: View, { at }: Stamp): LargeAct | Refusal {
+  const existing = findLargeAct(view, command.act.id);
+  if (existing) return existing;
+  // Finished actions stay listed until their approval period would have ended.
+  const unexpired = Object.fromEntries(
+    Object.entries(listLargeActs(view)).filter(([, each]) => !(at >= each.at + approvalTimeoutMs)),
+  );
+  if (Object.keys(unexpired).length >= maxLargeActs)
+    return refuse("bad-input", { field: "acts", detail: "too-many", n: maxLargeActs });
+  const by = command.by.name;
+  const authors = tracksControl(view) ? { authors: listPeopleBehind(view, by) } : {};
+  const act: LargeAct = { ...command.act, by, ...authors, at, state: "waiting" };
+  view.put(keys.largeActs, { ...unexpired, [act.id]: act });
+  appendAuditRow(view, command, "approval asked", act.kind, `${act.people}`);
+  return act;
+}
+
+/** Approves or refuses a waiting action. The requester may refuse it but not approve it. */
+function judgeAct(command: Command<"judge-act">, view: View, { at }: Stamp): LargeAct | Refusal {
+  const act = findLargeAct(view, command.act);
+  if (!act || !isAwaitingApproval(act, at))
+    return refuse("no-such-thing", { kind: "large-act", name: command.act });
+  const { approved, by } = command;
+  const refused = approved ? checkSecondAdministrator(act, by.name, view) : undefined;
+  if (refused) return refused;
+  const judged: LargeAct = { ...act, state: approved ? "approved" : "refused", judge: by.name };
+  view.put(keys.largeActs, { ...listLargeActs(view), [act.id]: judged });
+  appendAuditRow(view, command, approved ? "act approved" : "act refused", act.kind, act.by);
+  return judged;
+}
+
+/**
+ * Refuses an approver who is no human administrator, or who may be the same person as the requester: that is
+ * so if anybody can act as both.
+ */
+function checkSecondAdministrator(act: LargeAct, approver: string, view: View): Refusal | undefined {
+  if (approver === act.by || !isActiveAdministrator(findActingUser(view, approver), view.at))
+    return refuse("approval-own");
+  const authors = act.authors ?? listPeopleBehind(view, act.by);
+  const isRelated = listPeopleBehind(view, approver).some((person) => authors.includes(person));
+  return isRelated ? refuse("approval-own", { name: act.by }) : undefined;
+}
+
+/** Marks an approved action as done or failed, if the report comes from the box that executes it. */
+function endAct({ act: id, box, failed }: Command<"end-act">, view: View): { done: true } {
+  const act = findLargeAct(view, id);
+  if (act?.state === "approved" && act.box === box)
+    view.put(keys.largeActs, { ...listLargeActs(view), [id]: { ...act, state: failed ? "failed" : "done" } });
+  return { done: true };
+}

@@ -1,0 +1,237 @@
+// Decides commands for credentials: cards, codes, sessions and personal queue URIs. Card numbers and codes
+// arrive only as keyed hashes.
+import { defined } from "../../../domain/defined.ts";
+import type { QueueName, UserId } from "../../../domain/ids.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { newCodeDigits, requiredCodeDigits } from "../../../domain/access/sign-in-code-length.ts";
+import { isCardValid, type User } from "../../../domain/people/user.ts";
+import { featureLevelOf, userProfilesFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { findOwnRights, findSetter } from "./setter-rights.ts";
+import { uniteRights } from "../../../domain/access/credential-trust.ts";
+
+export interface CredentialCommands {
+  /**
+   * Adds a card to a user. `index` is the keyed hash of the normalised card number, in the form
+   * `<keyversion>.<hmac>` (`daemon/runtime/secrets.ts`). `ends` is its last characters, for display.
+   * After `endsAt` the card is invalid and can be given to another user.
+   */
+  "add-card": { input: { user: UserId; index: string; ends?: string; endsAt?: number }; answer: User };
+  "remove-card": { input: { user: UserId; index: string }; answer: User };
+  "set-code": { input: { user: UserId; index: string; digits: number }; answer: User };
+  /** Removes a user's code. Refused if they have a different code by now. */
+  "remove-code": { input: { user: UserId; index: string }; answer: User };
+  "add-queue-token": {
+    input: { user: UserId; hash: string; queue: QueueName; device?: string };
+    answer: { done: true };
+  };
+  "remove-queue-token": { input: { user: UserId; hash: string }; answer: { done: true } };
+  /**
+   * Vouches for cards and personal addresses of a user, so that they open whatever a credential would that the
+   * sender set now. Those that are no longer the user's are skipped.
+   */
+  "confirm-credentials": {
+    input: { user: UserId; cards: readonly string[]; tokens: readonly string[] };
+    answer: User;
+  };
+}
+
+export const credentialCommands: CommandTable<CredentialCommands> = {
+  "add-card": {
+    decide: addCard,
+    level: 1,
+    observer: "person",
+    permission: "cards.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-card": {
+    decide: removeCard,
+    level: 1,
+    observer: "person",
+    permission: "cards.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "set-code": {
+    decide: setCode,
+    level: 1,
+    observer: "person",
+    permission: "cards.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-code": {
+    decide: removeCode,
+    level: 2,
+    observer: "person",
+    permission: "cards.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "add-queue-token": {
+    decide: addQueueToken,
+    level: 1,
+    observer: "person",
+    permission: "people.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-queue-token": {
+    decide: removeQueueToken,
+    level: 1,
+    observer: "person",
+    permission: "people.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "confirm-credentials": {
+    decide: confirmCredentials,
+    level: 3,
+    observer: "person",
+    permission: "cards.change",
+    offline: "never",
+    repeat: "idempotent",
+  },
+};
+
+type Command<N extends keyof CredentialCommands> = CommandOf<CredentialCommands, N>;
+
+const done = { done: true } as const;
+/** Maximum cards per user. Users normally have two, but a lost card stays listed until it is removed. */
+const maxCards = 8;
+/** Whether a user has the maximum number of cards. */
+export const hasMaxCards = (cards: readonly string[]): boolean => cards.length >= maxCards;
+
+export const findOpenUser = (view: View, id: User["id"]): User | Refusal => {
+  const user = view.get(keys.user(id));
+  return user && !user.closed ? user : refuse("no-such-thing", { kind: "user", name: id });
+};
+
+/**
+ * Gives a card to a user, or changes its expiry. Another user's card is refused while it is valid, and
+ * reassigned once it has expired.
+ */
+export function addCard(command: Command<"add-card">, view: View, stamp: Stamp): User | Refusal {
+  const user = findOpenUser(view, command.user);
+  if ("refused" in user) return user;
+  const { index, ends, endsAt } = command;
+  if (endsAt !== undefined && featureLevelOf(view.get(keys.meta)) < userProfilesFrom)
+    return refuse("upgrade-under-way");
+  const holder = view.get(keys.card(index));
+  const isOwn = holder?.user === user.id;
+  if (holder && !isOwn && isCardValid(holder, stamp.at)) return refuse("card-taken");
+  if (isOwn && holder.endsAt === endsAt) return user;
+  if (holder && !isOwn) detachExpiredCard(view, holder.user, index);
+  if (!isOwn && hasMaxCards(user.cards))
+    return refuse("bad-input", { field: "card", detail: "too-many", n: maxCards });
+  const changed: User = isOwn ? user : { ...user, cards: [...user.cards, index] };
+  view.put(keys.user(user.id), changed);
+  const { endsAt: _former, ...existingCard } = isOwn ? holder : {};
+  view.put(keys.card(index), {
+    ...existingCard,
+    user: user.id,
+    addedAt: stamp.at,
+    ...defined({ ends, endsAt }),
+  });
+  appendAuditRow(view, command, "card added", user.login);
+  return changed;
+}
+
+/** Removes an expired temporary card from its previous holder. */
+function detachExpiredCard(view: View, id: User["id"], index: string): void {
+  const holder = view.get(keys.user(id));
+  if (holder) view.put(keys.user(id), { ...holder, cards: holder.cards.filter((card) => card !== index) });
+}
+
+/** Takes a card from a user; its number is free again. */
+function removeCard(command: Command<"remove-card">, view: View): User | Refusal {
+  const user = findOpenUser(view, command.user);
+  if ("refused" in user) return user;
+  if (!user.cards.includes(command.index)) return refuse("no-such-thing", { kind: "card", name: user.login });
+  const changed: User = { ...user, cards: user.cards.filter((card) => card !== command.index) };
+  view.put(keys.user(user.id), changed);
+  view.delete(keys.card(command.index));
+  appendAuditRow(view, command, "card removed", user.login);
+  return changed;
+}
+
+/**
+ * Sets a user's code. A code that another user already has gets the same refusal as a code that is too short
+ * (a request for more digits), so that no other user's code is revealed.
+ */
+function setCode(command: Command<"set-code">, view: View): User | Refusal {
+  const user = findOpenUser(view, command.user);
+  if ("refused" in user) return user;
+  const holder = view.get(keys.code(command.index));
+  const users = view.get(keys.userCount) ?? 0;
+  const requiredDigits = newCodeDigits(users);
+  if (holder?.user === user.id && command.digits >= requiredCodeDigits(users)) return user;
+  if (holder || command.digits < requiredDigits)
+    return refuse("code-refused", { digits: Math.max(requiredDigits, command.digits + 1) });
+  if (user.code !== undefined) view.delete(keys.code(user.code));
+  const changed: User = { ...user, code: command.index };
+  view.put(keys.user(user.id), changed);
+  view.put(keys.code(command.index), { user: user.id, digits: command.digits });
+  appendAuditRow(view, command, "code set", user.login);
+  return changed;
+}
+
+/** Takes a user's code away, if it is still the one that the command names. */
+function removeCode(command: Command<"remove-code">, view: View): User | Refusal {
+  const user = findOpenUser(view, command.user);
+  if ("refused" in user) return user;
+  if (user.code !== command.index) return refuse("no-such-thing", { kind: "code", name: user.login });
+  const { code, ...changed } = user;
+  view.put(keys.user(user.id), changed);
+  view.delete(keys.code(code));
+  appendAuditRow(view, command, "code removed", user.login);
+  return changed;
+}
+
+/** Stores the hash of the token in a user's personal queue URI. */
+function addQueueToken(
+  command: Command<"add-queue-token">,
+  view: View,
+  stamp: Stamp,
+): { done: true } | Refusal {
+  const user = findOpenUser(view, command.user);
+  if ("refused" in user) return user;
+  const { hash: id, queue, device } = command;
+  if (!view.get(keys.queue(queue))) return refuse("no-such-thing", { kind: "queue", name: queue });
+  view.put(keys.token(id), { id, user: user.id, queue, ...defined({ device }), createdAt: stamp.at });
+  appendAuditRow(view, command, "personal queue made", user.login);
+  return done;
+}
+
+/** Revokes a personal queue URI. Another user's is refused as unknown. */
+function removeQueueToken(command: Command<"remove-queue-token">, view: View): { done: true } | Refusal {
+  const token = view.get(keys.token(command.hash));
+  if (token?.user !== command.user) return refuse("no-such-thing", { kind: "personal queue", name: "" });
+  view.delete(keys.token(command.hash));
+  appendAuditRow(view, command, "personal queue revoked", token.user);
+  return done;
+}
+
+function confirmCredentials(command: Command<"confirm-credentials">, view: View): User | Refusal {
+  const user = findOpenUser(view, command.user);
+  if ("refused" in user) return user;
+  const setter = findSetter(view, command.by, user.id);
+  const rights = setter === "self" ? findOwnRights(view, user.id) : setter;
+  let isChanged = false;
+  for (const key of [...command.cards.map(keys.card), ...command.tokens.map(keys.token)]) {
+    const record = view.get(key);
+    if (record?.user !== user.id || !record.setWith) continue;
+    const { setWith: former, ...rest } = record;
+    const setWith = uniteRights(former, rights);
+    if (JSON.stringify(setWith) === JSON.stringify(uniteRights(former, former))) continue;
+    view.put(key, { ...rest, ...defined({ setWith }) });
+    isChanged = true;
+  }
+  if (isChanged) appendAuditRow(view, command, "credentials confirmed", user.login);
+  // Whoever set the password could be the one who confirms.
+  return isChanged || setter !== "self" || rights === undefined ? user : refuse("confirmation-too-weak");
+}

@@ -1,0 +1,174 @@
+// Checks an operator's permission for a command, from their roles and the affected user's site and
+// department.
+import { isKeyExpired, keyOfActor } from "../../../domain/access/api-key.ts";
+import type { JobId, UserId } from "../../../domain/ids.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import {
+  hasPermission,
+  isWithinReach,
+  mayChangePrinter,
+  type Permission,
+  trustedProgramNames,
+  type Reach,
+  reachOf,
+  scopesGrantPermission,
+} from "../../../domain/access/role-permissions.ts";
+import { isAdministrator, isUserActive, type User } from "../../../domain/people/user.ts";
+import type { Command } from "../../commands.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { apiKeyOf } from "./api-keys.ts";
+import type { PermissionRule } from "../command-table.ts";
+import { checkNotAbove } from "./escalation.ts";
+import { findJobEndRow } from "../jobs/job-ending.ts";
+import type { LimitedOperator } from "./limited-operators.ts";
+import type { EarlierRows } from "../repeated-commands.ts";
+import { actsAsHead } from "../../trusted-credentials.ts";
+
+const notAllowed = refuse("account-authorization-failed");
+
+/**
+ * Refuses a command that the operator may not request. Programs that use the API token or the local socket
+ * may request anything.
+ */
+export function checkOperatorPermission(
+  command: Command,
+  permission: PermissionRule,
+  view: View,
+  stamp: Stamp,
+  past: EarlierRows,
+): Refusal | undefined {
+  const { by } = command;
+  if (by.kind !== "operator" || trustedProgramNames.has(by.name) || permission === "none") return undefined;
+  const key = keyOfActor(by.name);
+  if (key !== undefined) return checkApiKeyScopes(command, permission, key, view, stamp);
+  const id = view.get(keys.login("local", by.name));
+  const user = id === undefined ? undefined : view.get(keys.user(id));
+  // An operator who was closed or erased since their request has no login any more, and no rights.
+  if (!user || !isUserActive(user, stamp.at)) return notAllowed;
+  if (permission === "administrator") return isAdministrator(user) ? undefined : notAllowed;
+  if (isAdministrator(user)) return locksSelfOut(command, user) ? refuse("shuts-you-out") : undefined;
+  if (!hasPermission(user, permission)) return notAllowed;
+  if (permission === "printers.change")
+    return checkPrinterReach(command, view, reachOf(user, permission, []));
+  const isInReach = (person: Pick<User, "site" | "department"> | undefined): boolean => {
+    const department = person?.department;
+    const unit = department === undefined ? undefined : view.get(keys.unit("department", department));
+    const reach = reachOf(
+      user,
+      permission,
+      department && unit && actsAsHead(view, user, unit) ? [department] : [],
+    );
+    return reach === "everywhere" || (person !== undefined && isWithinReach(reach, person));
+  };
+  for (const person of listAffectedUsers(command, view, past))
+    if (!isInReach(person)) return refuseAsUnknown(command);
+  const moved = command.name === "change-user" ? view.get(keys.user(command.user)) : undefined;
+  if (command.name === "change-user" && moved && !isInReach({ ...moved, ...command.change }))
+    return refuse("bad-input", { field: "site", detail: "outside" });
+  return checkNamedUser(command, permission, view, stamp, { user });
+}
+
+/** Refuses a command outside an API key's scopes. */
+function checkApiKeyScopes(
+  command: Command,
+  required: Permission | "administrator",
+  name: string,
+  view: View,
+  stamp: Stamp,
+): Refusal | undefined {
+  const key = apiKeyOf(view, name);
+  if (!key || isKeyExpired(key, stamp.at)) return notAllowed;
+  if (key.scopes.includes("administrator")) return undefined;
+  const permission = addsCountedPrinter(command) ? "prints.count" : required;
+  if (permission === "administrator" || !scopesGrantPermission(key.scopes, permission, false))
+    return notAllowed;
+  return checkNamedUser(command, permission, view, stamp, { key });
+}
+
+/** Whether the command adds a new printer for an imported print log. */
+const addsCountedPrinter = (command: Command): boolean =>
+  command.name === "set-printer" && command.version === 0 && command.uri.startsWith("counted:");
+
+/** Whether an administrator would remove their own access, which nobody might be left to restore. */
+function locksSelfOut(command: Command, { id }: User): boolean {
+  if (!("user" in command) || command.user !== id) return false;
+  if (command.name === "close-user" || command.name === "erase-user") return true;
+  if (command.name !== "change-user") return false;
+  const { roles, scope = {}, endsAt } = command.change;
+  const losesAdministrator = roles !== undefined && !roles.includes("administrator");
+  return losesAdministrator || Object.values(scope).some((units) => units.length > 0) || (endsAt ?? 0) > 0;
+}
+
+/** Lists the users whom a command affects, with undefined for an unknown user or an unowned job. */
+function listAffectedUsers(
+  command: Command,
+  view: View,
+  past: EarlierRows,
+): readonly (Pick<User, "site" | "department"> | undefined)[] {
+  if (command.name === "add-user") return [command];
+  const person = (id: UserId | undefined): User | undefined =>
+    id === undefined ? undefined : view.get(keys.user(id));
+  const owner = (id: JobId): User | undefined =>
+    person((view.get(keys.job(id))?.sender ?? findJobEndRow(view, id, past))?.user);
+  return [
+    ...("job" in command && typeof command.job === "string" ? [owner(command.job)] : []),
+    ...("user" in command ? [person(command.user)] : []),
+  ];
+}
+
+/**
+ * Limits an operator who is responsible for a site to that site's printers. To that operator, other printers
+ * appear not to exist. The operator also cannot move a printer to another site.
+ */
+function checkPrinterReach(command: Command, view: View, reach: Reach): Refusal | undefined {
+  if (!("printer" in command) || typeof command.printer !== "string") return undefined;
+  const before = view.get(keys.printer(command.printer));
+  if (before && !mayChangePrinter(reach, before))
+    return refuse("no-such-thing", { kind: "printer", name: command.printer });
+  const site = (command.name === "set-printer" ? command.site : undefined) ?? before?.site ?? "";
+  return mayChangePrinter(reach, { site })
+    ? undefined
+    : refuse("bad-input", { field: "site", detail: "outside" });
+}
+
+/** Refuses a command as if the user or job that it names did not exist. */
+const refuseAsUnknown = (command: Command): Refusal => {
+  if ("job" in command) return refuse("job-not-found");
+  if (command.name === "add-user") return refuse("bad-input", { field: "site", detail: "outside" });
+  return refuse("no-such-thing", { kind: "user", name: "user" in command ? command.user : "" });
+};
+
+/**
+ * Permissions with which staff serve everybody, also those who have more rights: a cashier tops up an
+ * administrator's account. Under any other permission, such a person is out of the operator's reach.
+ */
+const servingPermissions: ReadonlySet<Permission> = new Set<Permission>([
+  "money.add",
+  "money.refund",
+  "money.correct",
+  "jobs.release",
+  "jobs.change",
+  "prints.count",
+]);
+
+/** Commands whose changes to a user's record `escalation.ts` judges field by field. */
+const judgedByEffect: ReadonlySet<Command["name"]> = new Set<Command["name"]>([
+  "change-user",
+  "close-user",
+  "sync-person",
+  "leave-source",
+]);
+
+/** Refuses a command that names a user who has more rights than the operator. */
+function checkNamedUser(
+  command: Command,
+  permission: Permission,
+  view: View,
+  stamp: Stamp,
+  operator: LimitedOperator,
+): Refusal | undefined {
+  if (servingPermissions.has(permission) || judgedByEffect.has(command.name)) return undefined;
+  const person = "user" in command && command.user ? view.get(keys.user(command.user)) : undefined;
+  return person && checkNotAbove({ ...stamp, get: (key) => view.get(key) }, operator, person);
+}

@@ -1,0 +1,105 @@
+// Keeps the commands of an operator who is limited to sites or departments away from the people and printers
+// elsewhere that a command does not name as its `user` or `job`.
+import { isMoneyRow, type Row } from "../../../domain/money/ledger.ts";
+import { nobody, type PrinterName, type UserId } from "../../../domain/ids.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import {
+  isWithinReach,
+  maySeePrinter,
+  programActorNames,
+  type Reach,
+  reachOf,
+} from "../../../domain/access/role-permissions.ts";
+import { budgetOf } from "../../budgets.ts";
+import type { Command } from "../../commands.ts";
+import { keys } from "../../keys.ts";
+import type { View } from "../../transaction-view.ts";
+import type { PermissionRule } from "../command-table.ts";
+import type { EarlierRows } from "../repeated-commands.ts";
+import { findMoneyRow } from "../money/rows.ts";
+import { userOfActor } from "../money/till-lines.ts";
+
+/** The sites and departments to which the sender of a command is limited. */
+export type LimitedReach = Exclude<Reach, "everywhere">;
+
+/**
+ * Returns the sites and departments of the operator who sent a command, or undefined if nothing limits the
+ * sender. Department heads only read, so the departments that somebody manages do not count here.
+ */
+export function findLimitedReach(
+  { by }: Command,
+  permission: PermissionRule,
+  view: View,
+): LimitedReach | undefined {
+  if (by.kind !== "operator" || programActorNames.has(by.name)) return undefined;
+  if (permission === "none" || permission === "administrator") return undefined;
+  const operator = userOfActor(view, by);
+  const reach = operator && reachOf(operator, permission, []);
+  return reach === "everywhere" ? undefined : reach;
+}
+
+/** A user who is erased or moved by the command is judged by where they were before. */
+function isInReach(view: View, reach: LimitedReach, id: UserId): boolean {
+  const person = view.getStored(keys.user(id)) ?? view.get(keys.user(id));
+  return person !== undefined && isWithinReach(reach, person);
+}
+
+/** Refuses a command that names a payment, a list of people, a drawer, a budget or a printer outside the reach. */
+export function checkNamedInReach(
+  command: Command,
+  reach: LimitedReach,
+  view: View,
+  past: EarlierRows,
+): Refusal | undefined {
+  const isOutside = (id: UserId | undefined): boolean => id !== undefined && !isInReach(view, reach, id);
+  const isVisible = (name: PrinterName): boolean => maySeePrinter(reach, view.get(keys.printer(name)) ?? {});
+  switch (command.name) {
+    case "take-back":
+    case "hand-out-receipt":
+      return isOutside(findMoneyRow(view, command.payment, past)?.user)
+        ? refuse("no-such-thing", { kind: "receipt", name: command.payment })
+        : undefined;
+    case "empty-till":
+    case "close-till": {
+      const name = view.get(keys.tillState(command.till))?.open?.by ?? command.by.name;
+      return name !== command.by.name && isOutside(view.get(keys.login("local", name)))
+        ? refuse("till-open", { name: command.till, by: name })
+        : undefined;
+    }
+    case "allocate-budget": {
+      const { kind, name } = budgetOf(view, command.owner)?.owner ?? command.owner;
+      return kind === "department" && reach.departments.includes(name)
+        ? undefined
+        : refuse("no-such-thing", { kind: "budget", name: command.owner.name });
+    }
+    case "give-copier-codes":
+      return command.people.some(({ user }) => isOutside(user))
+        ? refuse("account-authorization-failed")
+        : undefined;
+    case "reserve":
+      return isVisible(command.printer)
+        ? undefined
+        : refuse("no-such-thing", { kind: "printer", name: command.printer });
+    case "move-job":
+      return view.get(keys.queue(command.queue))?.printers.some(isVisible) === false
+        ? refuse("no-such-thing", { kind: "queue", name: command.queue })
+        : undefined;
+    default:
+      return undefined;
+  }
+}
+
+/**
+ * Refuses a decided command that books money or ends a job for somebody outside the reach. This holds for
+ * every command, by whatever detour it found that person.
+ */
+export function checkRowsInReach(reach: LimitedReach, view: View): Refusal | undefined {
+  for (const [key, value] of view.writes) {
+    if (!key.startsWith("/k/row/") || value === undefined) continue;
+    const row = value as Row;
+    const user = isMoneyRow(row) || row.kind === "job" ? row.user : undefined;
+    if (user !== undefined && user !== nobody && !isInReach(view, reach, user))
+      return refuse("account-authorization-failed");
+  }
+  return undefined;
+}

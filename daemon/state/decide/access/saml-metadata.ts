@@ -1,0 +1,88 @@
+// Decides commands for the boxes' own SAML key, and for metadata that is read from a provider's address.
+import { defined } from "../../../domain/defined.ts";
+import type {
+  DescribedProvider,
+  IdentityProvider,
+  MetadataProblem,
+  SamlKey,
+} from "../../../domain/access/identity-provider.ts";
+import type { ProviderName } from "../../../domain/ids.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { withoutEmpty } from "../empty-fields.ts";
+
+export interface SamlMetadataCommands {
+  /** Stores the key unless there is one: providers may already have been given that. */
+  "set-saml-key": { input: { key: SamlKey }; answer: { done: true } };
+  /** Records a reading of a provider's metadata. Refused if the provider's `version` has changed since it began. */
+  "record-metadata": {
+    input: {
+      provider: ProviderName;
+      version: number;
+      outcome:
+        | { described: DescribedProvider; validUntil?: number }
+        | { problem: MetadataProblem; told: string };
+    };
+    answer: IdentityProvider;
+  };
+}
+
+export const samlMetadataCommands: CommandTable<SamlMetadataCommands> = {
+  "set-saml-key": {
+    decide: setSamlKey,
+    level: 3,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "idempotent",
+  },
+  "record-metadata": {
+    decide: recordMetadata,
+    level: 3,
+    // Whoever can set a provider's keys can sign in as anybody.
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof SamlMetadataCommands> = CommandOf<SamlMetadataCommands, N>;
+
+function setSamlKey({ key }: Command<"set-saml-key">, view: View): { done: true } {
+  if (!view.get(keys.samlKey)) view.put(keys.samlKey, key);
+  return { done: true };
+}
+
+/** The provider's version stays, so that a form that is open can still be saved. */
+function recordMetadata(
+  command: Command<"record-metadata">,
+  view: View,
+  { at }: Stamp,
+): IdentityProvider | Refusal {
+  const { provider: name, outcome } = command;
+  const before = view.get(keys.provider(name));
+  if (!before?.metadataAddress || before.version !== command.version)
+    return refuse("changed-meanwhile", { kind: "provider", name });
+  // A federation takes a member off its signed list when that member's keys must no longer be believed.
+  const isWithdrawn = "problem" in outcome && outcome.problem === "not-listed" && before.metadataCertificate;
+  const known = { at: 0, ...before.metadataRead, ...(isWithdrawn ? { validUntil: at } : {}) };
+  const provider = withoutEmpty<IdentityProvider>(
+    "problem" in outcome
+      ? { ...before, metadataRead: { ...known, failed: { at, ...outcome } } }
+      : {
+          ...before,
+          ...outcome.described,
+          metadataRead: { at, ...defined({ validUntil: outcome.validUntil }) },
+        },
+  );
+  view.put(keys.provider(name), provider);
+  const changed = (["address", "certificate", "signOut"] as const).filter(
+    (field) => provider[field] !== before[field],
+  );
+  if (changed.length > 0) appendAuditRow(view, command, "sign-in service changed", name, changed.join(", "));
+  return provider;
+}

@@ -1,0 +1,218 @@
+// Browser sessions, and the failed attempts that lock a sign-in.
+import { featureLevelOf, markedTriesFrom } from "../../feature-levels.ts";
+import { defined } from "../../../domain/defined.ts";
+import type { UserId } from "../../../domain/ids.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import {
+  countOf,
+  isUserLock,
+  keepTriesAfter,
+  type LockKind,
+  listUserCounts,
+  type TryCount,
+  withWrongTry,
+} from "../../../domain/access/sign-in-lockout.ts";
+import { isAdministrator, isUserActive } from "../../../domain/people/user.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { findOpenUser } from "./credentials.ts";
+import { isObserverBox } from "../boxes/observers.ts";
+import { consumeSignIn } from "./sign-in-providers.ts";
+
+export interface SignInCommands {
+  /** At the per-user session limit, the session that the caller names as `oldest` is ended. */
+  /** `signIn` is the identity provider's response that authenticates the user. It opens only one session. */
+  "open-session": {
+    input: { user: UserId; hash: string; address: string; agent: string; oldest?: string; signIn?: string };
+    answer: { done: true };
+  };
+  "see-session": { input: { hash: string }; answer: { done: true } };
+  "end-session": { input: { hash: string }; answer: { done: true } };
+  /** Ends the named sessions of a user, at an administrator's request. */
+  "sign-out-user": { input: { user: UserId; sessions: readonly string[] }; answer: { done: true } };
+  /**
+   * Counts a failed sign-in attempt against each rate-limited subject, such as the user or the box. The
+   * command must be committed before the client gets its response.
+   */
+  "count-wrong-try": {
+    input: { subjects: readonly TryCount[] };
+    answer: { done: true };
+  };
+  "forgive-tries": { input: { subject: string }; answer: { done: true } };
+  /** Clears all of a user's wrong tries, at an administrator's request. */
+  "unlock-user": { input: { user: UserId }; answer: { done: true } };
+  /** Clears the wrong tries of a terminal, box, scanner or address, at an administrator's request. */
+  "unlock-place": { input: { kind: LockKind; place: string }; answer: { done: true } };
+}
+
+export const signInCommands: CommandTable<SignInCommands> = {
+  "open-session": {
+    decide: openSession,
+    level: 1,
+    observer: "nothing",
+    permission: "none",
+    offline: "journal-sign-in",
+    repeat: "by-id",
+  },
+  "see-session": {
+    decide: seeSession,
+    level: 1,
+    observer: "nothing",
+    permission: "none",
+    offline: "journal-sign-in",
+    repeat: "idempotent",
+  },
+  "end-session": {
+    decide: endSession,
+    level: 1,
+    observer: "nothing",
+    permission: "none",
+    offline: "journal-sign-in",
+    repeat: "idempotent",
+  },
+  "sign-out-user": {
+    decide: signOutUser,
+    level: 3,
+    observer: "administrator",
+    permission: "people.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "count-wrong-try": {
+    decide: countWrongTry,
+    level: 1,
+    observer: "nothing",
+    permission: "none",
+    offline: "journal-sign-in",
+    repeat: "by-id",
+  },
+  "forgive-tries": {
+    decide: forgiveTries,
+    level: 1,
+    observer: "nothing",
+    permission: "none",
+    offline: "journal-sign-in",
+    repeat: "idempotent",
+  },
+  "unlock-user": {
+    decide: unlockUser,
+    level: 3,
+    observer: "administrator",
+    permission: "people.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "unlock-place": {
+    decide: unlockPlace,
+    level: 3,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof SignInCommands> = CommandOf<SignInCommands, N>;
+
+const done = { done: true } as const;
+
+const maxUserAgentLength = 200;
+
+/** Opens a browser session. The caller has already verified the credentials and counted failed attempts. */
+export function openSession(
+  command: Command<"open-session">,
+  view: View,
+  stamp: Stamp,
+): { done: true } | Refusal {
+  const user = findOpenUser(view, command.user);
+  if ("refused" in user || !isUserActive(user, stamp.at)) return refuse("account-closed");
+  const { hash: id, address, agent, oldest, signIn } = command;
+  const origin = signIn === undefined ? {} : consumeSignIn(view, signIn, { user: user.id, at: stamp.at });
+  if ("refused" in origin) return origin;
+  if (oldest !== undefined && view.get(keys.session(oldest))?.user === user.id)
+    view.delete(keys.session(oldest));
+  const sessionFields = {
+    createdAt: stamp.at,
+    seenAt: stamp.at,
+    address,
+    agent: agent.slice(0, maxUserAgentLength),
+  };
+  const validity = {
+    ...defined({ returns: user.returns }),
+    ...(isObserverBox(view, stamp) ? { onlyAt: stamp.box } : {}),
+  };
+  view.put(keys.session(id), { id, user: user.id, ...sessionFields, ...origin, ...validity });
+  if (isAdministrator(user)) appendAuditRow(view, command, "signed in", user.login, address);
+  return done;
+}
+
+/** Records when a browser's session was last used. */
+export function seeSession({ hash: id }: Command<"see-session">, view: View, stamp: Stamp): { done: true } {
+  const session = view.get(keys.session(id));
+  if (session) view.put(keys.session(id), { ...session, seenAt: stamp.at });
+  return done;
+}
+
+/** Signs a browser out by deleting its session. */
+export function endSession({ hash: id }: Command<"end-session">, view: View): { done: true } {
+  if (view.get(keys.session(id))) view.delete(keys.session(id));
+  return done;
+}
+
+function signOutUser(command: Command<"sign-out-user">, view: View): { done: true } | Refusal {
+  const user = findOpenUser(view, command.user);
+  if ("refused" in user) return user;
+  const open = command.sessions.filter((id) => view.get(keys.session(id))?.user === user.id);
+  for (const id of open) view.delete(keys.session(id));
+  if (open.length > 0) appendAuditRow(view, command, "user signed out", user.login);
+  return done;
+}
+
+/**
+ * Counts a failed sign-in against each subject, such as the user or the place where it was tried. Too many
+ * failures lock a subject.
+ */
+export function countWrongTry(command: Command<"count-wrong-try">, view: View, stamp: Stamp): { done: true } {
+  const isMarked = featureLevelOf(view.get(keys.meta)) >= markedTriesFrom;
+  const { at, bookedAt: now = at } = stamp;
+  for (const count of command.subjects) {
+    const { subject, limit } = count;
+    const lock = withWrongTry(view.get(keys.lock(subject)), limit, now, isMarked ? { ...count, at } : { at });
+    if (lock.tries.length > 0) view.put(keys.lock(subject), isMarked ? { ...lock, subject } : lock);
+  }
+  return done;
+}
+
+/**
+ * Clears the failed sign-ins counted against a subject, such as a user, which unlocks it. A right try that a
+ * box reports after an outage clears only the wrong ones before it.
+ */
+export function forgiveTries(command: Command<"forgive-tries">, view: View, stamp: Stamp): { done: true } {
+  const key = keys.lock(command.subject);
+  const lock = view.get(key);
+  if (!lock) return done;
+  const left = stamp.bookedAt === undefined ? undefined : keepTriesAfter(lock, stamp.at);
+  if (left) view.put(key, left);
+  else view.delete(key);
+  return done;
+}
+
+function unlockUser(command: Command<"unlock-user">, view: View): { done: true } | Refusal {
+  const user = findOpenUser(view, command.user);
+  if ("refused" in user) return user;
+  const stored = listUserCounts(user.id).filter(({ subject }) => view.get(keys.lock(subject)));
+  for (const { subject } of stored) view.delete(keys.lock(subject));
+  if (stored.length > 0) appendAuditRow(view, command, "user unlocked", user.login);
+  return done;
+}
+
+function unlockPlace(command: Command<"unlock-place">, view: View): { done: true } | Refusal {
+  const { kind, place } = command;
+  const key = keys.lock(countOf(kind, place).subject);
+  if (isUserLock(kind) || !view.get(key)) return refuse("no-such-thing", { kind: "lock", name: place });
+  view.delete(key);
+  appendAuditRow(view, command, "lock lifted", place, kind);
+  return done;
+}

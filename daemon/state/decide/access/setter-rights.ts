@@ -1,0 +1,40 @@
+// Finds the rights with which the sender of a command sets or confirms a user's credential.
+import type { Actor } from "../../../domain/access/actor.ts";
+import { intersectRights } from "../../../domain/access/credential-trust.ts";
+import { defined } from "../../../domain/defined.ts";
+import type { UserId } from "../../../domain/ids.ts";
+import { hasPermission } from "../../../domain/access/role-permissions.ts";
+import type { SetterRights } from "../../../domain/people/user.ts";
+import { type Key, keys } from "../../keys.ts";
+import type { View } from "../../transaction-view.ts";
+import { listBrowserCredentials } from "../../trusted-credentials.ts";
+import { findOperator, isSamePerson, type RightsView, releasesEverywhere } from "./limited-operators.ts";
+
+const readEarlier = (view: View): RightsView => ({
+  at: view.at,
+  get: <K extends Key>(key: K) => view.getStored(key),
+});
+
+/** Whoever can sign in as a user may be the one who acts in their name. */
+export function findOwnRights(
+  view: View,
+  id: UserId,
+  list = listBrowserCredentials,
+): SetterRights | undefined {
+  const user = view.getStored(keys.user(id));
+  return user && intersectRights(list(readEarlier(view), user).map(({ rights }) => rights));
+}
+
+/** Returns undefined for the box and for whoever may give every role. */
+export function findSetter(view: View, by: Actor, id: UserId): SetterRights | "self" | undefined {
+  if (by.kind === "user") return "self";
+  const operator = findOperator(readEarlier(view), by);
+  if (operator === "unlimited") return undefined;
+  if (operator === undefined) return {};
+  if (isSamePerson(operator, { id })) return "self";
+  const givesRoles = "user" in operator && hasPermission(operator.user, "roles.give");
+  return {
+    ...(givesRoles ? defined({ givesRolesIn: operator.user.scope }) : {}),
+    ...(releasesEverywhere(operator) ? { releasesAll: true } : {}),
+  };
+}

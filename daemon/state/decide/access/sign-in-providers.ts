@@ -1,0 +1,380 @@
+// Decides commands for identity providers, their responses, and second factors.
+import { defined } from "../../../domain/defined.ts";
+import {
+  type IdentityProvider,
+  type ProvenSignIn,
+  providerSignInTimeoutMs,
+  type SecondFactor,
+  signInReplayWindowMs,
+} from "../../../domain/access/identity-provider.ts";
+import type { ProviderName, UserId } from "../../../domain/ids.ts";
+import type { PasskeyUse } from "../../../domain/access/passkey.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { BrowserSession } from "../../../domain/access/session-lifetime.ts";
+import type { ServiceSubject, User } from "../../../domain/people/user.ts";
+import { featureLevelOf, federationsFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { SeenVersion } from "../../seen-version.ts";
+import { type Brought, withBrought } from "../../service-groups.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { findAuditChanges } from "../reports/audit-comparison.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { withoutEmpty } from "../empty-fields.ts";
+import { isStale, nextVersion } from "../optimistic-locking.ts";
+import { spendPasskey } from "./passkeys.ts";
+import {
+  maySendSecret,
+  refuseWithoutSecret,
+  webDestination,
+} from "../../../domain/access/secret-destination.ts";
+import { maySignInAt } from "../../../domain/access/provider-trust.ts";
+import { tracksControl } from "./key-makers.ts";
+
+export interface SignInProviderCommands {
+  "set-provider": {
+    input: { provider: Pick<IdentityProvider, "name" | "kind" | "address"> & ProviderChange } & SeenVersion;
+    answer: IdentityProvider;
+  };
+  "remove-provider": { input: { provider: ProviderName }; answer: { done: true } };
+  /**
+   * Records an identity provider's response and refuses a replay. `over` lists expired earlier records to
+   * delete.
+   */
+  "record-sign-in": {
+    input: {
+      signIn: Omit<ProvenSignIn, "at" | "used">;
+      over: readonly string[];
+      account?: ProvenAccount;
+      brought?: Brought;
+    };
+    answer: { done: true };
+  };
+  /** Lifts a user's bindings to accounts at identity providers. Their next sign-in at each binds them anew. */
+  "unlink-user": { input: { user: UserId }; answer: { done: true } };
+  "set-second-factor": {
+    input: { user: UserId; secret: string; recovery: readonly string[]; period: number };
+    answer: { done: true };
+  };
+  "remove-second-factor": { input: { user: UserId }; answer: { done: true } };
+  /** Consumes an authenticator code (by its time step), a recovery code (by its hash) or a passkey's signature. */
+  "spend-second-factor": {
+    input: { user: UserId; period?: number; recovery?: string; passkey?: PasskeyUse };
+    answer: { done: true };
+  };
+}
+
+/** The account that signed in at a provider. */
+interface ProvenAccount extends ServiceSubject {
+  /** Set if the provider knows the account by nothing but the user's login, so that it follows a renaming. */
+  readonly isLogin: boolean;
+}
+
+/** The provider fields that may be changed. An empty string or false removes a field. */
+type ProviderChange = Partial<
+  Omit<
+    IdentityProvider,
+    "name" | "kind" | "address" | "addsPeople" | "offered" | "signsRequests" | "version"
+  > & {
+    signsRequests: boolean;
+    addsPeople: boolean;
+    offered: boolean;
+  }
+>;
+
+export const signInProviderCommands: CommandTable<SignInProviderCommands> = {
+  "set-provider": {
+    decide: setProvider,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-provider": {
+    decide: removeProvider,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "record-sign-in": {
+    decide: recordSignIn,
+    level: 2,
+    // Only a box with a vote in the cluster verifies an identity provider's response.
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "unlink-user": {
+    decide: unlinkUser,
+    level: 3,
+    observer: "administrator",
+    permission: "roles.give",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "set-second-factor": {
+    decide: setSecondFactor,
+    level: 2,
+    observer: "person",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-second-factor": {
+    decide: removeSecondFactor,
+    level: 2,
+    observer: "person",
+    permission: "people.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "spend-second-factor": {
+    decide: spendSecondFactor,
+    level: 2,
+    // Only a box with a vote in the cluster verifies the codes of a second factor.
+    observer: "voter",
+    permission: "administrator",
+    offline: "journal-sign-in",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof SignInProviderCommands> = CommandOf<SignInProviderCommands, N>;
+
+const done = { done: true } as const;
+
+/** Adds or changes an identity provider. By default it matches users by login. */
+function setProvider(command: Command<"set-provider">, view: View): IdentityProvider | Refusal {
+  const { name } = command.provider;
+  const before = view.get(keys.provider(name));
+  if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "provider", name });
+  const secret = chooseClientSecret(before, command.provider);
+  if (isRefusal(secret)) return secret;
+  const { operators = before?.operators, ...change } = command.provider;
+  // An older box would sign in operators whatever the provider's record says.
+  if (command.provider.operators === "refused" && !tracksControl(view)) return refuse("upgrade-under-way");
+  if (!federates(view) && federationFields.some((field) => field in withoutEmpty<object>(change)))
+    return refuse("upgrade-under-way");
+  const provider = withoutEmpty<IdentityProvider>({
+    finds: "login",
+    ...(federates(view) ? chooseDefaults(before, command.provider) : {}),
+    ...before,
+    ...change,
+    ...((change.metadataAddress ?? before?.metadataAddress) ? {} : { metadataRead: undefined }),
+    ...(tracksControl(view) ? defined({ operators }) : {}),
+    secret,
+    version: nextVersion(before),
+  });
+  view.put(keys.provider(name), provider);
+  const fields = Object.keys(command.provider).filter(
+    (field) => field !== "name" && field !== "metadataRead",
+  );
+  appendAuditRow(
+    view,
+    command,
+    before ? "sign-in service changed" : "sign-in service added",
+    name,
+    fields.join(", "),
+  );
+  return provider;
+}
+
+const federates = (view: View): boolean => featureLevelOf(view.get(keys.meta)) >= federationsFrom;
+
+/** The settings that an older box would ignore. */
+const federationFields = [
+  "signOutAnswer",
+  "signsRequests",
+  "metadataAddress",
+  "metadataCertificate",
+  "fence",
+  "otherDomains",
+  "groupsAttribute",
+  "departmentAttribute",
+] as const satisfies readonly (keyof IdentityProvider)[];
+
+/** A new SAML service signs its requests, and a new domain is a fence. What was set up earlier stays as it is. */
+const chooseDefaults = (
+  before: IdentityProvider | undefined,
+  { kind, domain }: Command<"set-provider">["provider"],
+): Pick<IdentityProvider, "signsRequests" | "fence"> => ({
+  ...(kind === "saml" && before?.kind !== "saml" ? { signsRequests: true } : {}),
+  ...(domain && domain !== before?.domain ? { fence: "on" } : {}),
+});
+
+/**
+ * Returns the encrypted client secret that a provider has after a change, or "" for none. The saved one is
+ * kept only for the OpenID Connect issuer that it was typed for.
+ */
+function chooseClientSecret(
+  before: IdentityProvider | undefined,
+  change: Partial<Pick<IdentityProvider, "secret" | "kind" | "address">>,
+): string | Refusal {
+  if (change.secret !== undefined || before?.secret === undefined) return change.secret ?? "";
+  const { kind = before.kind, address = before.address } = change;
+  if (kind !== "oidc" || before.kind !== "oidc") return "";
+  return maySendSecret(webDestination(before.address), webDestination(address))
+    ? before.secret
+    : refuseWithoutSecret("secret");
+}
+
+/** Removes an identity provider. Succeeds even if it does not exist. */
+function removeProvider(command: Command<"remove-provider">, view: View): { done: true } {
+  if (!view.get(keys.provider(command.provider))) return done;
+  view.delete(keys.provider(command.provider));
+  appendAuditRow(view, command, "sign-in service removed", command.provider);
+  return done;
+}
+
+/** Records a provider's response and refuses a replay. Also deletes the expired records listed in `over`. */
+function recordSignIn(
+  command: Command<"record-sign-in">,
+  view: View,
+  { at }: Stamp,
+): { done: true } | Refusal {
+  const { signIn, over, account, brought } = command;
+  if (view.get(keys.signIn(signIn.id))) return refuse("sign-in-over");
+  const user = signIn.user && signIn.trial === undefined ? view.get(keys.user(signIn.user)) : undefined;
+  if (user && !maySignInAt(view.get(keys.provider(signIn.provider)), user))
+    return refuse("provider-untrusted");
+  const refused = user && account && bindAccount(view, user, signIn.provider, account);
+  if (refused) return refused;
+  if (user && brought && federates(view)) applyBrought(view, command, user.id, brought);
+  for (const id of over) {
+    const old = view.get(keys.signIn(id));
+    if (old && Math.abs(at - old.at) >= signInReplayWindowMs) view.delete(keys.signIn(id));
+  }
+  const { account: _account, signOutHint: _hint, authenticatedAt: _at, advice: _advice, ...known } = signIn;
+  view.put(keys.signIn(signIn.id), { ...(federates(view) ? signIn : known), at });
+  return done;
+}
+
+/** Gives a user the groups and the department that their sign-in brought. */
+function applyBrought(view: View, command: Command<"record-sign-in">, id: UserId, brought: Brought): void {
+  const before = view.get(keys.user(id));
+  const provider = view.get(keys.provider(command.signIn.provider));
+  if (!before || !provider?.offered) return;
+  const user = withBrought(view, provider, before, brought);
+  const broughtOf = ({ groups, department, serviceGroups }: User): string =>
+    JSON.stringify([groups, department, serviceGroups]);
+  if (broughtOf(user) === broughtOf(before)) return;
+  view.put(keys.user(id), { ...user, version: nextVersion(before) });
+  if (findAuditChanges(view, "user changed", user.login).length > 0)
+    appendAuditRow(view, command, "user changed", user.login);
+}
+
+/** Binds a user to the account with which they first sign in at a provider, and refuses any other later. */
+function bindAccount(
+  view: View,
+  user: User,
+  provider: ProviderName,
+  { issuer, subject, isLogin }: ProvenAccount,
+): Refusal | undefined {
+  const bound = user.subjects?.[provider];
+  if (bound?.issuer === issuer && bound.subject === subject) return undefined;
+  if (bound?.issuer === issuer && !isLogin) return refuse("provider-other-account");
+  if (tracksControl(view))
+    view.put(keys.user(user.id), {
+      ...user,
+      subjects: { ...user.subjects, [provider]: { issuer, subject } },
+    });
+  return undefined;
+}
+
+/** Also ends the user's sessions, since the account that was bound may be somebody else's. */
+function unlinkUser(command: Command<"unlink-user">, view: View): { done: true } | Refusal {
+  const stored = view.get(keys.user(command.user));
+  if (!stored || stored.closed) return refuse("no-such-thing", { kind: "user", name: command.user });
+  const { subjects, ...user } = stored;
+  if (!subjects) return done;
+  view.put(keys.user(user.id), { ...user, returns: (user.returns ?? 0) + 1 });
+  appendAuditRow(view, command, "user unlinked", user.login);
+  return done;
+}
+
+/** Consumes a provider's response to open a session. It must be unused, unexpired, and for this user. */
+export function consumeSignIn(
+  view: View,
+  id: string,
+  { user, at }: { readonly user: User["id"]; readonly at: number },
+): Pick<BrowserSession, "provider" | "ticket" | "account" | "signOutHint"> | Refusal {
+  const answer = view.get(keys.signIn(id));
+  if (
+    !answer ||
+    answer.used ||
+    answer.trial !== undefined ||
+    answer.user !== user ||
+    Math.abs(at - answer.at) >= providerSignInTimeoutMs
+  )
+    return refuse("sign-in-over");
+  if (!view.get(keys.provider(answer.provider))?.offered) return refuse("provider-off");
+  const { provider, ticket, account, signOutHint, user: _user, ...rest } = answer;
+  // Keep the record to block replays, but without anything that identifies the user.
+  view.put(keys.signIn(id), { ...rest, provider, named: "", used: true });
+  return { provider, ...defined({ ticket, account, signOutHint }) };
+}
+
+/** Sets or replaces a user's authenticator app, with the recovery codes. Passkeys stay. */
+function setSecondFactor(
+  command: Command<"set-second-factor">,
+  view: View,
+  { at }: Stamp,
+): { done: true } | Refusal {
+  const user = view.get(keys.user(command.user));
+  if (!user || user.closed) return refuse("no-such-thing", { kind: "user", name: command.user });
+  const { secret, recovery, period } = command;
+  const factor: SecondFactor = {
+    ...view.get(keys.secondFactor(user.id)),
+    user: user.id,
+    secret,
+    recovery,
+    period,
+    since: at,
+  };
+  view.put(keys.secondFactor(user.id), factor);
+  appendAuditRow(view, command, "second factor set", user.login);
+  return done;
+}
+
+/** Removes a user's second factor: the app, the passkeys and the recovery codes. */
+function removeSecondFactor(command: Command<"remove-second-factor">, view: View): { done: true } {
+  if (!view.get(keys.secondFactor(command.user))) return done;
+  view.delete(keys.secondFactor(command.user));
+  appendAuditRow(
+    view,
+    command,
+    "second factor removed",
+    view.get(keys.user(command.user))?.login ?? command.user,
+  );
+  return done;
+}
+
+/**
+ * Uses up a recovery code, an app's code or a passkey's signature. After an app's code is used, codes from the
+ * same or an earlier time step are refused.
+ */
+export function spendSecondFactor(
+  command: Command<"spend-second-factor">,
+  view: View,
+  stamp: Stamp,
+): { done: true } | Refusal {
+  const { user, period, recovery } = command;
+  const factor = view.get(keys.secondFactor(user));
+  if (!factor) return refuse("code-wrong");
+  if (command.passkey) return spendPasskey(view, factor, command.passkey, stamp);
+  if (recovery !== undefined) {
+    if (!factor.recovery.includes(recovery)) return refuse("code-wrong");
+    view.put(keys.secondFactor(user), {
+      ...factor,
+      recovery: factor.recovery.filter((each) => each !== recovery),
+    });
+    return done;
+  }
+  if (period === undefined || period <= (factor.period ?? 0)) return refuse("code-wrong");
+  view.put(keys.secondFactor(user), { ...factor, period });
+  return done;
+}

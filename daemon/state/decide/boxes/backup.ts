@@ -1,0 +1,158 @@
+// Decides nightly backups: administrators set the plan, and one box claims each run.
+import { defined } from "../../../domain/defined.ts";
+import type { BoxId } from "../../../domain/ids.ts";
+import {
+  type BackupFailure,
+  type BackupFile,
+  type BackupPlan,
+  type BackupSecrets,
+  backupDueSince,
+  isBackupRunningElsewhere,
+  maxBackupsKept,
+  type NightlyBackup,
+} from "../../../domain/boxes/nightly-backup.ts";
+import { timePattern } from "../../../domain/limits/opening-hours.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { folderPathPattern, serverOf } from "../../../domain/jobs/scan.ts";
+import { keys } from "../../keys.ts";
+import type { SeenVersion } from "../../seen-version.ts";
+import type { View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { isStale, nextVersion } from "../optimistic-locking.ts";
+
+export interface BackupCommands {
+  /**
+   * Replaces the whole backup plan; omitted secrets are kept. If the folder changes, the backups in the old
+   * one are no longer managed.
+   */
+  "set-nightly-backup": {
+    input: { plan: BackupPlan; secrets: Partial<BackupSecrets> } & SeenVersion;
+    answer: NightlyBackup;
+  };
+  "remove-nightly-backup": { input: object; answer: { done: true } };
+  /** A box claims the backup that is due, or with `asked` one that a user requested now. */
+  "begin-nightly-backup": { input: { box: BoxId; asked?: true }; answer: { mine: boolean } };
+  /** A box reports its backup's result. `gone` lists the old backups that it deleted. */
+  "end-nightly-backup": {
+    input: {
+      box: BoxId;
+      folder: string;
+      file?: Omit<BackupFile, "box">;
+      failure?: Pick<BackupFailure, "problem" | "told">;
+      gone?: readonly string[];
+    };
+    answer: { done: true };
+  };
+}
+
+export const backupCommands: CommandTable<BackupCommands> = {
+  "set-nightly-backup": {
+    decide: setNightlyBackup,
+    level: 2,
+    observer: "administrator",
+    permission: "settings.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-nightly-backup": {
+    decide: removeNightlyBackup,
+    level: 2,
+    observer: "administrator",
+    permission: "settings.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "begin-nightly-backup": {
+    decide: beginNightlyBackup,
+    level: 2,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "end-nightly-backup": {
+    decide: endNightlyBackup,
+    level: 2,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof BackupCommands> = CommandOf<BackupCommands, N>;
+
+/** Whether a path is an absolute local folder or a folder on a file server. */
+const isFolder = (path: string): boolean =>
+  path.startsWith("//") ? folderPathPattern.test(path) : /^\/[^\0]+$/.test(path);
+
+/** Sets the nightly backup plan, which needs a passphrase. Changing the folder resets the list of files. */
+function setNightlyBackup(command: Command<"set-nightly-backup">, view: View): NightlyBackup | Refusal {
+  const before = view.get(keys.nightlyBackup);
+  if (isStale(command, before)) return refuse("changed-meanwhile");
+  const { plan, secrets } = command;
+  if (!isFolder(plan.folder)) return refuse("bad-input", { field: "folder", detail: "backup-folder" });
+  if (!timePattern.test(plan.at)) return refuse("bad-input", { field: "at", detail: "time" });
+  if (plan.keep < 1 || plan.keep > maxBackupsKept)
+    return refuse("bad-input", { field: "keep", detail: "too-many", n: maxBackupsKept });
+  const passphrase = secrets.passphrase ?? view.get(keys.backupSecrets)?.passphrase;
+  if (passphrase === undefined) return refuse("bad-input", { field: "passphrase", detail: "missing" });
+  const {
+    failure: _mended,
+    paused: _confirmed,
+    user: _user,
+    otherDisk: _disk,
+    ...rest
+  } = before ?? { since: view.at, files: [] };
+  const isSamePlace = before?.folder === plan.folder;
+  const place = isSamePlace ? {} : { since: view.at, files: [] };
+  const after: NightlyBackup = { ...rest, ...plan, ...place, version: nextVersion(before) };
+  view.put(keys.nightlyBackup, after);
+  // A file server's password is deleted when backups go elsewhere, so that no later server gets it.
+  const isSameServer = before?.folder.startsWith("//") && serverOf(before.folder) === serverOf(plan.folder);
+  const saved = isSameServer ? view.get(keys.backupSecrets) : undefined;
+  view.put(keys.backupSecrets, { ...saved, ...secrets, passphrase });
+  appendAuditRow(view, command, "nightly backup set", plan.folder, `${plan.at}, ${plan.keep}`);
+  return after;
+}
+
+/** Removes the nightly backup plan and its secrets. */
+function removeNightlyBackup(command: Command<"remove-nightly-backup">, view: View): { done: true } {
+  const before = view.get(keys.nightlyBackup);
+  if (!before) return { done: true };
+  view.delete(keys.nightlyBackup);
+  if (view.get(keys.backupSecrets)) view.delete(keys.backupSecrets);
+  appendAuditRow(view, command, "nightly backup removed", before.folder);
+  return { done: true };
+}
+
+/** Claims the backup for a box. If `mine` is true, that box must make it and report the result. */
+function beginNightlyBackup({ box, asked }: Command<"begin-nightly-backup">, view: View): { mine: boolean } {
+  const plan = view.get(keys.nightlyBackup);
+  if (!plan || isBackupRunningElsewhere(plan, box, view.at)) return { mine: false };
+  if (!asked && backupDueSince(plan, box, view.at) === undefined) return { mine: false };
+  view.put(keys.nightlyBackup, { ...plan, running: { box, at: view.at } });
+  return { mine: true };
+}
+
+/** Records a nightly backup's result: its file or its failure, and the old files that were deleted. */
+function endNightlyBackup(command: Command<"end-nightly-backup">, view: View): { done: true } {
+  const { box, folder, file, failure, gone = [] } = command;
+  const plan = view.get(keys.nightlyBackup);
+  if (!plan) return { done: true };
+  const { running, failure: before, ...rest } = plan;
+  const others = running?.box === box ? undefined : running;
+  // The folder was changed during the backup, so its result does not apply to the new plan.
+  if (plan.folder !== folder) {
+    view.put(keys.nightlyBackup, { ...rest, ...defined({ running: others, failure: before }) });
+    return { done: true };
+  }
+  const files = [
+    ...(file ? [{ ...file, box }] : []),
+    ...plan.files.filter(({ name }) => name !== file?.name && !gone.includes(name)),
+  ];
+  const lastFailure = failure ? { ...failure, at: view.at, box } : file ? undefined : before;
+  view.put(keys.nightlyBackup, { ...rest, files, ...defined({ running: others, failure: lastFailure }) });
+  return { done: true };
+}

@@ -1,0 +1,472 @@
+// Decides cluster membership: boxes join with a single-use token, report their details, and can be removed
+// permanently.
+import { type BoxRecord, type BoxRole, boxOutOfUseMs } from "../../../domain/boxes/box.ts";
+import { type InvitedBox, isJoinTokenValid } from "../../../domain/boxes/join-token.ts";
+import { defined } from "../../../domain/defined.ts";
+import { type BoxId, isName } from "../../../domain/ids.ts";
+import type { Money } from "../../../domain/money/money.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { dayMs } from "../../../domain/time-units.ts";
+import { featureLevelOf, invitedBoxesFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { endAlerts } from "../reports/alerts.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import { toRenewedCertificateFields, withConfirmedCertificate, withRole } from "./box-certificates.ts";
+import { describeReturn, readmitBox } from "./box-returns.ts";
+import type { CommandHeader, CommandOf, CommandTable } from "../command-table.ts";
+import { isObserverBox } from "./observers.ts";
+import { putBox } from "./upgrades.ts";
+
+export interface ClusterCommands {
+  /**
+   * Adds a token that lets one box join the cluster: the first box that presents it before it expires. `hash`
+   * is the hash of the token's secret. `replaces` names a box to remove when the new box joins. `invited`
+   * names the new box in advance and gives it thirty days to join.
+   */
+  "add-join-token": {
+    input: { hash: string; replaces?: BoxId; invited?: InvitedBox };
+    answer: { done: true };
+  };
+  "end-join-token": { input: { hash: string }; answer: { done: true } };
+  "join-box": {
+    input: {
+      hash: string;
+      box: BoxId;
+      boxName: string;
+      fingerprint: string;
+      serial: string;
+      addresses: readonly string[];
+      version: string;
+      /**
+       * The feature level of the box's software, a number that says which commands and fields it supports.
+       * Defaults to 1.
+       */
+      level?: number;
+      /** True if the box was a member before, and still has its log of what it did while offline. */
+      returns?: boolean;
+      /**
+       * The number of the last entry in the journal of a box that returns. Earlier releases do not send it.
+       */
+      journalEnd?: number;
+    };
+    answer: BoxRecord;
+  };
+  /** A box reports its own details. Omitted fields stay unchanged. */
+  "report-box": {
+    input: {
+      box: BoxId;
+      boxName?: string;
+      addresses?: readonly string[];
+      version?: string;
+      level?: number;
+      /** The total overdraft that the box allows during one outage. */
+      overdraft?: Money;
+      /** Fingerprints of the box's keys. Those reported earlier are kept. */
+      keys?: Readonly<Record<string, string>>;
+      /** Time of the latest user erasure that the box has applied to its ledger. */
+      erasedUpTo?: number;
+      /** The name and address to print at the head of the box's receipts from now on; empty for none. */
+      issuer?: string;
+      role?: BoxRole;
+      /** A new certificate that was issued to the box. */
+      renewed?: { fingerprint: string; serial: string };
+      /** Fingerprint of the certificate that the box now presents. */
+      shows?: string;
+      /**
+       * True if `renewed` replaces a certificate that had expired. Refused for a box that was declared dead.
+       */
+      returns?: boolean;
+    };
+    answer: { done: true };
+  };
+  /**
+   * Allows a box to become a voter (a box that stores the shared state and decides commands), and so to
+   * receive the data that only voters hold.
+   */
+  "promote-box": { input: { box: BoxId }; answer: { done: true } };
+  /** Takes the vote away from a lost box, possibly temporarily. The box `standIn` votes in its place. */
+  "demote-box": { input: { box: BoxId; standIn: BoxId }; answer: { done: true } };
+  /** Removes a box permanently; the other boxes then refuse all its requests. */
+  "remove-box": { input: { box: BoxId; reason: string }; answer: { done: true } };
+  /**
+   * Recovers the cluster from one surviving box after the other voting boxes (`others`) are lost. Each
+   * recovery starts a new generation of the replicated state, and `incarnation` identifies the new one. Only
+   * the surviving box is allowed to request this.
+   */
+  "recover-cluster": {
+    input: { box: BoxId; others: readonly BoxId[]; incarnation: string };
+    answer: { done: true };
+  };
+  /** Stops upgrades from waiting for a box. Refused if the box has reported within the last 30 days. */
+  "pass-over-box": { input: { box: BoxId }; answer: { done: true } };
+  /** Raises the feature level if every box supports it, and returns the new level. */
+  "raise-level": { input: object; answer: { level: number } };
+}
+
+export const clusterCommands: CommandTable<ClusterCommands> = {
+  "add-join-token": {
+    decide: addJoinToken,
+    level: 1,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "end-join-token": {
+    decide: endJoinToken,
+    level: 1,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "idempotent",
+  },
+  "join-box": {
+    decide: joinBox,
+    level: 1,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "report-box": {
+    decide: reportBox,
+    level: 1,
+    observer: "itself",
+    permission: "administrator",
+    offline: "never",
+    repeat: "idempotent",
+  },
+  "promote-box": {
+    decide: promoteBox,
+    level: 1,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "demote-box": {
+    decide: demoteBox,
+    level: 1,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-box": {
+    decide: removeBox,
+    level: 1,
+    observer: "itself",
+    permission: "administrator",
+    offline: "never",
+    repeat: "idempotent",
+  },
+  "recover-cluster": {
+    decide: recoverCluster,
+    level: 1,
+    observer: "voter",
+    // The box sends this while it starts. It must not stay down because whoever asked has left since.
+    permission: "none",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "pass-over-box": {
+    decide: passOverBox,
+    level: 1,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "idempotent",
+  },
+  "raise-level": {
+    decide: raiseLevel,
+    level: 1,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "idempotent",
+  },
+};
+
+type Command<N extends keyof ClusterCommands> = CommandOf<ClusterCommands, N>;
+
+const done = { done: true } as const;
+const maxNameLength = 100;
+const maxAddresses = 8;
+/**
+ * How many past names of the receipt issuer are kept per box. The name changes rarely. A receipt older than
+ * all of the kept names shows the oldest one.
+ */
+const maxIssuers = 32;
+/**
+ * Maximum length of the name and address at the head of receipts, the same as for the setting
+ * `receipts.issuer`.
+ */
+const maxIssuerLength = 300;
+/** Maximum JSON length of all key names and fingerprints; one key takes about 60 characters. */
+const maxKeysLength = 2_000;
+
+/** Stores the hash of a token that lets one box join: a new box, an invited one, or a replacement. */
+function addJoinToken(
+  command: Command<"add-join-token">,
+  view: View,
+  stamp: Stamp,
+): { done: true } | Refusal {
+  const { hash, replaces, invited } = command;
+  if (invited && featureLevelOf(view.get(keys.meta)) < invitedBoxesFrom) return refuse("upgrade-under-way");
+  if (invited && (!isName(invited.name) || (invited.place ?? "").length > maxNameLength))
+    return refuse("bad-input", { field: "name", detail: "name" });
+  const former = replaces === undefined ? undefined : view.get(keys.box(replaces));
+  if (replaces !== undefined && (!former || former.removed))
+    return refuse("no-such-thing", { kind: "box", name: replaces });
+  view.put(keys.joinToken(hash), {
+    hash,
+    madeAt: stamp.at,
+    madeBy: stamp.box,
+    ...defined({ replaces, invited }),
+  });
+  appendAuditRow(view, command, "join token made", former?.name ?? invited?.name ?? "");
+  return done;
+}
+
+/** Deletes a join token that is withdrawn, or has expired by the timer of the box that created it. */
+function endJoinToken(command: Command<"end-join-token">, view: View): { done: true } {
+  if (!view.get(keys.joinToken(command.hash))) return done;
+  view.delete(keys.joinToken(command.hash));
+  if (command.by.kind === "operator") appendAuditRow(view, command, "join token ended", "");
+  return done;
+}
+
+/** Admits a box. The same transaction deletes the token, so only one of two concurrent joins succeeds. */
+function joinBox(command: Command<"join-box">, view: View, stamp: Stamp): BoxRecord | Refusal {
+  const { hash, box, boxName, fingerprint, serial, addresses, version, level = 1, returns = false } = command;
+  const token = view.get(keys.joinToken(hash));
+  if (!token) return refuse("join-token-unknown");
+  if (!isJoinTokenValid(token, stamp.at)) return refuse("join-token-expired");
+  const refused = validateBoxDetails(command) ?? checkNotOutdated(view, level);
+  if (refused) return refused;
+  const before = view.get(keys.box(box));
+  // A box can rejoin only its own cluster, because its log of offline work refers to that cluster's accounts.
+  if (returns && !before) return refuse("box-not-awaited");
+  const isReadmitted = returns && before !== undefined && !before.awaited;
+  const readmission = isReadmitted ? readmitBox(view, before, command.journalEnd) : {};
+  if (isRefusal(readmission)) return readmission;
+  if (!returns && before) return refuse("already-exists", { kind: "box", name: boxName });
+  const { name = boxName, place } = token.invited ?? {};
+  const record: BoxRecord = {
+    id: box,
+    name,
+    ...defined({ place }),
+    role: "observer",
+    fingerprint,
+    serials: [serial],
+    addresses,
+    version,
+    level,
+    saidAt: stamp.at,
+    joinedAt: stamp.at,
+    ...(before?.revoked ? { revoked: before.revoked } : {}),
+    ...readmission,
+  };
+  view.delete(keys.joinToken(hash));
+  putBox(view, record);
+  // A rejoining box keeps the record stored under its epoch key. That record says how much of the box's
+  // offline journal (its log of what it did while cut off) is already booked.
+  if (!before) view.put(keys.epoch(box), { epoch: 1 });
+  appendAuditRow(view, command, isReadmitted ? "box returned" : "box joined", name, addresses.join(", "));
+  const former = token.replaces === undefined ? undefined : view.get(keys.box(token.replaces));
+  if (former && !former.removed && former.id !== box)
+    markRemoved(command, view, stamp, { former, reason: `replaced by ${name}` });
+  return record;
+}
+
+/**
+ * Refuses a box whose software is too old for the features that the cluster uses, because it would not
+ * maintain the newer data.
+ */
+const checkNotOutdated = (view: View, level: number): Refusal | undefined =>
+  level < featureLevelOf(view.get(keys.meta)) ? refuse("box-outdated") : undefined;
+
+function validateBoxDetails({
+  boxName,
+  addresses,
+  issuer = "",
+  keys: fingerprints = {},
+}: Pick<Command<"report-box">, "boxName" | "addresses" | "issuer" | "keys">): Refusal | undefined {
+  if (boxName !== undefined && (boxName === "" || boxName.length > maxNameLength))
+    return refuse("bad-input", { field: "name", detail: "too-long", n: maxNameLength });
+  if (issuer.length > maxIssuerLength)
+    return refuse("bad-input", { field: "issuer", detail: "too-long", n: maxIssuerLength });
+  if (addresses && addresses.length > maxAddresses)
+    return refuse("bad-input", { field: "addresses", detail: "too-many", n: maxAddresses });
+  if (JSON.stringify(fingerprints).length > maxKeysLength)
+    return refuse("bad-input", { field: "keys", detail: "too-long", n: maxKeysLength });
+  return undefined;
+}
+
+/**
+ * Records a box's details, as reported by itself or by the voter that renewed its certificate. An unchanged
+ * report writes nothing.
+ */
+function reportBox(command: Command<"report-box">, view: View, stamp: Stamp): { done: true } | Refusal {
+  const before = view.get(keys.box(command.box));
+  if (!before || before.removed) return refuse("no-such-thing", { kind: "box", name: command.box });
+  if (
+    (command.renewed !== undefined || (command.role === "voter" && !before.promoted)) &&
+    isObserverBox(view, stamp)
+  )
+    return refuse("box-observes");
+  const { boxName, addresses, version, level, overdraft, role, renewed, shows } = command;
+  const isReturn = renewed !== undefined && command.returns === true;
+  if (isReturn && before.declaredDead) return refuse("box-removed");
+  const refused =
+    validateBoxDetails(command) ?? (level === undefined ? undefined : checkNotOutdated(view, level));
+  if (refused) return refused;
+  if (command.issuer !== undefined) recordIssuer(view, command.box, command.issuer);
+  const reported: BoxRecord = {
+    ...withConfirmedCertificate(stamp.box === command.box ? withReportTime(before, stamp.at) : before, shows),
+    ...defined({ name: boxName, addresses, version, level, overdraft, erasedUpTo: command.erasedUpTo }),
+    ...(command.keys === undefined ? {} : { keys: { ...command.keys, ...before.keys } }),
+    ...(renewed === undefined ? {} : toRenewedCertificateFields(before, renewed)),
+    ...(isReturn && role !== "voter" && stamp.box !== command.box ? describeReturn(view, before) : {}),
+  };
+  const after = role === undefined ? reported : withRole(reported, role);
+  if (JSON.stringify(after) === JSON.stringify(before)) return done;
+  putBox(view, after);
+  if (role !== undefined && role !== before.role)
+    appendAuditRow(view, command, "box role", before.name, role);
+  return done;
+}
+
+/**
+ * Adds a name to a box's history of receipt issuers (the name shown as the issuer on its receipts). The
+ * history is needed because receipts are rendered on demand, and each must show the name that applied when it
+ * was issued.
+ */
+function recordIssuer(view: View, box: BoxId, name: string): void {
+  const before = view.get(keys.issuers(box)) ?? [];
+  if (name !== (before[0]?.name ?? ""))
+    view.put(keys.issuers(box), [{ name, since: view.at }, ...before].slice(0, maxIssuers));
+}
+
+/**
+ * Records that a box has reported to the cluster. If upgrades had been told not to wait for this box, they
+ * wait for it again. The time of the report is updated only once a day, which is enough to find unused boxes.
+ */
+function withReportTime(
+  { passedOver: _back, standIn: _standIn, declaredDead: _alive, ...before }: BoxRecord,
+  at: number,
+): BoxRecord {
+  return Math.abs(at - (before.saidAt ?? 0)) < dayMs ? before : { ...before, saidAt: at };
+}
+
+/** Allows a box to become a voting member of the cluster. Idempotent. */
+function promoteBox(command: Command<"promote-box">, view: View): { done: true } | Refusal {
+  const box = view.get(keys.box(command.box));
+  if (!box || box.removed) return refuse("no-such-thing", { kind: "box", name: command.box });
+  if (box.promoted) return done;
+  putBox(view, { ...box, promoted: true });
+  appendAuditRow(view, command, "box promoted", box.name);
+  return done;
+}
+
+/** Removes a box from the cluster for ever, and ends its alerts. */
+function removeBox(command: Command<"remove-box">, view: View, stamp: Stamp): { done: true } | Refusal {
+  const former = view.get(keys.box(command.box));
+  if (!former) return refuse("no-such-thing", { kind: "box", name: command.box });
+  if (former.removed) return done;
+  markRemoved(command, view, stamp, { former, reason: command.reason });
+  return done;
+}
+
+/**
+ * Takes a box's vote in the cluster away, so that it only keeps a copy of the state, and records the box that
+ * replaces it.
+ */
+function demoteBox(command: Command<"demote-box">, view: View): { done: true } | Refusal {
+  const box = view.get(keys.box(command.box));
+  const standIn = view.get(keys.box(command.standIn));
+  if (!box || box.removed || !standIn) return refuse("no-such-thing", { kind: "box", name: command.box });
+  if (box.role !== "voter") return done;
+  putBox(view, { ...withRole(box, "observer"), standIn: standIn.id });
+  appendAuditRow(view, command, "box replaced", box.name, standIn.name);
+  return done;
+}
+
+/**
+ * How many earlier incarnations of the state are remembered (each cluster recovery starts a new one). They
+ * are needed for a box that was switched off during several recoveries.
+ */
+const maxFormerIncarnations = 16;
+
+/**
+ * Recovers the cluster with this box as the only voter, which starts a new generation (incarnation) of the
+ * replicated state. The other voting boxes become non-voting observers, so that a stolen box cannot vote if
+ * it returns.
+ */
+function recoverCluster(
+  command: Command<"recover-cluster">,
+  view: View,
+  stamp: Stamp,
+): { done: true } | Refusal {
+  const { box, others, incarnation } = command;
+  const meta = view.get(keys.meta);
+  const trimmed = view.get(keys.trimmed);
+  const own = view.get(keys.box(box));
+  if (!meta || !own) return refuse("no-such-thing", { kind: "box", name: box });
+  if (stamp.box !== box || own.role !== "voter") return refuse("box-observes");
+  if (meta.incarnation === incarnation) return done;
+  view.put(keys.meta, {
+    ...meta,
+    incarnation,
+    former: [meta.incarnation, ...(meta.former ?? [])].slice(0, maxFormerIncarnations),
+  });
+  if (trimmed) view.put(keys.trimmed, { ...trimmed, incarnation });
+  const lost = others
+    .flatMap((id) => view.get(keys.box(id)) ?? [])
+    .filter(({ id, role }) => id !== box && role === "voter");
+  for (const other of lost) putBox(view, withRole(other, "observer"));
+  appendAuditRow(view, command, "box goes on alone", own.name, lost.map(({ name }) => name).join(", "));
+  return done;
+}
+
+/**
+ * Stops cluster upgrades from waiting for a box. If that box returns with old software, it shuts down. Once
+ * it is upgraded, it uploads its log of what it did while cut off (its offline journal).
+ */
+function passOverBox(command: Command<"pass-over-box">, view: View, stamp: Stamp): { done: true } | Refusal {
+  const box = view.get(keys.box(command.box));
+  if (!box || box.removed) return refuse("no-such-thing", { kind: "box", name: command.box });
+  const day = (box.saidAt ?? stamp.at) + boxOutOfUseMs;
+  if (stamp.at < day) return refuse("box-expected", { name: box.name, day });
+  if (box.passedOver) return done;
+  putBox(view, { ...box, passedOver: { at: stamp.at } });
+  appendAuditRow(view, command, "box passed over", box.name);
+  return done;
+}
+
+/**
+ * Raises the cluster's feature level, the number that determines which commands are available. It becomes the
+ * highest level that every box supports, not counting boxes that upgrades no longer wait for. The level is
+ * never lowered, because older code would not maintain the data that newer code wrote.
+ */
+function raiseLevel(command: Command<"raise-level">, view: View): { level: number } {
+  const meta = view.get(keys.meta);
+  const currentLevel = featureLevelOf(meta);
+  const commonLevel = Math.min(...Object.keys(view.get(keys.levels) ?? {}).map(Number));
+  if (!meta || !Number.isFinite(commonLevel) || commonLevel <= currentLevel) return { level: currentLevel };
+  view.put(keys.meta, { ...meta, level: commonLevel });
+  appendAuditRow(view, command, "level raised", `${commonLevel}`);
+  return { level: commonLevel };
+}
+
+function markRemoved(
+  command: CommandHeader,
+  view: View,
+  stamp: Stamp,
+  { former, reason }: { former: BoxRecord; reason: string },
+): void {
+  putBox(view, { ...former, removed: { at: stamp.at, reason } });
+  appendAuditRow(view, command, "box removed", former.name, undefined, reason);
+  endAlerts(view, { kind: "box", name: former.id });
+}

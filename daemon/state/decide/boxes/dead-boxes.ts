@@ -1,0 +1,94 @@
+// Declares a box dead. This frees the user credit that was reserved for that box's prints or set aside for
+// its offline use (allowances). If the box later reports charges from before it was declared dead, they go to
+// the suspense account.
+import type { AccountId, BoxId, ReservationId } from "../../../domain/ids.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { boxReturnsFrom, featureLevelOf } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { releaseAllowance } from "./allowances.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { cancelReservation } from "../jobs/settle.ts";
+import { putBox } from "./upgrades.ts";
+
+export interface DeadBoxCommands {
+  /**
+   * Declares a box dead and frees the listed reservations and allowances (credit set aside for the box's
+   * offline use). `epoch` is the box's current epoch, a number that goes up each time the box is declared
+   * dead. The command is repeated with further batches until everything is freed.
+   */
+  "declare-dead": {
+    input: {
+      box: BoxId;
+      epoch: number;
+      reason: string;
+      reservations: readonly ReservationId[];
+      accounts: readonly AccountId[];
+    };
+    answer: { done: true };
+  };
+}
+
+export const deadBoxCommands: CommandTable<DeadBoxCommands> = {
+  "declare-dead": {
+    decide: declareDead,
+    level: 1,
+    observer: "itself",
+    permission: "administrator",
+    offline: "never",
+    repeat: "idempotent",
+  },
+};
+
+type Command<N extends keyof DeadBoxCommands> = CommandOf<DeadBoxCommands, N>;
+
+/**
+ * Maximum number of reservations and allowances that one command frees. Freeing a reservation writes four
+ * store keys and freeing an allowance two; a transaction allows 512 writes.
+ */
+export const maxDeclareDeadEntries = 60;
+
+/**
+ * Declares a box dead by increasing its epoch number. Frees the listed reservations and allowances (credit
+ * set aside for offline use) that the box got under an earlier number. Can be repeated to free more of them.
+ */
+function declareDead(command: Command<"declare-dead">, view: View, stamp: Stamp): { done: true } | Refusal {
+  const { box, epoch, reason } = command;
+  const record = view.get(keys.epoch(box));
+  if (!record) return refuse("no-such-thing", { kind: "box", name: box });
+  if (command.reservations.length + command.accounts.length > maxDeclareDeadEntries)
+    return refuse("bad-input", { field: "reservations", detail: "too-many", n: maxDeclareDeadEntries });
+  if (record.epoch < epoch)
+    return refuse("changed-meanwhile", { kind: "box", name: view.get(keys.box(box))?.name ?? box });
+  if (record.epoch === epoch) {
+    view.put(keys.epoch(box), { ...record, epoch: epoch + 1 });
+    // A halted box sends this command about itself when it resumes, and must not be marked as dead.
+    if (stamp.box !== box) markDead(view, box);
+    appendAuditRow(
+      view,
+      command,
+      "box declared dead",
+      view.get(keys.box(box))?.name ?? box,
+      undefined,
+      reason,
+    );
+  }
+  for (const id of command.reservations) {
+    const reservation = view.get(keys.reservation(id));
+    if (reservation?.settler === box && (reservation.epoch ?? 1) <= epoch)
+      cancelReservation(view, reservation);
+  }
+  for (const account of command.accounts) {
+    const allowance = view.get(keys.allowance(box, account));
+    if (allowance && allowance.epoch <= epoch) releaseAllowance(view, allowance);
+  }
+  return { done: true };
+}
+
+/** Marks the box's record, so that the box's certificate is not renewed once it has expired. */
+function markDead(view: View, id: BoxId): void {
+  const box = view.get(keys.box(id));
+  if (box && !box.removed && featureLevelOf(view.get(keys.meta)) >= boxReturnsFrom)
+    putBox(view, { ...box, declaredDead: { at: view.at } });
+}

@@ -1,0 +1,56 @@
+// Decides the command that sets the establishment's name and logo.
+import { defined } from "../../../domain/defined.ts";
+import {
+  type Establishment,
+  type Logo,
+  maxEstablishmentNameLength,
+  maxLogoBytes,
+} from "../../../domain/boxes/establishment.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { keys } from "../../keys.ts";
+import type { SeenVersion } from "../../seen-version.ts";
+import type { View } from "../../transaction-view.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { isStale, nextVersion } from "../optimistic-locking.ts";
+import { auditChange } from "../printers/setup-changes.ts";
+
+export interface EstablishmentCommands {
+  /** Without `logo`, the present logo stays. Null removes it. */
+  "set-establishment": {
+    input: { title: string; subtitle?: string; logo?: Logo | null } & SeenVersion;
+    answer: Establishment;
+  };
+}
+
+export const establishmentCommands: CommandTable<EstablishmentCommands> = {
+  "set-establishment": {
+    decide: setEstablishment,
+    level: 3,
+    observer: "administrator",
+    permission: "settings.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+function setEstablishment(command: CommandOf<EstablishmentCommands>, view: View): Establishment | Refusal {
+  const { title: name, subtitle, logo } = command;
+  if (name === "" || Math.max(name.length, subtitle?.length ?? 0) > maxEstablishmentNameLength)
+    return refuse("bad-input", { field: "name" });
+  if (logo && logo.png.length > (maxLogoBytes * 4) / 3) return refuse("logo-too-large");
+  const before = view.get(keys.establishment);
+  if (isStale(command, before)) return refuse("changed-meanwhile");
+  const { subtitle: _subtitle, logo: formerLogo, ...kept } = before ?? {};
+  const newLogo = logo ? { hash: logo.hash, width: logo.width, height: logo.height } : undefined;
+  const establishment: Establishment = {
+    ...kept,
+    name,
+    ...defined({ subtitle: subtitle || undefined, logo: logo === undefined ? formerLogo : newLogo }),
+    version: nextVersion(before),
+  };
+  view.put(keys.establishment, establishment);
+  if (logo) view.put(keys.logo, logo.png);
+  else if (logo === null && formerLogo) view.delete(keys.logo);
+  auditChange(view, command, "establishment set", name);
+  return establishment;
+}

@@ -1,0 +1,69 @@
+// Limits which commands an observer (a box without a vote) is allowed to send. An observer's disk could be
+// stolen, so on its own it is trusted only with commands about jobs, cards and printers. Any other command
+// must come with a user's browser session, opened by a voting box.
+import { isKeyExpired, keyOfActor } from "../../../domain/access/api-key.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { hasPermission } from "../../../domain/access/role-permissions.ts";
+import {
+  isSessionExpired,
+  isSessionOfCurrentStay,
+  userOfSession,
+} from "../../../domain/access/session-lifetime.ts";
+import { isAdministrator, isUserActive, type User } from "../../../domain/people/user.ts";
+import type { Command } from "../../commands.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { apiKeyOf } from "../access/api-keys.ts";
+import type { ObserverRule } from "../command-table.ts";
+import { isObserverBox } from "./observers.ts";
+
+/**
+ * Refuses a command that its sender, an observer (a box without a vote), may not request. Commands that the
+ * box decided offline are checked later, when its journal is booked.
+ */
+export function checkObserverAuthority(
+  command: Command,
+  requirement: ObserverRule,
+  view: View,
+  stamp: Stamp,
+): Refusal | undefined {
+  if (requirement === "nothing" || stamp.journal !== undefined || !isObserverBox(view, stamp))
+    return undefined;
+  if (requirement === "voter") return refuse("box-observes");
+  if (requirement === "itself")
+    return "box" in command && command.box === stamp.box ? undefined : refuse("box-observes");
+  if (hasValidApiKey(command, view, stamp)) return undefined;
+  const user = findSessionUser(view, stamp);
+  // Operators' roles are checked afterwards, in `daemon/state/decide/access/operator-permissions.ts`.
+  const isOperator =
+    user !== undefined && command.by.kind === "operator" && hasPermission(user, "console.open");
+  const isAllowed =
+    user?.login === command.by.name &&
+    (isAdministrator(user) ||
+      isOperator ||
+      (requirement === "person" && "user" in command && command.user === user.id));
+  return isAllowed ? undefined : refuse("browser-needed");
+}
+
+/**
+ * Whether the command came with a valid token for the API key that it names. The key's scopes are checked
+ * afterwards.
+ */
+function hasValidApiKey({ by }: Command, view: View, { session, at }: Stamp): boolean {
+  // Scopes are checked only for operators, so a key must not pass as a box or a user.
+  if (by.kind !== "operator") return false;
+  const key = apiKeyOf(view, keyOfActor(by.name) ?? "");
+  return session !== undefined && key?.hash === session && !isKeyExpired(key, at);
+}
+
+/**
+ * Returns the user of the browser session that came with the command, but only if a voting box opened that
+ * session. A non-voting box (an observer) could forge sessions of its own.
+ */
+function findSessionUser(view: View, { session: id, at }: Stamp): User | undefined {
+  const session = id === undefined ? undefined : view.get(keys.session(id));
+  if (!session || session.onlyAt !== undefined || isSessionExpired(session, at)) return undefined;
+  const user = view.get(keys.user(session.user));
+  if (!user || !isUserActive(user, at) || !isSessionOfCurrentStay(session, user)) return undefined;
+  return userOfSession(session, user, session.provider && view.get(keys.provider(session.provider)));
+}

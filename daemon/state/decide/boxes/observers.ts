@@ -1,0 +1,29 @@
+// Tells observers (boxes without a vote) from voting boxes, and limits the money that an observer may take in
+// per day.
+import { type Money, money } from "../../../domain/money/money.ts";
+import { currentTakings, dailyTakingsLimit } from "../../../domain/boxes/observer-takings-limit.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+
+/** Says whether the box that requests a command is an observer, a box without a vote in the cluster. */
+export const isObserverBox = (view: View, { box }: Pick<Stamp, "box">): boolean =>
+  view.get(keys.box(box))?.role === "observer";
+
+/**
+ * A box without a vote in the cluster can take in only `most` per day. Counts a payment against that limit,
+ * or refuses it if it would exceed it.
+ */
+export function countObserverTakings(
+  view: View,
+  box: Stamp["box"],
+  { amount, now, most }: { amount: Money; now: number; most: Money },
+): Refusal | undefined {
+  if (!isObserverBox(view, { box })) return undefined;
+  const before = view.get(keys.taken(box));
+  const taken = currentTakings(before, now);
+  if (taken + amount > most)
+    return refuse("box-takes-no-more", { most: dailyTakingsLimit, left: Math.max(0, most - taken) });
+  view.put(keys.taken(box), { ...before, amount: money(taken + amount), at: Math.max(now, before?.at ?? 0) });
+  return undefined;
+}

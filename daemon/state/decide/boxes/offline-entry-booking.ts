@@ -1,0 +1,403 @@
+// Books one fact (such as a charge or a payment) from the journal that a box kept while offline. The fact has
+// already happened, so it is never refused. It is booked unchanged if it still fits the current state, and
+// otherwise to the suspense account.
+import { availableCredit, postAmount } from "../../../domain/money/account.ts";
+import { assert } from "../../../domain/bug.ts";
+import { defined } from "../../../domain/defined.ts";
+import { heldPaymentId } from "../../../domain/money/held-payment.ts";
+import {
+  type BoxId,
+  type CommandId,
+  type JobId,
+  type ReservationId,
+  reservationId,
+  revenueAccount,
+  userAccount,
+} from "../../../domain/ids.ts";
+import { money } from "../../../domain/money/money.ts";
+import { contraAccountOf } from "../../../domain/money/movement.ts";
+import { cutOffTakingsLimit } from "../../../domain/boxes/observer-takings-limit.ts";
+import { isRefusal } from "../../../domain/refusal.ts";
+import type { Hold } from "../../../domain/jobs/reservation.ts";
+import type { TillLine } from "../../../domain/money/till.ts";
+import type { JournalEntry, JournaledCommand, JournalFact } from "../../journal.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { addPaymentToAllowance, bookAllowanceUse } from "./allowances.ts";
+import type { CommandHeader, PlainAct } from "../command-table.ts";
+import { holdPayment } from "../money/held-payments.ts";
+import { endJob, hasJobEnded } from "../jobs/job-ending.ts";
+import { acceptJob, changeJob, claimJob, describeDocument } from "../jobs/jobs.ts";
+import { contraLeg, customerLeg, toRowUserFields } from "../money/legs.ts";
+import { confirmMessage, tellRefusal } from "../reports/notifications.ts";
+import { countObserverTakings, isObserverBox } from "./observers.ts";
+import { requestPrintApproval } from "../limits/print-approvals.ts";
+import { type EarlierRows, fingerprintOf, isInLedger } from "../repeated-commands.ts";
+import { recordRefusal } from "../jobs/reserve.ts";
+import {
+  countWrongTry,
+  endSession,
+  forgiveTries,
+  openSession,
+  seeSession,
+} from "../access/sessions-and-lockout.ts";
+import { bookSettlement, cancelReservation } from "../jobs/settle.ts";
+import { spendSecondFactor } from "../access/sign-in-providers.ts";
+import { bookToSuspense } from "../money/suspense.ts";
+import { bookJournalledTillCommand, type DrawerCommand } from "../money/till-opening-and-closing.ts";
+import { handOutReceipt, recordOfflinePayment, rememberReceipt } from "../money/tills.ts";
+import type { PayingTill } from "../money/top-ups-and-corrections.ts";
+import { taxPayment } from "../money/vat.ts";
+
+interface BookingContext {
+  readonly entry: JournalEntry;
+  /**
+   * The box's current epoch, a number that goes up when the box is declared dead. Credit that was set aside
+   * for the box in earlier epochs has already been freed.
+   */
+  readonly epoch: number;
+  readonly stamp: Stamp;
+  /** Time of booking. */
+  readonly now: number;
+  readonly past: EarlierRows;
+}
+
+/** The `drain` command, by which `box` delivered its log of what it did while cut off from the cluster. */
+type Drain = CommandHeader & { readonly box: BoxId };
+
+type FactHandler<K extends JournalFact["kind"]> = (
+  drain: Drain,
+  view: View,
+  fact: Extract<JournalFact, { kind: K }>,
+  context: BookingContext,
+) => void;
+
+/**
+ * Books one event from a box's offline log. A negative amount, which no genuine box writes, throws and books
+ * nothing.
+ */
+export function bookFact(drain: Drain, view: View, context: BookingContext): void {
+  const { fact } = context.entry;
+  assert(
+    listAmounts(fact).every((amount) => Number.isSafeInteger(amount) && amount >= 0),
+    "an amount below nothing, which would make money",
+  );
+  factHandlers[fact.kind](drain, view, fact as never, context);
+}
+
+function listAmounts(fact: JournalFact): readonly number[] {
+  if (fact.kind === "paid-in") return [fact.command.amount];
+  if (fact.kind === "returned") return [fact.amount];
+  if (fact.kind === "settled")
+    return [...fact.settlement.charges, ...(fact.settlement.used ?? [])].map(({ amount }) => amount);
+  if (fact.kind !== "reserved") return [];
+  const { holds, quotas = [] } = fact.reservation;
+  return [
+    ...holds.flatMap(({ amount, owed = 0 }) => [owed, amount - owed]),
+    ...quotas.map(({ amount }) => amount),
+  ];
+}
+
+/**
+ * Whether this software version can book an event from a box's offline log. One from a newer version waits
+ * until this box is upgraded.
+ */
+export const isKnownFact = ({ kind, ...fact }: JournalFact): boolean =>
+  kind in factHandlers &&
+  (kind !== "act" || (fact as { command: JournaledCommand<PlainAct> }).command.name in commandHandlers);
+
+const factHandlers: { readonly [K in JournalFact["kind"]]: FactHandler<K> } = {
+  act: (_drain, view, { command }, context) => replayCommand(command, view, context),
+  "paid-in": bookPayment,
+  reserved: bookReservation,
+  settled: bookSettled,
+  voided: bookVoided,
+  returned: (drain, view, { account, amount }, { entry: { epoch } }) =>
+    bookAllowanceUse(view, { box: drain.box, account, epoch, amount, as: "returned" }),
+};
+
+/**
+ * Replays a command from a box's offline journal. If the command is no longer possible, it is dropped. That
+ * is safe because the commands replayed here involve no money.
+ */
+function replayCommand(
+  command: JournaledCommand<PlainAct>,
+  view: View,
+  { stamp, now, past }: BookingContext,
+): void {
+  const decide = commandHandlers[command.name] as (
+    command: JournaledCommand<PlainAct>,
+    view: View,
+    stamp: Stamp,
+    past: EarlierRows,
+  ) => unknown;
+  view.part(
+    stamp.at,
+    (part, when) => decide(command, part, { ...when, bookedAt: now }, past),
+    (answer) => !isRefusal(answer),
+  );
+}
+
+/** Replays a till command, unless the cluster had already executed it and only the response was lost. */
+function replayTillCommand(command: DrawerCommand, view: View, _stamp: Stamp, past: EarlierRows): unknown {
+  const { id } = command;
+  if (id === undefined || isDone(view, id, past)) return undefined;
+  const outcome = bookJournalledTillCommand(command, view);
+  if (!isRefusal(outcome)) storeIdempotencyRecord(view, id, command, outcome);
+  return outcome;
+}
+
+/**
+ * Whether the command with this id was already executed. A stored refusal does not count: the box might have
+ * lost its connection before the refusal arrived, and then accepted the command offline.
+ */
+function isDone(view: View, id: CommandId, past: EarlierRows): boolean {
+  const record = view.get(keys.receipt(id));
+  return (record !== undefined && !isRefusal(record.outcome)) || isInLedger(id, past);
+}
+
+const commandHandlers: {
+  readonly [N in PlainAct]: (
+    command: JournaledCommand<N>,
+    view: View,
+    stamp: Stamp,
+    past: EarlierRows,
+  ) => unknown;
+} = {
+  // The cluster may have accepted the job before the response was lost, and the job may have ended since.
+  "accept-job": (command, view, stamp, past) =>
+    hasJobEnded(view, command.job.id, past) ? undefined : acceptJob(command, view, stamp, past),
+  "describe-document": describeDocument,
+  "change-job": changeJob,
+  "claim-job": claimJob,
+  "cancel-job": replayCancel,
+  "count-wrong-try": countWrongTry,
+  "forgive-tries": forgiveTries,
+  "open-session": openSession,
+  "see-session": seeSession,
+  "end-session": endSession,
+  "tell-refusal": tellRefusal,
+  "confirm-message": confirmMessage,
+  "record-refusal": recordRefusal,
+  "request-print-approval": requestPrintApproval,
+  "hand-out-receipt": handOutReceipt,
+  "open-till": replayTillCommand,
+  "empty-till": replayTillCommand,
+  "close-till": replayTillCommand,
+  "report-unclaimed": replayTillCommand,
+  // Ignored if it comes from a non-voting box (an observer), because a stolen observer could use up every
+  // user's second-factor codes.
+  "spend-second-factor": (command, view, stamp) =>
+    isObserverBox(view, stamp) ? undefined : spendSecondFactor(command, view, stamp),
+};
+
+function replayCancel(command: JournaledCommand<"cancel-job">, view: View): void {
+  voidOpenReservation(view, command.job);
+  const job = view.get(keys.job(command.job));
+  if (job && job.reservation === undefined)
+    endJob(view, { job, ended: "canceled", by: command.by, reason: command.reason });
+}
+
+/**
+ * Voids a job's open reservation, since no other box can be printing the job. If a second box has a copy of
+ * the job's document, the reservation is left alone, because that box might be printing it.
+ */
+function voidOpenReservation(view: View, id: JobId): void {
+  const job = view.get(keys.job(id));
+  const reservation =
+    job?.reservation !== undefined && job.copy === undefined && view.get(keys.reservation(job.reservation));
+  if (reservation) cancelReservation(view, reservation);
+}
+
+/**
+ * Voids a reservation. If the reservation does not exist yet, its id is recorded as void, so that it can
+ * never be made later.
+ */
+function voidReservation(view: View, id: ReservationId, jobId: JobId): void {
+  if (view.get(keys.resolve(id)) !== undefined) return;
+  const reservation = view.get(keys.reservation(id));
+  if (reservation) return cancelReservation(view, reservation);
+  const job = view.get(keys.job(jobId));
+  if (!job) return; // nothing can be reserved without the job
+  view.put(keys.resolve(id), "voided");
+  view.put(keys.job(job.id), { ...job, resolved: [...job.resolved, id] });
+}
+
+/**
+ * Books the voiding of a reservation from a box's offline journal. The job's attempt number is used up even
+ * if the reservation was never made.
+ */
+function bookVoided(
+  { box }: Drain,
+  view: View,
+  { command }: Extract<JournalFact, { kind: "voided" }>,
+  { entry }: BookingContext,
+): void {
+  voidReservation(view, command.reservation, command.job);
+  const job = view.get(keys.job(command.job));
+  if (job && command.reservation === reservationId(job.id, box, entry.epoch, job.attempt + 1))
+    view.put(keys.job(job.id), { ...job, attempt: job.attempt + 1 });
+}
+
+function bookReservation(
+  _drain: Drain,
+  view: View,
+  { command, reservation, instead }: Extract<JournalFact, { kind: "reserved" }>,
+  context: BookingContext,
+): void {
+  const { id, printer, attempt } = reservation;
+  voidReservation(view, instead, reservation.job);
+  voidOpenReservation(view, reservation.job);
+  const found = view.get(keys.job(reservation.job));
+  const job = found && { ...found, attempt: Math.max(found.attempt, attempt) };
+  if (job) view.put(keys.job(job.id), job);
+  if (context.entry.epoch < context.epoch || view.get(keys.resolve(id)) !== undefined) return;
+  if (!job && hasJobEnded(view, reservation.job, context.past, id)) return;
+  // The paying account or the user was removed, so reserve nothing. The charge will later go to the suspense account, for
+  // amounts that no user can be charged.
+  if (reservation.holds.some(({ account }) => !view.get(keys.account(account)))) return;
+  if (reservation.user !== undefined && !view.get(keys.user(reservation.user))) return;
+  const holds = reservation.holds.map((hold) =>
+    hold.allowance === undefined ? reserveHold(view, hold) : hold,
+  );
+  view.put(keys.reservation(id), { ...reservation, holds });
+  // If the job has ended, or another box is printing it from a second copy of the document, book the
+  // reservation but leave the job unchanged.
+  if (job && job.reservation === undefined)
+    view.put(keys.job(job.id), {
+      ...job,
+      reservation: id,
+      printer,
+      ticket: command.ticket ?? job.ticket,
+      state: "processing",
+      reasons: ["job-printing"],
+    });
+  if (command.id !== undefined)
+    storeIdempotencyRecord(view, command.id, command, { id, holds, quote: reservation.quote });
+}
+
+/**
+ * Reserves the amount for a user who had no credit limit when the offline box accepted the print. If the user
+ * has a limit now, only their available credit is reserved.
+ */
+function reserveHold(view: View, hold: Hold): Hold {
+  const account = view.get(keys.account(hold.account));
+  if (!account) return { ...hold, amount: money(0) };
+  const amount = account.limited
+    ? money(Math.max(0, Math.min(hold.amount, availableCredit(account))))
+    : hold.amount;
+  view.put(keys.account(account.id), { ...account, reserved: money(account.reserved + amount) });
+  return { ...hold, amount };
+}
+
+function bookSettled(
+  drain: Drain,
+  view: View,
+  fact: Extract<JournalFact, { kind: "settled" }>,
+  { past }: BookingContext,
+): void {
+  const { settlement, of } = fact;
+  const { reservation: id, by } = fact.command;
+  const reservation = view.get(keys.reservation(id));
+  if (reservation) return void bookSettlement(drain, view, { reservation, settlement });
+  // already settled; only the response was lost
+  if (view.get(keys.resolve(id)) === "settled" || hasJobEnded(view, of.job, past, id)) return;
+  const amount = settlement.charges.reduce((sum, charge) => sum + charge.amount, 0);
+  if (amount === 0) return;
+  // The print came out, but the box was declared dead before it reported that.
+  const row = {
+    kind: "charge",
+    by,
+    user: of.user ?? ("" as never),
+    login: of.login ?? "",
+    reservation: id,
+    job: of.job,
+  } as const;
+  bookToSuspense(drain, view, {
+    act: `settle.${id}`,
+    amount: money(-amount),
+    against: revenueAccount,
+    row: { ...row, lines: settlement.lines },
+    why: "release-over",
+  });
+}
+
+/**
+ * Adds a payment that was taken offline to the till's transactions, with the receipt number that was issued.
+ */
+const recordTillLine = (
+  view: View,
+  { name, form }: PayingTill,
+  { by, amount }: JournaledCommand<"top-up">,
+  receipt: string | undefined,
+): TillLine =>
+  recordOfflinePayment(view, by, name, { act: "paid", forms: { [form]: amount }, receipt: receipt ?? true });
+
+/** Credits an offline payment exactly once, or holds it if its box needed a token to come back. */
+function bookPayment(
+  drain: Drain,
+  view: View,
+  { command, here, receipt }: Extract<JournalFact, { kind: "paid-in" }>,
+  { entry, epoch, now, past }: BookingContext,
+): void {
+  const { id, by, amount, reason } = command;
+  if (id === undefined || isDone(view, id, past)) return;
+  const account = view.get(keys.account(userAccount(command.user)));
+  const user = view.get(keys.user(command.user));
+  const isHeld = entry.sequence <= (view.get(keys.epoch(drain.box))?.distrustedUpTo ?? 0);
+  const isTooMuch =
+    account &&
+    !isHeld &&
+    countObserverTakings(view, drain.box, { amount, now, most: cutOffTakingsLimit }) !== undefined;
+  const till = command.till && recordTillLine(view, command.till, command, receipt);
+  const against = contraAccountOf(
+    till ? { movement: "till-payment", till: till.name } : { movement: "top-up" },
+  );
+  const vat = isHeld
+    ? holdPayment(view, {
+        id: heldPaymentId(drain.box, entry.sequence),
+        box: drain.box,
+        user: command.user,
+        amount,
+        at: view.at,
+        ...defined({ till: till?.name, receipt: till?.receipt }),
+      })
+    : taxPayment(view, command.user, amount);
+  const rowFields = { ...vat, ...defined({ till }) };
+  if (!account || !user || isTooMuch || isHeld) {
+    const row = {
+      kind: "top-up",
+      by,
+      reason,
+      user: command.user,
+      login: user?.login ?? "",
+      ...rowFields,
+    } as const;
+    bookToSuspense(drain, view, {
+      act: id,
+      amount,
+      against,
+      row,
+      why: isHeld ? "box-returned" : isTooMuch ? "box-takes-no-more" : "account-gone",
+    });
+    return storeIdempotencyRecord(view, id, command, { balance: money(0) });
+  }
+  const after = postAmount(account, amount);
+  view.put(keys.account(account.id), after);
+  const legs = [customerLeg(after, amount), contraLeg(against, amount)];
+  const row = view.append(id, { kind: "top-up", by, reason, legs, ...toRowUserFields(user), ...rowFields });
+  if (till && command.till)
+    rememberReceipt(view, command, {
+      row,
+      balance: after.balance,
+      ...rowFields,
+      till,
+      form: command.till.form,
+    });
+  if (here && entry.epoch === epoch)
+    addPaymentToAllowance(view, { box: drain.box, account: account.id, epoch, amount });
+  storeIdempotencyRecord(view, id, command, { balance: after.balance, ...defined({ receipt }) });
+}
+
+const storeIdempotencyRecord = (view: View, id: CommandId, command: CommandHeader, outcome: unknown): void =>
+  view.put(keys.receipt(id), { fingerprint: fingerprintOf(command), outcome, at: view.at });

@@ -1,0 +1,117 @@
+// Books the offline journal that a box kept while cut off. Each journal entry is booked once and in order,
+// and none is refused.
+
+import { errorMessage } from "../../../domain/error-message.ts";
+import type { BoxId } from "../../../domain/ids.ts";
+import { zero } from "../../../domain/money/money.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { DrainPosition, JournalEntry } from "../../journal.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { bookFact, isKnownFact } from "./offline-entry-booking.ts";
+import type { EarlierRows } from "../repeated-commands.ts";
+import { raiseAlarm } from "../money/suspense.ts";
+
+export interface DrainCommands {
+  /**
+   * Books the next entries of the log that a box kept while cut off from the cluster, in order and each once.
+   * No entry is refused.
+   */
+  drain: { input: { box: BoxId; entries: readonly JournalEntry[] }; answer: DrainPosition };
+  /**
+   * Records a completed backup. For each box, the backup covers the box's offline journal up to position
+   * `held`. The box is allowed to delete its journal entries up to position `safe`.
+   */
+  "record-backup": {
+    input: { boxes: readonly { box: BoxId; held: number; safe: number }[] };
+    answer: { done: true };
+  };
+}
+
+export const drainCommands: CommandTable<DrainCommands> = {
+  drain: {
+    decide: drainJournal,
+    level: 1,
+    observer: "itself",
+    permission: "none",
+    offline: "never",
+    repeat: "idempotent",
+  },
+  "record-backup": {
+    decide: recordBackup,
+    level: 1,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "idempotent",
+  },
+};
+
+type Command<N extends keyof DrainCommands> = CommandOf<DrainCommands, N>;
+
+/**
+ * Books entries from a box's offline journal, and returns the journal position reached. Sequence numbers and
+ * hashes are checked, so that duplicates are skipped and entries from a cloned disk are rejected. Stops at
+ * the first entry that needs a newer software version.
+ */
+function drainJournal(
+  command: Command<"drain">,
+  view: View,
+  stamp: Stamp,
+  past: EarlierRows,
+): DrainPosition | Refusal {
+  const { box, entries } = command;
+  if (box !== stamp.box) return refuse("account-authorization-failed");
+  const before = view.get(keys.epoch(box));
+  if (!before) return refuse("no-such-thing", { kind: "box", name: box });
+  let { epoch, drained = 0, head = "" } = before;
+  for (const entry of entries) {
+    if (entry.sequence < drained || (entry.sequence === drained && entry.hash === head)) continue;
+    if (entry.sequence > drained + 1) break; // an earlier entry was lost in transit
+    if (entry.sequence === drained || entry.after !== head) return refuse("journal-forked");
+    if (!isKnownFact(entry.fact)) break;
+    // A box's epoch number goes up when the box is declared dead. If the store was restored from a backup
+    // made before that, a journal entry can have a higher epoch than the store.
+    epoch = Math.max(epoch, entry.epoch);
+    bookEntry(command, view, { entry, epoch, stamp, past });
+    drained = entry.sequence;
+    head = entry.hash;
+  }
+  if (drained !== (before.drained ?? 0) || epoch !== before.epoch)
+    view.put(keys.epoch(box), { ...before, epoch, drained, head });
+  return { epoch, drained, head };
+}
+
+/** Records how much of each box's offline log a backup covers. A repeated or older backup changes nothing. */
+function recordBackup({ boxes }: Command<"record-backup">, view: View): { done: true } {
+  for (const { box, held, safe } of boxes) {
+    const before = view.get(keys.epoch(box));
+    if (before && held + safe > (before.held ?? 0) + (before.safe ?? 0))
+      view.put(keys.epoch(box), { ...before, held, safe });
+  }
+  return { done: true };
+}
+
+interface DrainedEntry {
+  readonly entry: JournalEntry;
+  readonly epoch: number;
+  readonly stamp: Stamp;
+  readonly past: EarlierRows;
+}
+
+/**
+ * Books one entry of a box's offline journal. If a bug makes that fail, an alarm is raised and later entries
+ * are still booked. The box keeps the failed entry.
+ */
+function bookEntry(command: Command<"drain">, view: View, { entry, epoch, stamp, past }: DrainedEntry): void {
+  const at = Math.min(entry.at, stamp.at); // never book in the future, even if the box's clock is ahead
+  try {
+    view.part(at, (part, partStamp) =>
+      bookFact(command, part, { entry, epoch, stamp: partStamp, now: stamp.at, past }),
+    );
+  } catch (error) {
+    const description = `entry ${entry.sequence} of ${command.box} (${entry.fact.kind}): ${errorMessage(error)}`;
+    view.part(at, (part) => raiseAlarm(command, part, { amount: zero, why: description, whom: "" }));
+  }
+}

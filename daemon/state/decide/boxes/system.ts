@@ -1,0 +1,101 @@
+// Decides the commands that write the first records of a new box's state, decline a first step, and record a
+// restore from a backup.
+import { type FirstStep, firstSteps } from "../../../domain/boxes/first-steps.ts";
+import type { BoxId } from "../../../domain/ids.ts";
+import { ownFeatureLevel } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { putBox } from "./upgrades.ts";
+
+export interface SystemCommands {
+  "init-box": {
+    input: { box: BoxId; boxName: string; incarnation: string; currency: string };
+    answer: { done: true };
+  };
+  /**
+   * Records a restore: the backup's date as display text, and how many rows of the replaced ledger it lacks.
+   */
+  "record-restore": { input: { made: string; rowsLost: number }; answer: { done: true } };
+  /** Takes a step off the checklist of the home page, or puts it back. */
+  "decline-first-step": { input: { step: FirstStep; declined: boolean }; answer: { done: true } };
+}
+
+export const systemCommands: CommandTable<SystemCommands> = {
+  "init-box": {
+    decide: initBox,
+    level: 1,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "idempotent",
+  },
+  "record-restore": {
+    decide: recordRestore,
+    level: 1,
+    observer: "voter",
+    // Whoever asked for the restore may have no account in the restored state.
+    permission: "none",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "decline-first-step": {
+    decide: declineFirstStep,
+    level: 3,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof SystemCommands> = CommandOf<SystemCommands, N>;
+
+const done = { done: true } as const;
+
+/**
+ * Creates the initial records if the state is new. Also updates the stored name and feature level of this
+ * box, and the currency.
+ */
+function initBox(command: Command<"init-box">, view: View): { done: true } {
+  const meta = view.get(keys.meta);
+  if (!meta) {
+    view.put(keys.meta, {
+      level: ownFeatureLevel,
+      incarnation: command.incarnation,
+      currency: command.currency,
+    });
+    view.put(keys.userCount, 0);
+  } else if (meta.currency !== command.currency) {
+    // Changing the currency is safe here. Before sending this command, the box checked that no money has been
+    // booked yet.
+    view.put(keys.meta, { ...meta, currency: command.currency });
+  }
+  const before = view.get(keys.box(command.box));
+  if (before?.level !== ownFeatureLevel || before.name !== command.boxName)
+    putBox(view, { ...before, id: command.box, name: command.boxName, level: ownFeatureLevel });
+  if (!before) view.put(keys.epoch(command.box), { epoch: 1 });
+  return done;
+}
+
+/**
+ * Writes an audit row saying that a backup was restored, and how many rows of the replaced ledger the backup
+ * lacks.
+ */
+function recordRestore(command: Command<"record-restore">, view: View): { done: true } {
+  appendAuditRow(view, command, "backup restored", command.made, `rows not in it: ${command.rowsLost}`);
+  return { done: true };
+}
+
+function declineFirstStep(command: Command<"decline-first-step">, view: View): { done: true } {
+  const { step, declined } = command;
+  const before = view.get(keys.declinedSteps) ?? [];
+  if (before.includes(step) === declined) return done;
+  view.put(
+    keys.declinedSteps,
+    firstSteps.filter((each) => (each === step ? declined : before.includes(each))),
+  );
+  appendAuditRow(view, command, "checklist changed", step);
+  return done;
+}

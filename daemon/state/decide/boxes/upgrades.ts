@@ -1,0 +1,22 @@
+// Rolling upgrades: boxes of two versions work together, and new features begin once every box has them.
+import { type BoxRecord, blockingLevelOf } from "../../../domain/boxes/box.ts";
+import { keys } from "../../keys.ts";
+import type { View } from "../../transaction-view.ts";
+
+/**
+ * Writes a box's record, and updates the count of boxes at each feature level. Every change to a box's record
+ * must go through this function. All the counts are in one store key. A command that raises the cluster's
+ * feature level reads that key, so it cannot miss a box that joins at the same time.
+ */
+export function putBox(view: View, after: BoxRecord): void {
+  const before = view.get(keys.box(after.id));
+  const from = before && blockingLevelOf(before);
+  const to = blockingLevelOf(after);
+  if (from !== to) {
+    const boxesByLevel = new Map(Object.entries(view.get(keys.levels) ?? {}));
+    if (from !== undefined) boxesByLevel.set(`${from}`, (boxesByLevel.get(`${from}`) ?? 0) - 1);
+    if (to !== undefined) boxesByLevel.set(`${to}`, (boxesByLevel.get(`${to}`) ?? 0) + 1);
+    view.put(keys.levels, Object.fromEntries([...boxesByLevel].filter(([, boxes]) => boxes > 0)));
+  }
+  view.put(keys.box(after.id), after);
+}

@@ -1,0 +1,57 @@
+// Stores users' permissions to read their cloud files, at most one per cloud service.
+import type { CloudAccess, CloudKind } from "../../../domain/jobs/cloud.ts";
+import type { UserId } from "../../../domain/ids.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+
+export interface CloudCommands {
+  "set-cloud-access": { input: { user: UserId; access: Omit<CloudAccess, "since"> }; answer: { done: true } };
+  "remove-cloud-access": { input: { user: UserId; kind: CloudKind }; answer: { done: true } };
+}
+
+export const cloudCommands: CommandTable<CloudCommands> = {
+  "set-cloud-access": {
+    decide: setCloudAccess,
+    level: 2,
+    observer: "person",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-cloud-access": {
+    decide: removeCloudAccess,
+    level: 2,
+    observer: "person",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof CloudCommands> = CommandOf<CloudCommands, N>;
+
+const done = { done: true } as const;
+
+/** Stores a user's permission for one cloud service, replacing any earlier one. */
+function setCloudAccess(
+  { user: id, access }: Command<"set-cloud-access">,
+  view: View,
+  { at }: Stamp,
+): { done: true } | Refusal {
+  const user = view.get(keys.user(id));
+  if (!user || user.closed) return refuse("no-such-thing", { kind: "user", name: id });
+  const before = view.get(keys.clouds(id)) ?? {};
+  view.put(keys.clouds(id), { ...before, [access.kind]: { ...before[access.kind], ...access, since: at } });
+  return done;
+}
+
+/** Forgets a user's permission for one cloud. */
+function removeCloudAccess({ user, kind }: Command<"remove-cloud-access">, view: View): { done: true } {
+  const { [kind]: access, ...others } = view.get(keys.clouds(user)) ?? {};
+  if (!access) return done;
+  if (Object.keys(others).length === 0) view.delete(keys.clouds(user));
+  else view.put(keys.clouds(user), others);
+  return done;
+}

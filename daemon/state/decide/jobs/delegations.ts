@@ -1,0 +1,134 @@
+// Decides delegations, and who may release another user's job.
+
+import {
+  type Delegation,
+  isDelegationActive,
+  isShareable,
+  maxDelegationMs,
+} from "../../../domain/jobs/delegation.ts";
+import type { PrinterName, UserId } from "../../../domain/ids.ts";
+import type { Job } from "../../../domain/jobs/job.ts";
+import type { Actor } from "../../../domain/money/ledger.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { hasPermission, isWithinReach, reachOf } from "../../../domain/access/role-permissions.ts";
+import { isUserActive, type User } from "../../../domain/people/user.ts";
+import { groupsOf } from "../../groups.ts";
+import { keys } from "../../keys.ts";
+import { judgeStoredRight } from "../../rights.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { isTrustedToRelease, isTrustedWithAdminRight } from "../../trusted-credentials.ts";
+
+export interface DelegationCommands {
+  /**
+   * Lets user `to` release the held documents of `user` until `endsAt` (ms since 1970). Repeating the command
+   * replaces the end time.
+   */
+  "set-delegation": { input: { user: UserId; to: UserId; endsAt: number }; answer: Delegation };
+  "remove-delegation": { input: { user: UserId; to: UserId }; answer: { done: true } };
+}
+
+export const delegationCommands: CommandTable<DelegationCommands> = {
+  "set-delegation": {
+    decide: setDelegation,
+    level: 2,
+    observer: "person",
+    permission: "people.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-delegation": {
+    decide: removeDelegation,
+    level: 2,
+    observer: "person",
+    permission: "people.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof DelegationCommands> = CommandOf<DelegationCommands, N>;
+
+/** Only the owner or an operator may delegate a user's documents. */
+const mayDelegate = ({ by }: Command<"set-delegation" | "remove-delegation">, { login }: User): boolean =>
+  by.kind === "operator" || (by.kind === "user" && by.name === login);
+
+/**
+ * Creates or renews a delegation between two active users. It must end in the future and within the maximum
+ * length.
+ */
+function setDelegation(command: Command<"set-delegation">, view: View, { at }: Stamp): Delegation | Refusal {
+  const from = view.get(keys.user(command.user));
+  const to = view.get(keys.user(command.to));
+  if (!from || !isUserActive(from, at)) return refuse("no-such-thing", { kind: "user", name: command.user });
+  if (!to || !isUserActive(to, at)) return refuse("no-such-thing", { kind: "user", name: command.to });
+  if (!mayDelegate(command, from)) return refuse("account-authorization-failed");
+  if (from.id === to.id) return refuse("bad-input", { field: "login", detail: "self" });
+  if (!isTrustedToRelease(view, to, from))
+    return refuse("account-authorization-failed", { untrusted: to.login });
+  const { endsAt } = command;
+  if (endsAt <= at || endsAt > at + maxDelegationMs)
+    return refuse("bad-input", { field: "until", detail: "delegation-end" });
+  const delegation: Delegation = { from: from.id, to: to.id, endsAt, createdAt: at };
+  view.put(keys.delegation(from.id, to.id), { ...view.get(keys.delegation(from.id, to.id)), ...delegation });
+  appendAuditRow(view, command, "delegation given", from.login, `to ${to.login}`);
+  return delegation;
+}
+
+/** Ends a delegation. Succeeds even if there is none. */
+function removeDelegation(command: Command<"remove-delegation">, view: View): { done: true } | Refusal {
+  const from = view.get(keys.user(command.user));
+  const to = view.get(keys.user(command.to));
+  if (!view.get(keys.delegation(command.user, command.to))) return { done: true };
+  if (from && !mayDelegate(command, from)) return refuse("account-authorization-failed");
+  view.delete(keys.delegation(command.user, command.to));
+  appendAuditRow(
+    view,
+    command,
+    "delegation ended",
+    from?.login ?? command.user,
+    `to ${to?.login ?? command.to}`,
+  );
+  return { done: true };
+}
+
+/**
+ * Whether a user may release a job at a printer. Allowed are the job's owner, the owner's delegate, an
+ * operator for the owner's site or department, and a user with the "Admin" right at that printer. Anyone but
+ * the owner must print the job as it was sent.
+ */
+export function mayReleaseAsUser(
+  view: Pick<View, "get" | "at">,
+  job: Job,
+  { name }: Actor,
+  printer: PrinterName,
+): boolean {
+  const owner = job.sender.user === undefined ? undefined : view.get(keys.user(job.sender.user));
+  if (!owner) return false;
+  if (owner.login === name) return true;
+  const id = isShareable(job) ? view.get(keys.login("local", name)) : undefined;
+  const user = id === undefined ? undefined : view.get(keys.user(id));
+  if (!user || !isUserActive(user, view.at)) return false;
+  return (
+    (isDelegationActive(view.get(keys.delegation(owner.id, user.id)), view.at) &&
+      isTrustedToRelease(view, user, owner)) ||
+    isOperatorFor(view, user, owner) ||
+    hasAdminRightAt(view, user, printer)
+  );
+}
+
+/** Says whether a group of the user has the right "Admin" at a printer, and the user's credentials open it. */
+export function hasAdminRightAt(view: Pick<View, "get" | "at">, user: User, printer: PrinterName): boolean {
+  const found = view.get(keys.printer(printer));
+  return (
+    found !== undefined &&
+    judgeStoredRight(view, groupsOf(view, user), "admin", found).allowed &&
+    isTrustedWithAdminRight(view, user, found)
+  );
+}
+
+function isOperatorFor(view: Pick<View, "get" | "at">, user: User, owner: User): boolean {
+  if (!hasPermission(user, "jobs.release") || !isTrustedToRelease(view, user)) return false;
+  return isWithinReach(reachOf(user, "jobs.release", []), owner);
+}

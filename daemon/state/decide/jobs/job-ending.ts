@@ -1,0 +1,273 @@
+// Ends a job: deletes its record from the state and writes one permanent ledger row.
+import { defined } from "../../../domain/defined.ts";
+import type { SizeClass } from "../../../domain/jobs/document.ts";
+import type { DriverOption } from "../../../domain/jobs/driver-file.ts";
+import { fitGroups } from "../../../domain/people/group-nesting.ts";
+import { type CommandId, type JobId, type ReservationId, rowId } from "../../../domain/ids.ts";
+import { isLatePages } from "../../../domain/jobs/job-parts.ts";
+import { defaultDeletionReason, hasStrength, type Job } from "../../../domain/jobs/job.ts";
+import type { Actor, JobReport, JobRow, Row } from "../../../domain/money/ledger.ts";
+import { money } from "../../../domain/money/money.ts";
+import { countSides } from "../../../domain/jobs/output-order.ts";
+import { isPool } from "../../../domain/printers/pool.ts";
+import { type PriceLine, pricesFor, quoteDocument } from "../../../domain/jobs/price.ts";
+import { displayName } from "../../../domain/printers/printing.ts";
+import type { Attribution } from "../../../domain/limits/quota-usage.ts";
+import type { Savings } from "../../../domain/reports/saving.ts";
+import type { User } from "../../../domain/people/user.ts";
+import { activityOf } from "../../activities.ts";
+import { toPaidByFacts } from "../../budgets.ts";
+import type { Message } from "../../../domain/reports/user-notification.ts";
+import { attemptRowsFrom, featureLevelOf, reportFieldsFrom, widerErasureFrom } from "../../feature-levels.ts";
+import { groupsOf } from "../../groups.ts";
+import { keys } from "../../keys.ts";
+import type { View } from "../../transaction-view.ts";
+import { notifyUser, notifyUserAlways, removeJobMessages } from "../reports/notifications.ts";
+import { endOrderOf } from "./print-room-holds.ts";
+import type { EarlierRows } from "../repeated-commands.ts";
+
+export interface Ending {
+  /** Price lines for what was printed, by paper size and colour. */
+  readonly lines?: readonly PriceLine[];
+  /** Savings on what was printed. */
+  readonly savings?: Savings;
+  /** Driver options that the print lost in conversion. */
+  readonly lost?: readonly DriverOption[];
+  /**
+   * The department and activity to charge, as validated when the job was released. If absent, they are
+   * determined now.
+   */
+  readonly attribution?: Attribution;
+  readonly job: Job;
+  readonly ended: JobRow["ended"];
+  readonly by: Actor;
+  readonly reason?: string;
+  /** Do not notify the owner, because the job was printed elsewhere, perhaps long ago. */
+  readonly isSilent?: boolean;
+  /** Printed pages and their price; absent when nothing was printed. */
+  readonly printed?: Pick<
+    JobRow,
+    | "printer"
+    | "impressions"
+    | "impressionsColor"
+    | "expected"
+    | "sheets"
+    | "blankBacks"
+    | "uncounted"
+    | "lockedPrint"
+    | "watermarked"
+    | "coverSheetAt"
+    | "charged"
+    | "price"
+    | "refunded"
+    | "evidence"
+    | "stopper"
+    | "verified"
+    | "review"
+    | "reservation"
+    | "counted"
+    | "restJob"
+  >;
+}
+
+/**
+ * Deletes a job from the state, along with the records of how its reservations were resolved. Appends the
+ * ledger row that records how the job ended.
+ */
+export function endJob(view: View, ending: Ending): void {
+  const { job, ended, by, reason, printed } = ending;
+  const owner = job.sender.user === undefined ? undefined : view.get(keys.user(job.sender.user));
+  const { department, activity, purse } = ending.attribution ?? unitsOfJob(view, job);
+  view.delete(keys.job(job.id));
+  for (const reservationId of job.resolved) view.delete(keys.resolve(reservationId));
+  const level = featureLevelOf(view.get(keys.meta));
+  const typed = defined({
+    namedActivity: activity === undefined ? job.activity : undefined,
+    fields: job.fields,
+  });
+  view.append(jobEndActionId(job.id), {
+    kind: "job",
+    job: job.id,
+    number: job.number,
+    spoolBox: job.spoolBox,
+    queue: job.queue,
+    named: job.sender.named,
+    strength: job.sender.strength,
+    // The title is stored only for the owner's job history. It is therefore dropped if the job has no owner,
+    // belongs to a visitor, or printed nothing.
+    title: owner && owner.visit === undefined && printed && printed.impressions > 0 ? job.title : "",
+    ended,
+    by,
+    impressions: 0,
+    impressionsColor: 0,
+    sheets: 0,
+    charged: money(0),
+    ...(printed ? {} : toExpectedField(job)),
+    ...(owner ? { user: owner.id, login: owner.login } : {}),
+    ...defined({ activity, purse, reason }),
+    ...typed,
+    ...(level >= widerErasureFrom && Object.keys(typed).length > 0 ? { erasableFields: true } : {}),
+    ...printed,
+    ...(printed && purse === "establishment" ? toOrderValueField(view, job) : {}),
+    ...defined({ offered: printed?.counted?.offered }),
+    ...(level >= reportFieldsFrom
+      ? { report: { ...defined({ department }), ...buildJobReport(view, owner, ending) } }
+      : {}),
+  });
+  if (owner) removeJobMessages(view, owner.id, job.id);
+  if (job.order !== undefined && !printed) endOrderOf(view, job);
+  // The print room sends its own notifications for orders.
+  if (owner && job.order === undefined && !ending.isSilent) notifyJobEnd(view, owner, ending);
+}
+
+/**
+ * Returns the department of the job's owner, and the job's activity if the owner is allowed to use that
+ * activity. On a queue in "tracked" mode, the job gets no activity if its sender only stated a name and did
+ * not prove it.
+ */
+export function unitsOfJob(view: View, { sender, queue, activity }: Job): Attribution {
+  const owner = sender.user === undefined ? undefined : view.get(keys.user(sender.user));
+  if (!owner) return {};
+  const mode = view.get(keys.queue(queue))?.mode ?? "tracked";
+  const isCharged = mode !== "tracked" || hasStrength(sender.strength, "bound");
+  return defined({
+    department: owner.department,
+    activity: isCharged ? activityOf(view, owner, activity) : undefined,
+  });
+}
+
+function buildJobReport(view: View, owner: User | undefined, ending: Ending): JobReport {
+  const { lines = [], printed: { impressions, sheets } = { impressions: 0, sheets: 0 } } = ending;
+  const { document, source } = ending.job;
+  const saved =
+    ending.printed || ending.ended !== "canceled"
+      ? ending.savings
+      : computeUnreleasedSavings(view, owner, ending.job);
+  const sides: Partial<Record<SizeClass, [number, number]>> = {};
+  for (const { size, color, impressions: count } of lines) {
+    if (count === 0) continue; // a price line for paper or finishing has no printed sides
+    const [mono, colored] = sides[size] ?? [0, 0];
+    sides[size] = color ? [mono, colored + count] : [mono + count, colored];
+  }
+  return {
+    groups: fitGroups(groupsOf(view, owner)),
+    ...(owner?.visit === undefined ? {} : { visit: true }),
+    ...(document ? { format: document.format } : {}),
+    ...defined({ source }),
+    sides,
+    twoSided: Math.max(0, impressions - sheets),
+    ...(saved && Object.keys(saved).length > 0 ? { saved } : {}),
+  };
+}
+
+/** Returns the paper and money saved by never releasing a document, priced at its queue's first printer. */
+function computeUnreleasedSavings(
+  view: View,
+  owner: User | undefined,
+  { queue, document, ticket }: Job,
+): Savings | undefined {
+  const first = view.get(keys.queue(queue))?.printers[0];
+  const printer = first && view.get(keys.printer(first));
+  const profile = printer && view.get(keys.price(printer.price));
+  if (!document?.facts || !profile) return undefined;
+  const { total, impressions, sheets } = quoteDocument(
+    document.facts,
+    ticket,
+    pricesFor(profile, view.at, groupsOf(view, owner)),
+  );
+  return impressions === 0 ? undefined : { "not-released": { amount: total, sides: impressions, sheets } };
+}
+
+/**
+ * Notifies the owner that a job was printed, expired, or was deleted by an operator. Their own deletions are
+ * not notified.
+ */
+function notifyJobEnd(view: View, owner: User, ending: Ending): void {
+  const { job, ended, by, reason, printed, lost, attribution } = ending;
+  const { id, title } = job;
+  if (printed && printed.impressions > 0) {
+    const { impressions, charged: amount, expected = impressions } = printed;
+    const printer = printed.printer && view.get(keys.printer(printed.printer));
+    const at = printer ? { printer: displayName(printer) } : {};
+    // If the job went to a printer pool and the box chose the printer, always notify the owner, who would
+    // otherwise not know where the job was printed.
+    const queue = view.get(keys.queue(job.queue));
+    const wasChosen = by.kind === "box" && queue !== undefined && isPool(queue);
+    // The same holds if an operator released a job again, perhaps at another printer.
+    const wasSentAgain = by.kind === "operator" && job.attempt > 1 && job.order === undefined;
+    // Always report lost options for an automatic release, since the user saw no warning beforehand.
+    const loss = by.kind === "box" && lost ? { lost: lost.join(" ") } : undefined;
+    const paidBy = toPaidByFacts(view, attribution?.purse, printed.counted?.offered);
+    const late = isLatePages(id) ? { late: 1 } : undefined;
+    const facts = loss || paidBy || late ? { facts: { ...loss, ...paidBy, ...late } } : {};
+    const notify = wasChosen || wasSentAgain || loss || late ? notifyUserAlways : notifyUser;
+    // A print that cost no money has no refund, but its owner must still learn that it stopped.
+    const refunded = printed.refunded ?? (paidBy && impressions < expected ? money(0) : undefined);
+    if (refunded === undefined)
+      notify(view, owner, "printed", { id: `${id} printed`, title, ...at, impressions, amount, ...facts });
+    else
+      notify(view, owner, "refunded", {
+        id: `${id} refunded`,
+        title,
+        ...(wasChosen ? at : {}),
+        impressions,
+        amount,
+        refunded,
+        ...toStoppedFacts(paidBy, printed),
+      });
+  } else if (ended === "canceled" && reason === "retention") {
+    const sheets = computeUnreleasedSavings(view, owner, job)?.["not-released"]?.sheets;
+    notifyUser(view, owner, "expired", {
+      id: `${id} expired`,
+      title,
+      ...(sheets ? { facts: { sheets } } : {}),
+    });
+  } else if (
+    ended === "canceled" &&
+    by.kind === "operator" &&
+    by.name !== owner.login &&
+    featureLevelOf(view.get(keys.meta)) >= attemptRowsFrom
+  )
+    notifyUserAlways(view, owner, "expired", {
+      id: `${id} deleted`,
+      title,
+      facts: { reason: reason ?? defaultDeletionReason },
+    });
+}
+
+/** Says who paid for a stopped print, and whether it left a rest. */
+const toStoppedFacts = (
+  paidBy: Message["facts"],
+  { restJob }: Pick<JobRow, "restJob">,
+): Pick<Message, "facts"> => defined({ facts: restJob === undefined ? paidBy : { ...paidBy, rest: 1 } });
+
+/** The value of a print-room order that the establishment pays is the price that was accepted. */
+const toOrderValueField = (view: View, { order }: Job): Pick<JobRow, "price"> =>
+  defined({ price: order && view.get(keys.order(order))?.price });
+
+/** Number of impressions that an unprinted document would have had. */
+function toExpectedField({ document, ticket }: Job): Pick<JobRow, "expected"> {
+  const facts = document?.facts;
+  return facts ? { expected: countSides(facts, ticket) } : {};
+}
+
+/**
+ * Finds the ledger row that records a job's end. The row may still be in the outbox, waiting to be written to
+ * the ledger.
+ */
+export function findJobEndRow(view: View, job: JobId, past: EarlierRows): JobRow | undefined {
+  const act = jobEndActionId(job);
+  const rows: readonly (Row | undefined)[] = [view.get(keys.row(rowId(act, 0))), ...past(act)];
+  return rows.find((row): row is JobRow => row?.kind === "job");
+}
+
+/**
+ * Whether the end of a job is recorded. If `by` is given, true only if the job was ended by that reservation.
+ */
+export function hasJobEnded(view: View, job: JobId, past: EarlierRows, by?: ReservationId): boolean {
+  const row = findJobEndRow(view, job, past);
+  return row !== undefined && (by === undefined || row.reservation === by);
+}
+
+/** Returns the operation id from which the id of the ledger row for a job's end is made. */
+export const jobEndActionId = (job: JobId): CommandId => `job.${job}` as CommandId;

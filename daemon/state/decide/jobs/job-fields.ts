@@ -1,0 +1,41 @@
+// Decides the command that defines the custom fields of jobs.
+import { type JobField, maxJobFields } from "../../../domain/jobs/job-field.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { keys } from "../../keys.ts";
+import type { View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+
+export interface JobFieldCommands {
+  /** Replaces the whole ordered list of custom job fields. */
+  "set-job-fields": { input: { fields: readonly JobField[] }; answer: { fields: readonly JobField[] } };
+}
+
+export const jobFieldCommands: CommandTable<JobFieldCommands> = {
+  "set-job-fields": {
+    decide: setJobFields,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof JobFieldCommands> = CommandOf<JobFieldCommands, N>;
+
+function setJobFields(
+  command: Command<"set-job-fields">,
+  view: View,
+): { fields: readonly JobField[] } | Refusal {
+  const { fields } = command;
+  if (fields.length > maxJobFields)
+    return refuse("bad-input", { field: "fields", detail: "too-many", n: maxJobFields });
+  if (new Set(fields.map(({ name }) => name)).size < fields.length)
+    return refuse("bad-input", { field: "fields", detail: "repeated" });
+  const before = view.get(keys.jobFields) ?? [];
+  const merged = fields.map((field) => ({ ...before.find(({ name }) => name === field.name), ...field }));
+  view.put(keys.jobFields, merged);
+  appendAuditRow(view, command, "job fields set", fields.map(({ name }) => name).join(", "));
+  return { fields: merged };
+}

@@ -1,0 +1,153 @@
+// Holds the rest of a stopped print as a job of its own, in the transaction that settles the print.
+import type { MissingFeatures } from "../../../domain/jobs/conversion-plan.ts";
+import { defined } from "../../../domain/defined.ts";
+import type { PackedFacts, Ticket } from "../../../domain/jobs/document.ts";
+import { trustedCapabilities } from "../../../domain/printers/format-support.ts";
+import type { Settlement } from "../../../domain/jobs/final-charge.ts";
+import type { PrinterName } from "../../../domain/ids.ts";
+import { type Job, type RestOrigin, waitingReasons } from "../../../domain/jobs/job.ts";
+import { maxRests, restIdOf, restNumberOf } from "../../../domain/jobs/job-parts.ts";
+import { buildRestTicket, describeResumable, isBreakdown } from "../../../domain/jobs/job-rest.ts";
+import { countSides, splitIntoBatches } from "../../../domain/jobs/output-order.ts";
+import type { Printer } from "../../../domain/printers/printing.ts";
+import type { Refusal } from "../../../domain/refusal.ts";
+import type { Reservation } from "../../../domain/jobs/reservation.ts";
+import { featureLevelOf, restsFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { View } from "../../transaction-view.ts";
+import type { PrintWay } from "./driver-passthrough.ts";
+
+/** Nobody could fetch the rest of a job without an owner, and the print room finishes its orders itself. */
+export function toResumableField(
+  view: View,
+  job: Job,
+  print: Pick<Reservation, "facts" | "ticket" | "original">,
+  printer: PrinterName,
+): Pick<Reservation, "resumable"> {
+  const { id, sender, order, document } = job;
+  if (!document || sender.user === undefined || order !== undefined || restNumberOf(id) >= maxRests)
+    return {};
+  if (featureLevelOf(view.get(keys.meta)) < restsFrom) return {};
+  const capabilities = trustedCapabilities(view.get(keys.printer(printer)));
+  return {
+    resumable: {
+      queue: chooseRestQueue(view, job, printer),
+      ...describeResumable(print, document.format, capabilities),
+    },
+  };
+}
+
+/**
+ * Stores the rest of a job, if its settlement leaves one. The rest takes over the job's finished attempts, by
+ * which the box that has the document knows that no other box still prints it. Answers and approvals are not
+ * carried over.
+ */
+export function holdRest(
+  view: View,
+  job: Job,
+  reservation: Reservation,
+  { interruption, evidence }: Settlement,
+): Job | undefined {
+  const owner = interruption && job.sender.user && view.get(keys.user(job.sender.user));
+  if (!interruption || !owner || owner.closed || !job.document) return undefined;
+  const {
+    reservation: _settled,
+    printer: _stopped,
+    unsent: _unsent,
+    agreed: _agreed,
+    approvals: _approvals,
+    turnedAway: _turnedAway,
+    holdUntil: _holdUntil,
+    warned: _warned,
+    leaving: _leaving,
+    ...carried
+  } = job;
+  const { sentTwice: _sentTwice, ...document } = job.document;
+  const isCertain = interruption.isProven && isBreakdown(evidence) && !reservation.resumable?.uncut;
+  const rest: Job = {
+    ...carried,
+    id: restIdOf(job.id),
+    queue: view.get(keys.queue(reservation.resumable?.queue ?? job.queue))?.name ?? job.queue,
+    document,
+    state: "pending-held",
+    reasons: waitingReasons(carried),
+    ticket: buildRestTicket(job.ticket, reservation, interruption),
+    resolved: [...job.resolved, reservation.id],
+    rest: {
+      printer: reservation.printer,
+      at: view.at,
+      output: outputOf(reservation.facts, reservation.ticket),
+      ...defined({ watermark: reservation.quote.ruled?.watermark }),
+      ...(evidence.final === "unknown" ? { mayComeOut: true } : {}),
+      ...(isCertain ? { certain: true } : {}),
+    },
+  };
+  view.put(keys.resolve(reservation.id), "settled");
+  view.put(keys.job(rest.id), rest);
+  return rest;
+}
+
+const outputOf = (
+  facts: PackedFacts,
+  { resumeAt: _, ...whole }: Ticket,
+): NonNullable<RestOrigin["output"]> => ({
+  sides: whole.sides,
+  impressions: countSides(facts, whole),
+});
+
+/**
+ * Whether a ticket only continues a stopped print. No rule changes its sides then, since its sheets must follow
+ * those that came out.
+ */
+export function continuesSheets({ rest }: Job, facts: PackedFacts, ticket: Ticket): boolean {
+  if (!ticket.resumeAt || !rest?.output) return false;
+  const { sides, impressions } = outputOf(facts, ticket);
+  return sides === rest.output.sides && impressions <= rest.output.impressions;
+}
+
+/** A direct queue with one printer has no other to offer, so its rests wait in the default pull queue. */
+function chooseRestQueue(view: View, { queue, document }: Job, printer: PrinterName): Job["queue"] {
+  const own = view.get(keys.queue(queue));
+  if (own?.mode !== "direct" || own.printers.length > 1 || document?.facts?.original) return queue;
+  const name = view.get(keys.defaultQueue);
+  const other = name && view.get(keys.queue(name));
+  return other?.mode === "pull" && other.printers.length > 1 && other.printers.includes(printer)
+    ? other.name
+    : queue;
+}
+
+type Planner = (ticket: Ticket, printer: Printer) => PrintWay | MissingFeatures;
+
+/**
+ * Plans a print, and for a rest each of its batches too. Cutting may need a conversion that the whole document
+ * does not, and that may choose the paper.
+ */
+export function planWithBatches(
+  plan: Planner,
+  facts: PackedFacts,
+  ticket: Ticket,
+  printer: Printer,
+): PrintWay | MissingFeatures {
+  const way = plan(ticket, printer);
+  if (!ticket.resumeAt || "lacks" in way) return way;
+  const batches = splitIntoBatches(facts, way.ticket).map((batch) => plan(batch, printer));
+  const [media] = batches.flatMap((batch) => ("lacks" in batch ? [] : (batch.ticket.media ?? [])));
+  return (
+    batches.find((batch) => "lacks" in batch) ?? { ...way, ticket: { ...defined({ media }), ...way.ticket } }
+  );
+}
+
+/** Adds to the refusal of a rest that cannot be cut the page, and if need be the copy, from which it prints. */
+export function offerToBeginAgain(
+  refusal: Refusal,
+  ticket: Ticket,
+  plan: (ticket: Ticket) => PrintWay | MissingFeatures,
+): Refusal {
+  const printsFrom = (copy: number): boolean =>
+    !("lacks" in plan({ ...ticket, resumeAt: { page: 1, copy } }));
+  if (!ticket.resumeAt || !printsFrom(1)) return refusal;
+  return {
+    ...refusal,
+    with: { ...refusal.with, page: 1, ...(printsFrom(ticket.resumeAt.copy) ? {} : { copy: 1 }) },
+  };
+}

@@ -1,0 +1,459 @@
+// Decides commands on held jobs: accept, describe, change, claim, assign, move and cancel.
+import { mayUndo } from "../../../domain/access/actor.ts";
+import type { AuditAct } from "../../../domain/reports/audit-acts.ts";
+import { formatLoggedJobNumber } from "../../../domain/boxes/box.ts";
+import { defined } from "../../../domain/defined.ts";
+import { maxTicketCopies, type Ticket } from "../../../domain/jobs/document.ts";
+import { describeArrival } from "../../../domain/jobs/driver-passthrough.ts";
+import type { HoldPeriod } from "../../../domain/jobs/hold-until.ts";
+import type { JobId, QueueName, UserId } from "../../../domain/ids.ts";
+import {
+  hasStrength,
+  isHeld,
+  isPendingDeletion,
+  isUnowned,
+  maySenderBe,
+  type Job,
+  type JobDocument,
+  type Sender,
+  waitingReasons,
+} from "../../../domain/jobs/job.ts";
+import {
+  checkJobFieldValues,
+  type JobFieldValues,
+  withJobFieldValues,
+} from "../../../domain/jobs/job-field.ts";
+import { hasActivityChoice } from "../../../domain/people/organisational-unit.ts";
+import { displayName } from "../../../domain/printers/printing.ts";
+import type { Purse } from "../../../domain/limits/purse.ts";
+import { budgetOwnerOf } from "../../../domain/limits/purse.ts";
+import { type Refusal, type RefusalCode, refuse } from "../../../domain/refusal.ts";
+import { isUserActive } from "../../../domain/people/user.ts";
+import { featureLevelOf, senderAddressFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandHeader, CommandOf, CommandTable } from "../command-table.ts";
+import { endJob, hasJobEnded } from "./job-ending.ts";
+import { checkPurseChoice } from "./job-purse.ts";
+import { notifyUser, removeJobMessages } from "../reports/notifications.ts";
+import { checkOptionConflicts, checkOptionsLevel } from "./print-options.ts";
+import type { EarlierRows } from "../repeated-commands.ts";
+
+export interface JobCommands {
+  /** Stores an accepted job. Idempotent for the same job id. */
+  "accept-job": { input: { job: Job }; answer: Job };
+  "describe-document": { input: { job: JobId; document: JobDocument }; answer: Job };
+  /** Changes a held job, such as its ticket or the client's hold. */
+  /** Whenever `heldByClient` is given, `holdUntil` is replaced too, even if absent. */
+  "change-job": {
+    input: {
+      job: JobId;
+      ticket?: Ticket;
+      heldByClient?: boolean;
+      holdUntil?: HoldPeriod;
+      title?: string;
+      /**
+       * The activity (an organisational unit) to charge the job to; one of those that its owner may charge.
+       */
+      activity?: string;
+      /** Who pays. An empty string removes the choice, so that the preset purse pays. */
+      purse?: Purse | "";
+      /** Extra fields to change. An empty string removes one; the others stay. */
+      fields?: JobFieldValues;
+      /** Set when the owner agrees to the question that a print rule asks before the job can print. */
+      agreed?: true;
+      confidential?: boolean;
+    };
+    answer: Job;
+  };
+  "claim-job": { input: { job: JobId; sender: Sender }; answer: Job };
+  /** Reassigns a job to another user, who then pays for it. */
+  "assign-job": { input: { job: JobId; user: UserId; reason: string }; answer: Job };
+  /** Moves a job to another queue, whose printers and rules then apply. */
+  "move-job": { input: { job: JobId; queue: QueueName }; answer: Job };
+  "cancel-job": { input: { job: JobId; reason: string }; answer: { done: true } };
+  /** Warns a job's owner that it will expire at `until` (ms since 1970) unless it is released. */
+  "warn-expiry": { input: { job: JobId; until: number }; answer: { done: true } };
+  /** Blocks releasing a job for `ms` while its deletion can be undone. 0 undoes the deletion. */
+  "delete-later": { input: { job: JobId; ms: number }; answer: Job };
+  /** The sending box confirms that it has a durable copy of the job's document. */
+  "keep-copy": { input: { job: JobId }; answer: { done: true } };
+}
+
+export const jobCommands: CommandTable<JobCommands> = {
+  "accept-job": {
+    decide: acceptJob,
+    level: 1,
+    observer: "nothing",
+    permission: "none",
+    offline: "journal-if-job-here",
+    repeat: "idempotent",
+  },
+  "describe-document": {
+    decide: describeDocument,
+    level: 1,
+    observer: "nothing",
+    permission: "none",
+    offline: "journal-if-job-here",
+    repeat: "idempotent",
+  },
+  "change-job": {
+    decide: changeAndAuditJob,
+    level: 1,
+    observer: "nothing",
+    permission: "jobs.change",
+    offline: "journal-if-job-here",
+    repeat: "by-id",
+  },
+  "claim-job": {
+    decide: claimJob,
+    level: 1,
+    observer: "nothing",
+    permission: "administrator",
+    offline: "journal-if-job-here",
+    repeat: "by-id",
+  },
+  "assign-job": {
+    decide: assignJob,
+    level: 1,
+    observer: "administrator",
+    permission: "jobs.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "move-job": {
+    decide: moveJob,
+    level: 1,
+    observer: "administrator",
+    permission: "jobs.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "cancel-job": {
+    decide: cancelJob,
+    level: 1,
+    observer: "nothing",
+    permission: "jobs.change",
+    offline: "journal-if-job-here",
+    repeat: "by-id",
+  },
+  "warn-expiry": {
+    decide: warnExpiry,
+    level: 2,
+    observer: "nothing",
+    permission: "none",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "delete-later": {
+    decide: deleteLater,
+    level: 2,
+    observer: "nothing",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "keep-copy": {
+    decide: keepCopy,
+    level: 1,
+    observer: "nothing",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof JobCommands> = CommandOf<JobCommands, N>;
+
+const notFound = refuse("job-not-found");
+const notPossible = refuse("job-not-possible");
+
+/** Refuses a change to a job that is printing, naming the printer. */
+function refuseWhilePrinting(view: View, { reservation, printer: name }: Job): Refusal {
+  if (reservation === undefined || name === undefined) return notPossible;
+  const printer = view.get(keys.printer(name));
+  return refuse("job-not-possible", { printing: printer ? displayName(printer) : name });
+}
+
+const toHeldJob = (job: Job): Job => ({ ...job, state: "pending-held", reasons: waitingReasons(job) });
+
+/**
+ * Accepts a job; idempotent per job id. A job that has already ended is refused, since a delayed duplicate
+ * can arrive after it was printed.
+ */
+export function acceptJob(
+  command: Command<"accept-job">,
+  view: View,
+  _stamp: Stamp,
+  past: EarlierRows,
+): Job | Refusal {
+  const before = view.get(keys.job(command.job.id));
+  if (before) return before;
+  if (hasJobEnded(view, command.job.id, past)) return notFound;
+  const job = { ...command.job, sender: fitSenderToLevel(view, command.job.sender) };
+  view.put(keys.job(job.id), job);
+  return job;
+}
+
+/** Leaves out the fields of a sender that not every box of the cluster knows yet. */
+function fitSenderToLevel(view: View, sender: Sender): Sender {
+  const { notOwnersAddress, boundUser, ...known } = sender;
+  if (notOwnersAddress === undefined && boundUser === undefined) return sender;
+  return featureLevelOf(view.get(keys.meta)) < senderAddressFrom ? known : sender;
+}
+
+const uncountableProblems: readonly (RefusalCode | undefined)[] = [
+  "document-damaged",
+  "document-empty",
+  "document-format-not-supported",
+  "document-too-large",
+  "document-unreadable",
+];
+
+/** Records what inspection found in a job's document, and notifies the owner if it cannot be printed. */
+export function describeDocument(command: Command<"describe-document">, view: View): Job | Refusal {
+  const job = view.get(keys.job(command.job));
+  if (!job) return notFound;
+  if (job.reservation !== undefined) return notPossible;
+  const { facts, problem: found, ...document } = command.document;
+  // A raw queue or a queue in "tracked" mode is allowed to print a document whose pages cannot be counted.
+  // That does not apply to a document that was counted earlier and has since been damaged in the spool.
+  const mayPass =
+    facts !== undefined || (job.document?.facts === undefined && uncountableProblems.includes(found));
+  const queue = view.get(keys.queue(job.queue));
+  const arrival = mayPass
+    ? describeArrival(job.ticket, { format: document.format, facts }, queue)
+    : undefined;
+  const described = toHeldJob({
+    ...job,
+    ...(arrival
+      ? { ticket: arrival.ticket, document: { ...document, facts: arrival.facts } }
+      : { document: command.document }),
+  });
+  view.put(keys.job(job.id), described);
+  const problem = arrival ? undefined : found;
+  const owner = job.sender.user && view.get(keys.user(job.sender.user));
+  if (problem && owner)
+    notifyUser(view, owner, "refused", { id: `${job.id} refused`, title: job.title, problem });
+  return described;
+}
+
+/**
+ * Changes a held job's ticket, title, hold, activity or custom fields. If the job belongs to a print-room
+ * order, only operators may change it.
+ */
+export function changeJob(command: Command<"change-job">, view: View): Job | Refusal {
+  const job = view.get(keys.job(command.job));
+  if (!job) return notFound;
+  if (!isHeld(job)) return refuseWhilePrinting(view, job);
+  if (job.order !== undefined && command.by.kind !== "operator") return refuse("order-state");
+  const problem =
+    command.ticket && (validateTicket(command.ticket) ?? checkOptionsLevel(view, command.ticket));
+  if (problem) return problem;
+  const fieldRefusal = command.fields && checkJobFieldValues(view.get(keys.jobFields) ?? [], command.fields);
+  if (fieldRefusal) return fieldRefusal;
+  const purseRefusal = command.purse ? checkPurseChoice(view, job, command.purse, command.by) : undefined;
+  if (purseRefusal) return purseRefusal;
+  const { holdUntil, agreed: before, confidential: wasConfidential, purse, ...anytime } = job;
+  // The owner's confirmation applies only to the ticket that they saw.
+  const isSame =
+    command.ticket === undefined || JSON.stringify(command.ticket) === JSON.stringify(job.ticket);
+  const agreed = command.agreed ?? (isSame ? before : undefined);
+  const { confidential = wasConfidential ?? false } = command;
+  const until = command.heldByClient === undefined ? holdUntil : command.holdUntil;
+  const changed = toHeldJob({
+    ...anytime,
+    ...(until ? { holdUntil: until } : {}),
+    ...(confidential ? { confidential } : {}),
+    ticket: command.ticket ?? job.ticket,
+    heldByClient: command.heldByClient ?? job.heldByClient,
+    title: command.title ?? job.title,
+    ...defined({ activity: command.activity, purse: (command.purse ?? purse) || undefined }),
+    ...(command.fields ? { fields: withJobFieldValues(job.fields, command.fields) } : {}),
+    ...(agreed ? { agreed } : {}),
+  });
+  view.put(keys.job(job.id), changed);
+  const budget = budgetOwnerOf(command.purse);
+  const activity = budget?.kind === "activity" ? budget.name : command.activity;
+  if (activity !== undefined) rememberActivity(view, job, activity);
+  return changed;
+}
+
+/**
+ * Remembers the activity (the organisational unit to charge) that the user chose last, which is offered first
+ * next time.
+ */
+function rememberActivity(view: View, { sender: { user: id } }: Job, activity: string): void {
+  const user = id === undefined ? undefined : view.get(keys.user(id));
+  if (user && user.lastActivity !== activity && hasActivityChoice(user))
+    view.put(keys.user(user.id), { ...user, lastActivity: activity });
+}
+
+/** Rejects tickets that no printer can print, before they are priced. */
+export function validateTicket(ticket: Ticket): Refusal | undefined {
+  const isPositiveInteger = (n: number): boolean => Number.isSafeInteger(n) && n >= 1;
+  if (!isPositiveInteger(ticket.copies) || ticket.copies > maxTicketCopies)
+    return refuse("bad-input", { field: "copies", detail: "too-many", n: maxTicketCopies });
+  if (![1, 2, 4, 6, 9, 16].includes(ticket.numberUp))
+    return refuse("bad-input", { field: "number-up", detail: "options", options: "1, 2, 4, 6, 9, 16" });
+  if (
+    ticket.pageRanges?.some(([from, to]) => !isPositiveInteger(from) || !isPositiveInteger(to) || to < from)
+  )
+    return refuse("bad-input", { field: "page-ranges", detail: "too-small", n: 1 });
+  return checkOptionConflicts(ticket);
+}
+
+/** Gives an unowned job to a user who has authenticated on the device that sent it. */
+export function claimJob(command: Command<"claim-job">, view: View): Job | Refusal {
+  const job = view.get(keys.job(command.job));
+  if (!job) return notFound;
+  if (!isHeld(job) || job.sender.user !== undefined) return notPossible;
+  const { sender } = command;
+  if (sender.user === undefined || !hasStrength(sender.strength, "bound")) return refuse("strength-too-low");
+  if (!maySenderBe(job, sender.user, sender.address)) return refuse("account-authorization-failed");
+  return saveWithOwner(
+    command,
+    view,
+    { ...job, sender: { ...sender, named: job.sender.named } },
+    "job claimed",
+  );
+}
+
+/**
+ * Reassigns a held job to a user. It is priced and authorised again at release, and never prints
+ * automatically because the new owner did not send it.
+ */
+function assignJob(command: Command<"assign-job">, view: View): Job | Refusal {
+  const job = view.get(keys.job(command.job));
+  if (!job) return notFound;
+  if (!isHeld(job)) return refuseWhilePrinting(view, job);
+  if (job.order !== undefined) return refuse("order-state");
+  if (command.reason.trim() === "")
+    return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
+  const before = job.sender.user;
+  if (before === command.user) return job;
+  const from = before && view.get(keys.user(before))?.login;
+  if (before) removeJobMessages(view, before, job.id);
+  // On a queue in "tracked" mode, keep the sender's `strength` (how well their identity is established),
+  // because it decides whether the job is charged. Such a queue prints every job, but charges only if the
+  // strength is "bound" or "proven".
+  const isTracked = view.get(keys.queue(job.queue))?.mode === "tracked";
+  const strength = isTracked || !hasStrength(job.sender.strength, "bound") ? job.sender.strength : "named";
+  const { boundUser: _claimant, ...sent } = job.sender;
+  const sender = fitSenderToLevel(view, { ...sent, user: command.user, strength, notOwnersAddress: true });
+  const { unsent: _byItself, purse: _chosen, ...rest } = job;
+  return saveWithOwner(command, view, { ...rest, sender }, "job assigned", command.reason, from);
+}
+
+/**
+ * Moves a job to another queue, whose printers and prices then apply. A move to a queue in "tracked" mode is
+ * refused, because the job would be free there.
+ */
+function moveJob(command: Command<"move-job">, view: View): Job | Refusal {
+  const job = view.get(keys.job(command.job));
+  if (!job) return notFound;
+  const queue = view.get(keys.queue(command.queue));
+  if (!queue) return refuse("no-such-thing", { kind: "queue", name: command.queue });
+  if (!isHeld(job)) return refuseWhilePrinting(view, job);
+  if (isUnowned(job) || queue.mode === "tracked") return notPossible;
+  if (job.queue === queue.name) return job;
+  const isConfidential = view.get(keys.queue(job.queue))?.confidential;
+  const moved: Job = {
+    ...job,
+    queue: queue.name,
+    ticket: isConfidential ? { ...job.ticket, confidential: true } : job.ticket,
+  };
+  view.put(keys.job(job.id), moved);
+  appendAuditRow(view, command, "job moved", `${numberOf(view, job)} to ${queue.name}`, job.queue);
+  return moved;
+}
+
+/**
+ * Records that a second box has a copy of a job's document. This is allowed only on pull queues, where jobs
+ * wait to be released. On a direct queue, a box prints jobs automatically even while cut off from the
+ * cluster, and could not know that another box had already printed the copy. The job keeps its `copy` if the
+ * queue becomes direct later.
+ */
+function keepCopy({ job: id }: Command<"keep-copy">, view: View, { box }: Stamp): { done: true } | Refusal {
+  const job = view.get(keys.job(id));
+  if (!job) return notFound;
+  if (!isHeld(job) || job.spoolBox === box || view.get(keys.queue(job.queue))?.mode !== "pull")
+    return notPossible;
+  if (job.copy !== box) view.put(keys.job(id), { ...job, copy: box });
+  return { done: true };
+}
+
+/** Changes a job. If an operator does so, it is audited. */
+function changeAndAuditJob(command: Command<"change-job">, view: View): Job | Refusal {
+  const job = changeJob(command, view);
+  if ("refused" in job || command.by.kind !== "operator") return job;
+  const owner = job.sender.user && view.get(keys.user(job.sender.user));
+  appendAuditRow(view, command, "job changed", numberOf(view, job), owner?.login);
+  return job;
+}
+
+const numberOf = (view: View, { number, spoolBox }: Job): string =>
+  formatLoggedJobNumber(number, view.get(keys.box(spoolBox)));
+
+function saveWithOwner(
+  command: CommandHeader,
+  view: View,
+  job: Job,
+  act: AuditAct,
+  reason?: string,
+  from?: string,
+): Job | Refusal {
+  const user = job.sender.user && view.get(keys.user(job.sender.user));
+  if (!user) return refuse("no-such-thing", { kind: "user", name: job.sender.user ?? "" });
+  if (!isUserActive(user, view.at)) return refuse("account-closed");
+  const owned = toHeldJob(job);
+  view.put(keys.job(job.id), owned);
+  appendAuditRow(
+    view,
+    command,
+    act,
+    `${numberOf(view, job)} to ${user.login}`,
+    from && `from ${from}`,
+    reason,
+  );
+  return owned;
+}
+
+/** Marks a held job as being deleted for `ms`, so that no box releases it; 0 undoes that. */
+function deleteLater({ job: id, ms, by }: Command<"delete-later">, view: View): Job | Refusal {
+  const job = view.get(keys.job(id));
+  if (!job) return notFound;
+  if (!isHeld(job)) return refuseWhilePrinting(view, job);
+  const { leaving, ...rest } = job;
+  const isOthers = leaving !== undefined && isPendingDeletion(job, view.at) && !mayUndo(leaving.by, by);
+  if (isOthers) return ms === 0 ? notPossible : job;
+  const after: Job = ms === 0 ? rest : { ...rest, leaving: { by, until: view.at + ms } };
+  view.put(keys.job(id), after);
+  return after;
+}
+
+/** Warns the owner once that a job will expire. The message stays as long as the job is held. */
+function warnExpiry({ job: id, until }: Command<"warn-expiry">, view: View): { done: true } | Refusal {
+  const job = view.get(keys.job(id));
+  if (!job) return notFound;
+  if (!isHeld(job) || job.warned) return { done: true };
+  view.put(keys.job(id), { ...job, warned: true });
+  const owner = job.sender.user && view.get(keys.user(job.sender.user));
+  if (owner)
+    notifyUser(view, owner, "expired", { id: `${id} expiring`, job: id, title: job.title, facts: { until } });
+  return { done: true };
+}
+
+/** Cancels a job that is not being printed. Operators cannot cancel one that its sender may still claim. */
+function cancelJob(command: Command<"cancel-job">, view: View): { done: true } | Refusal {
+  const job = view.get(keys.job(command.job));
+  if (!job) return notFound;
+  if (job.reservation !== undefined) return refuseWhilePrinting(view, job);
+  // A job without an owner can still be claimed by its sender, except on a "tracked" queue, which only
+  // records jobs.
+  const claimable = isUnowned(job) && view.get(keys.queue(job.queue))?.mode !== "tracked";
+  if (claimable && command.by.kind === "operator") return refuse("account-info-needed");
+  endJob(view, { job, ended: "canceled", by: command.by, reason: command.reason });
+  return { done: true };
+}

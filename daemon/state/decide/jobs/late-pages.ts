@@ -1,0 +1,166 @@
+// Charges the pages that a printer proves after their print was settled without a confirmed cancellation. They
+// are booked as a part of the job with its own row, so that their owner can ask for a refund of just these.
+import { defined } from "../../../domain/defined.ts";
+import { rangesOf } from "../../../domain/jobs/document.ts";
+import { computeSettlement, type Settlement } from "../../../domain/jobs/final-charge.ts";
+import { reservationId } from "../../../domain/ids.ts";
+import { isHeld, type Job } from "../../../domain/jobs/job.ts";
+import { latePagesIdOf, restIdOf } from "../../../domain/jobs/job-parts.ts";
+import { buildRestTicket } from "../../../domain/jobs/job-rest.ts";
+import { computeLateSettlement } from "../../../domain/jobs/late-pages.ts";
+import type { JobRow } from "../../../domain/money/ledger.ts";
+import { zero } from "../../../domain/money/money.ts";
+import { countSides } from "../../../domain/jobs/output-order.ts";
+import type { Evidence } from "../../../domain/jobs/page-count-evidence.ts";
+import { countingOf } from "../../../domain/printers/printing.ts";
+import { payingAccount } from "../../../domain/limits/purse.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { type Reservation, userOfReservation } from "../../../domain/jobs/reservation.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { endJob, findJobEndRow, hasJobEnded } from "./job-ending.ts";
+import type { EarlierRows } from "../repeated-commands.ts";
+import { bookSettlement } from "./settle.ts";
+
+export interface LatePageCommands {
+  /**
+   * Books the printer's last report of a print that was settled as unconfirmed. `reservation` is the one that
+   * was settled, which only the box that printed still has. Answers with the number of sides that it charged.
+   */
+  "settle-late-pages": {
+    input: { reservation: Reservation; evidence: Evidence };
+    answer: { impressions: number };
+  };
+}
+
+export const latePageCommands: CommandTable<LatePageCommands> = {
+  "settle-late-pages": {
+    decide: settleLatePages,
+    level: 3,
+    observer: "nothing",
+    permission: "none",
+    offline: "never",
+    repeat: "idempotent",
+  },
+};
+
+type Command = CommandOf<LatePageCommands>;
+
+function settleLatePages(
+  command: Command,
+  view: View,
+  { box }: Stamp,
+  past: EarlierRows,
+): { impressions: number } | Refusal {
+  const { reservation, evidence } = command;
+  const row = findJobEndRow(view, reservation.job, past);
+  if (row?.reservation !== reservation.id) return refuse("job-not-found");
+  if (!reservation.id.startsWith(`${row.job}.${box}.`) || !isUnconfirmedPrint(view, row, reservation))
+    return refuse("job-not-possible");
+  if (hasJobEnded(view, latePagesIdOf(row.job), past)) return { impressions: 0 };
+  const counting = countingOf(view.get(keys.printer(reservation.printer)));
+  const whole = computeSettlement(reservation, { ...evidence, interrupted: true }, counting);
+  const isCounted = Boolean(evidence.impressions || evidence.sheets);
+  const impressions = isCounted ? Math.max(0, whole.impressions - row.impressions) : 0;
+  if (impressions > 0) {
+    const late = computeLateSettlement(reservation, whole, row.impressions);
+    if (late.charges.some(({ amount }) => amount > (row.refunded ?? 0))) return refuse("job-not-possible");
+    bookLatePages(command, view, row, late);
+  }
+  if (evidence.final !== "unknown")
+    updateRest(command, view, row, isCounted ? whole : undefined, impressions);
+  return { impressions };
+}
+
+/** Compares the reservation that a box has sent with what the ledger knows of it. */
+function isUnconfirmedPrint(view: View, row: JobRow, reservation: Reservation): boolean {
+  const { holds, quote, attribution } = reservation;
+  const user = row.user && view.get(keys.user(row.user));
+  if (!user || user.closed || row.evidence?.final !== "unknown" || row.restJob === undefined) return false;
+  return (
+    row.expected === quote.impressions &&
+    row.purse === attribution?.purse &&
+    (userOfReservation(reservation) ?? user.id) === user.id &&
+    holds.length <= 1 &&
+    holds.every(
+      ({ account }) => account === payingAccount(user.id, row.purse) && view.get(keys.account(account)),
+    )
+  );
+}
+
+/** Nothing is set aside for these pages any more. What the purse does not cover goes to the suspense account. */
+function bookLatePages(command: Command, view: View, row: JobRow, settlement: Settlement): void {
+  const { reservation: settled, by } = command;
+  const { number, spoolBox, queue, title, named, strength, user, fields } = row;
+  const id = latePagesIdOf(row.job);
+  const { savings: _, ...quote } = settled.quote;
+  const reservation: Reservation = {
+    ...settled,
+    id: reservationId(id, settled.settler, settled.epoch ?? 1, settled.attempt),
+    job: id,
+    by,
+    quote: { ...quote, impressions: settlement.impressions },
+    holds: settled.holds.map(({ account }) => ({ account, amount: zero })),
+    quotas: (settled.quotas ?? []).map(({ allowance: _, ...hold }) => ({ ...hold, amount: zero })),
+  };
+  const job: Job = {
+    id,
+    number,
+    spoolBox,
+    queue,
+    title,
+    sender: { strength, named, address: "", ...defined({ user }) },
+    ...defined({ fields }),
+    state: "processing",
+    reasons: [],
+    ticket: settled.ticket,
+    attempt: settled.attempt,
+    reservation: reservation.id,
+    resolved: [],
+    createdAt: row.at,
+    heldByClient: false,
+  };
+  view.put(keys.job(id), job);
+  bookSettlement(command, view, { reservation, settlement });
+}
+
+/** Lifts the warning from a rest that still waits, and takes out of it what the printer has counted. */
+function updateRest(
+  { reservation, by }: Command,
+  view: View,
+  row: JobRow,
+  counted: Settlement | undefined,
+  lateSides: number,
+): void {
+  const job = view.get(keys.job(restIdOf(reservation.job)));
+  if (!job?.rest || !isHeld(job) || job.order !== undefined) return;
+  if (
+    counted?.impressions === reservation.quote.impressions &&
+    job.sender.user === row.user &&
+    !isEnlarged(job, reservation, row.impressions)
+  ) {
+    // Without its document, the job is not reported as paper that was saved.
+    const { document: _, ...printed } = job;
+    return endJob(view, { job: printed, ended: "canceled", by, isSilent: true });
+  }
+  const { mayComeOut: _, ...rest } = job.rest;
+  const { interruption } = counted ?? {};
+  const { resumeAt } = job.ticket;
+  const keepsChoice = lateSides === 0 && resumeAt !== undefined && !resumeAt.suggested;
+  const ticket =
+    interruption && !keepsChoice ? buildRestTicket(job.ticket, reservation, interruption) : job.ticket;
+  view.put(keys.job(job.id), { ...job, rest, ticket });
+}
+
+/** Whether a rest asks for more than its print left after `printed` sides. */
+function isEnlarged({ ticket }: Job, reservation: Reservation, printed: number): boolean {
+  const { facts } = reservation;
+  const left = buildRestTicket(reservation.ticket, reservation, { printed, isProven: false });
+  const ranges = rangesOf(facts, left);
+  return (
+    ticket.copies > left.copies ||
+    countSides(facts, ticket) > countSides(facts, left) ||
+    rangesOf(facts, ticket).some(([from, to]) => !ranges.some(([first, last]) => first <= from && to <= last))
+  );
+}

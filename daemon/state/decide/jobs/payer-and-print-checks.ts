@@ -1,0 +1,291 @@
+// Decides whether a job is allowed to print at a printer, who pays, and how much. Quoting a price and
+// reserving it run the same checks. If several checks would fail, the first one gives the refusal.
+
+import { mayOverrideBlackRule } from "../../../domain/limits/access-right.ts";
+import type { ConversionEngine } from "../../../domain/jobs/conversion-plan.ts";
+import { defined } from "../../../domain/defined.ts";
+import {
+  type DocumentFormat,
+  type PackedFacts,
+  type Ticket,
+  toPrintFormat,
+} from "../../../domain/jobs/document.ts";
+import type { OriginalPlan } from "../../../domain/jobs/driver-passthrough.ts";
+import type { PrinterName } from "../../../domain/ids.ts";
+import { hasStrength, type Job } from "../../../domain/jobs/job.ts";
+import type { Actor } from "../../../domain/money/ledger.ts";
+import type { Money } from "../../../domain/money/money.ts";
+import { pricesFor, type Quote, quoteDocument, type UserPrices } from "../../../domain/jobs/price.ts";
+import { optionFeatures } from "../../../domain/jobs/print-options.ts";
+import type { RuleOutcome } from "../../../domain/limits/print-rule.ts";
+import type { Feature } from "../../../domain/printers/printer-capabilities.ts";
+import { displayName, isPaused, type Printer, type Queue } from "../../../domain/printers/printing.ts";
+import { toPurseField } from "../../../domain/limits/purse.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { computeRuleSavings } from "../../../domain/limits/rule-trial.ts";
+import { isUserActive, type User } from "../../../domain/people/user.ts";
+import { groupsOf } from "../../groups.ts";
+import { keys } from "../../keys.ts";
+import {
+  activityOfChoice,
+  choosePurse,
+  choosePurseLeniently,
+  chosenPurseOf,
+  type PurseChoice,
+} from "../../purse-choice.ts";
+import { judgeStoredRight, readRightsOf } from "../../rights.ts";
+import type { View } from "../../transaction-view.ts";
+import { mayReleaseAsUser } from "./delegations.ts";
+import {
+  createPrintPlanner,
+  mayRuleChange,
+  toQuoteFields,
+  unchangeableDocument,
+} from "./driver-passthrough.ts";
+import { continuesSheets, offerToBeginAgain, planWithBatches } from "./job-rests.ts";
+import { validateTicket } from "./jobs.ts";
+import { offerPages, type PlannedOffer } from "../limits/offered-pages.ts";
+import {
+  applyRules,
+  checkPrintAllowed,
+  checkTrackedPrint,
+  type PrintCheck,
+  toRuledQuote,
+} from "../limits/rights-and-print-rules.ts";
+import { planStampedWay } from "./watermarks.ts";
+
+export interface PricedJob {
+  /** The ticket as this printer will print it. A monochrome printer prints and charges in black. */
+  readonly ticket: Ticket;
+  readonly facts: PackedFacts;
+  /** Present if the printer gets the driver's original file. */
+  readonly original?: OriginalPlan;
+  readonly profile: UserPrices;
+  readonly quote: Quote;
+  readonly queue: Queue;
+  /** The user whose job is charged, to their credit or to another purse. Absent if the job is only recorded, as on a tracked queue. */
+  readonly payer?: User;
+  /** The activity that the job is charged to. */
+  readonly activity?: string;
+  /** Present if the payer has a quota that offers pages. */
+  readonly planned?: PlannedOffer;
+  /** Set if the job counts in its payer's quotas, but is recorded without a charge. */
+  readonly isUncharged?: true;
+  /** Which purse pays, and why. Present if `payer` is. */
+  readonly choice?: PurseChoice;
+}
+
+/** A print as the rules leave it, before it is checked. */
+export interface RuledPrint extends PrintCheck {
+  readonly queue: Queue;
+}
+
+type Reads = Pick<View, "get" | "at">;
+
+/** Checks and prices the release of a job at one printer, without writing anything. */
+export function priceRelease(
+  view: Reads,
+  job: Job,
+  printerName: PrinterName,
+  requested: Ticket,
+  engines: readonly ConversionEngine[] = [],
+  onRuled?: (print: RuledPrint) => void,
+): PricedJob | Refusal {
+  // This counter changes whenever a price, queue or printer does. Reading it is therefore enough to detect a
+  // concurrent change to any of those that are read below.
+  view.get(keys.config);
+  const queue = view.get(keys.queue(job.queue));
+  if (!queue) return refuse("no-such-thing", { kind: "queue", name: job.queue });
+  if (isPaused(queue, job)) return refuse("queue-paused", { name: queue.name });
+  const payer = payerOf(view, job, queue);
+  if (payer && "refused" in payer) return payer;
+  if (!job.document) return refuse("job-not-possible");
+  const { facts, format } = job.document;
+  if (!facts) return refuse(job.document.problem ?? "job-not-possible");
+  const problem = validateTicket(requested);
+  if (problem) return problem;
+  const printer = view.get(keys.printer(printerName));
+  if (!printer) return refuse("no-such-thing", { kind: "printer", name: printerName });
+  if (!queue.printers.includes(printerName)) return refuse("printer-not-compatible", { name: printerName });
+  const profile = view.get(keys.price(printer.price));
+  if (!profile) return refuse("no-such-thing", { kind: "price", name: printer.price });
+  const prices = findFreePrices(view, payer, printer) ?? pricesFor(profile, view.at, groupsOf(view, payer));
+  const request = { job, format, facts, queue, engines };
+  const ways = createPrintPlanner(view, request);
+  const waysTo = (ticket: Ticket, at: Printer = printer): ReturnType<typeof ways> =>
+    planWithBatches(ways, facts, ticket, at);
+  const priced = (ticket: Ticket): Quote => {
+    const way = waysTo(ticket);
+    return quoteDocument(facts, "lacks" in way ? ticket : way.ticket, prices);
+  };
+  const baseTicket = buildBaseTicket(view, requested, { queue, payer, printer });
+  const can = (ticket: Ticket): boolean =>
+    (ticket.sides === baseTicket.sides || !continuesSheets(job, facts, baseTicket)) &&
+    mayRuleChange(queue, facts, ticket, waysTo(ticket));
+  const at = { priced, can };
+  const outcome = applyRules(view, { job, facts, user: payer, printer, ticket: baseTicket, at });
+  const ruled = { ...defined({ watermark: job.rest?.watermark }), ...outcome };
+  const usual = waysTo(ruled.ticket);
+  if (usual === unchangeableDocument) return refuse("document-unchangeable");
+  const canPrint = (other: Printer): boolean => !("lacks" in waysTo(ruled.ticket, other));
+  if ("lacks" in usual)
+    return offerToBeginAgain(
+      refuseUnsupportedFeature(view, queue, printer, toPrintFormat(format), usual.lacks[0], canPrint),
+      ruled.ticket,
+      waysTo,
+    );
+  const way = planStampedWay(request, usual, { ruled, printer, prices });
+  if ("refused" in way) return way;
+  const ruledPrices = applyRulePriceFactor(prices, ruled);
+  const total = quoteDocument(facts, way.ticket, ruledPrices);
+  if (total.impressions === 0) return refuse("document-empty");
+  const activity = ruled.activity ?? (payer && activityOfChoice(view, payer, job));
+  const print = { ruled, user: payer, printer, queue, quote: total, isUncounted: facts.original?.uncounted };
+  onRuled?.(print);
+  const refused =
+    queue.mode === "tracked" ? checkTrackedPrint(view, print, job) : checkPrintAllowed(view, print);
+  if (refused) return refused;
+  const choice =
+    payer && purseChooserFor(job, queue)(view, payer, { chosen: chosenPurseOf(view, payer, job), activity });
+  if (choice && "refused" in choice) return choice;
+  return offerPages<PricedJob>(view, job, {
+    ticket: way.ticket,
+    facts,
+    profile: ruledPrices,
+    queue,
+    quote: {
+      ...(ruled.applied.length === 0 && !ruled.watermark
+        ? total
+        : withRules(total, ruled, baseTicket, priced)),
+      ...toQuoteFields(way),
+      ...toPurseField(choice?.purse),
+    },
+    ...defined({ original: way.original, payer, activity, choice }),
+  });
+}
+
+/** A tracked queue refuses no purse, and an order got its purse when it was accepted. */
+const purseChooserFor = ({ order }: Job, { mode }: Queue): typeof choosePurse =>
+  mode === "tracked" || order !== undefined ? choosePurseLeniently : choosePurse;
+
+/** Applies the rules' price factor by combining it with the group factor. */
+function applyRulePriceFactor(prices: UserPrices, { permille, applied }: RuleOutcome): UserPrices {
+  if (permille === undefined) return prices;
+  const rule = applied.findLast(({ action }) => action.do === "price");
+  const name = rule?.title ?? rule?.id ?? "";
+  return {
+    ...prices,
+    group: { name, permille: Math.round(((prices.group?.permille ?? 1000) * permille) / 1000) },
+  };
+}
+
+function withRules(
+  quote: Quote,
+  ruled: RuleOutcome,
+  baseTicket: Ticket,
+  priced: (ticket: Ticket) => Quote,
+): Quote {
+  const savings = computeRuleSavings(ruled, baseTicket, priced);
+  return { ...quote, ruled: toRuledQuote(ruled), ...(Object.keys(savings).length === 0 ? {} : { savings }) };
+}
+
+/**
+ * Returns the price of the same print at another printer, or undefined if that printer or its prices do not
+ * exist.
+ */
+export function priceAtOtherPrinter(
+  view: Reads,
+  { payer, facts, ticket }: PricedJob,
+  name: PrinterName,
+): Money | undefined {
+  const printer = view.get(keys.printer(name));
+  const profile = printer && view.get(keys.price(printer.price));
+  return (
+    profile &&
+    quoteDocument(
+      facts,
+      ticket,
+      findFreePrices(view, payer, printer) ?? pricesFor(profile, view.at, groupsOf(view, payer)),
+    ).total
+  );
+}
+
+/** Returns zero prices if one of the payer's groups has the right "free" at this printer. */
+function findFreePrices(view: Reads, payer: User | undefined, printer: Printer): UserPrices | undefined {
+  const profile =
+    payer && judgeStoredRight(view, groupsOf(view, payer), "free", printer).allowed
+      ? view.get(keys.price(printer.price))
+      : undefined;
+  return profile && { ...pricesFor(profile, view.at), group: { name: "free", permille: 0 } };
+}
+
+/**
+ * Returns the ticket (the job's print options) to which the print rules are applied. The ticket is made
+ * confidential if the queue is confidential. Its `asSent` flag is kept only if the user is allowed to
+ * override a rule that forces black.
+ */
+function buildBaseTicket(
+  view: Reads,
+  { asSent, ...ticket }: Ticket,
+  {
+    queue,
+    payer,
+    printer,
+  }: { readonly queue: Queue; readonly payer: User | undefined; readonly printer: Printer },
+): Ticket {
+  const groups = groupsOf(view, payer);
+  return {
+    ...ticket,
+    ...(asSent && mayOverrideBlackRule(readRightsOf(view, groups, printer), groups, printer)
+      ? { asSent }
+      : {}),
+    ...(queue.confidential ? { confidential: true } : {}),
+  };
+}
+
+function payerOf(view: Reads, job: Job, queue: Queue): User | Refusal | undefined {
+  const proven = hasStrength(job.sender.strength, "bound");
+  if (queue.mode === "tracked" && !proven) return undefined;
+  if (job.sender.user === undefined)
+    return queue.mode === "tracked" ? undefined : refuse("account-info-needed");
+  const user = view.get(keys.user(job.sender.user));
+  return user && isUserActive(user, view.at) ? user : refuse("account-closed");
+}
+
+/**
+ * Refuses because the printer lacks a feature, naming another of the queue's printers that can print the job.
+ */
+function refuseUnsupportedFeature(
+  view: Reads,
+  queue: Queue,
+  printer: Printer,
+  format: DocumentFormat,
+  feature: Feature,
+  can: (other: Printer) => boolean,
+): Refusal {
+  const capablePrinter = queue.printers
+    .values()
+    .map((name) => (name === printer.name ? undefined : view.get(keys.printer(name))))
+    .find((other) => other !== undefined && can(other));
+  const other = capablePrinter ? displayName(capablePrinter) : "";
+  if (feature === "document-format")
+    return refuse("document-format-not-supported", { name: printer.name, format, other });
+  const option = optionFeatures.find((each) => each === feature);
+  return refuse("printer-not-compatible", { name: printer.name, feature, other, ...defined({ option }) });
+}
+
+/**
+ * Says whether `by` may have the job printed at this printer: an operator, a user who may release it, or the
+ * box itself where the queue prints without a card.
+ */
+export function mayRelease(
+  view: Reads,
+  job: Job,
+  queue: Queue,
+  { by, printer }: { readonly by: Actor; readonly printer: PrinterName },
+): boolean {
+  if (by.kind === "operator") return true;
+  if (by.kind === "user") return mayReleaseAsUser(view, job, by, printer);
+  if (queue.mode === "tracked") return true;
+  return queue.mode === "direct" && hasStrength(job.sender.strength, "bound");
+}

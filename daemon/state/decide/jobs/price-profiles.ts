@@ -1,0 +1,149 @@
+// Sets and removes price profiles.
+import { isName, type PriceName, type PrinterName } from "../../../domain/ids.ts";
+import { zero } from "../../../domain/money/money.ts";
+import {
+  type PriceChange,
+  type PriceProfile,
+  type Prices,
+  pricesAt,
+  rebaseScheduledPrices,
+} from "../../../domain/jobs/price.ts";
+import { plainPaper } from "../../../domain/jobs/print-options.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { featureLevelOf, printOptionsFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { SeenVersion } from "../../seen-version.ts";
+import type { View } from "../../transaction-view.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { isStale, nextVersion } from "../optimistic-locking.ts";
+import { auditChange, invalidName, notFound, versionConflict } from "../printers/setup-changes.ts";
+
+export interface PriceCommands {
+  /** Sets a price profile; omitted paper sizes keep their prices. */
+  "set-price": { input: { profile: PriceChange } & SeenVersion; answer: PriceProfile };
+  /**
+   * Refused while a printer uses the price profile. `usedBy` lists the printers that the caller saw using it.
+   */
+  "remove-price": { input: { price: PriceName; usedBy: readonly PrinterName[] }; answer: { done: true } };
+}
+
+export const priceCommands: CommandTable<PriceCommands> = {
+  "set-price": {
+    decide: setPrice,
+    level: 1,
+    observer: "administrator",
+    permission: "prices.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-price": {
+    decide: removePrice,
+    level: 1,
+    observer: "administrator",
+    permission: "prices.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof PriceCommands> = CommandOf<PriceCommands, N>;
+
+export const defaultPrice = "default" as PriceName;
+/** Maximum price factor in permille: 100 times the base price. */
+const maxPermille = 100_000;
+/** Maximum number of names listed in a refusal. */
+const maxNamesShown = 5;
+
+/** Adds or changes a price profile, at once or from a later time. */
+function setPrice(command: Command<"set-price">, view: View): PriceProfile | Refusal {
+  const { name, from, ...change } = command.profile;
+  if (!isName(name)) return invalidName("price");
+  const stored = view.get(keys.price(name));
+  const before = stored && pricesAt(stored, view.at);
+  if (isStale(command, before)) return versionConflict(command, "price", name);
+  const isLater = typeof from === "number" && from > view.at;
+  /** The prices in force when this change takes effect. */
+  const basis = stored && pricesAt(stored, isLater ? from : view.at);
+  const { mono = basis?.mono, color = basis?.color } = change;
+  if (mono === undefined || color === undefined || (isLater && !before))
+    return refuse("bad-input", { field: "price", detail: "new-price", name });
+  const prices: Prices = {
+    ...pricesOf(basis),
+    ...change,
+    mono,
+    color,
+    sizes: { ...basis?.sizes, ...change.sizes },
+  };
+  const problem = validatePrices(prices) ?? checkOptionPrices(view, prices);
+  if (problem) return problem;
+  const planned = from !== "never" && stored?.next && stored.next.from > view.at ? stored.next : undefined;
+  const scheduled = isLater
+    ? { ...prices, from }
+    : planned && before && rebaseScheduledPrices(before, prices, planned);
+  const profile: PriceProfile = {
+    name,
+    ...(isLater && before ? pricesOf(before) : prices),
+    version: nextVersion(before),
+    ...(scheduled ? { next: scheduled } : {}),
+  };
+  view.put(keys.price(profile.name), profile);
+  auditChange(view, command, "price set", profile.name);
+  return profile;
+}
+
+const maxPricedPaperTypes = 64;
+
+function checkOptionPrices(view: View, { finishes = {}, paperTypes = {} }: Prices): Refusal | undefined {
+  const amounts = [...Object.values(finishes), ...Object.values(paperTypes)];
+  if (amounts.some((amount) => amount < 0))
+    return refuse("bad-input", { field: "price", detail: "too-small", n: 0 });
+  if (Object.keys(paperTypes).length > maxPricedPaperTypes)
+    return refuse("bad-input", { field: "paperType", detail: "too-many", n: maxPricedPaperTypes });
+  if (Object.hasOwn(paperTypes, plainPaper))
+    return refuse("bad-input", { field: "paperType", detail: "plain-paper" });
+  return amounts.length > 0 && featureLevelOf(view.get(keys.meta)) < printOptionsFrom
+    ? refuse("upgrade-under-way")
+    : undefined;
+}
+
+function pricesOf<P extends Partial<PriceProfile>>(
+  profile: P | undefined,
+): Omit<P, "name" | "version" | "next"> {
+  const { name: _name, version: _version, next: _next, ...prices } = profile ?? ({} as P);
+  return prices;
+}
+
+function validatePrices({
+  mono,
+  color,
+  sheet = zero,
+  finishing = zero,
+  duplex = 1000,
+  sizes,
+  copier = {},
+  groups = {},
+  vat = 0,
+}: Prices): Refusal | undefined {
+  if (mono < 0 || color < 0 || sheet < 0 || finishing < 0)
+    return refuse("bad-input", { field: "price", detail: "too-small", n: 0 });
+  if (Object.values(copier).some((price) => price < 0))
+    return refuse("bad-input", { field: "price", detail: "too-small", n: 0 });
+  const isShare = (permille: number): boolean =>
+    Number.isSafeInteger(permille) && permille >= 0 && permille <= maxPermille;
+  if (!Object.values(groups).every(isShare)) return refuse("bad-input", { field: "groups", detail: "times" });
+  if (!isShare(vat) || vat > 1000) return refuse("bad-input", { field: "vat", detail: "percent" });
+  const isPrice = (permille: number): boolean => isShare(permille) && permille > 0;
+  return [...Object.values(sizes), duplex].every(isPrice)
+    ? undefined
+    : refuse("bad-input", { field: "size", detail: "times" });
+}
+
+/** Removes a price profile. Refused while one of the printers in `usedBy` still uses it. */
+function removePrice(command: Command<"remove-price">, view: View): { done: true } | Refusal {
+  if (!view.get(keys.price(command.price))) return notFound("price", command.price);
+  const using = command.usedBy.filter((name) => view.get(keys.printer(name))?.price === command.price);
+  if (using.length > 0)
+    return refuse("still-in-use", { kind: "printer", name: using.slice(0, maxNamesShown).join(", ") });
+  view.delete(keys.price(command.price));
+  return auditChange(view, command, "price removed", command.price);
+}

@@ -1,0 +1,44 @@
+// Validates print options in a job's ticket and in a queue's defaults.
+import type { Ticket } from "../../../domain/jobs/document.ts";
+import { areCompatible, bindsSheets, finishesOf } from "../../../domain/jobs/finishings.ts";
+import { checkOptionValues, hasExactOptions } from "../../../domain/jobs/option-choices.ts";
+import { defaultCapabilities } from "../../../domain/printers/printer-capabilities.ts";
+import type { Queue } from "../../../domain/printers/printing.ts";
+import { defaultTicket } from "../../../domain/printers/queue-defaults.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { featureLevelOf, printOptionsFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { View } from "../../transaction-view.ts";
+
+/** Refuses options that contradict each other. */
+export function checkOptionConflicts(ticket: Ticket): Refusal | undefined {
+  const finishes = finishesOf(ticket);
+  if (!areCompatible(finishes)) return refuse("bad-input", { field: "options", detail: "finishes-conflict" });
+  if (ticket.uncollated && finishes.some(bindsSheets))
+    return refuse("bad-input", { field: "options", detail: "uncollated-bound" });
+  return undefined;
+}
+
+/** Refuses options that a box on an older release would silently drop. */
+export const checkOptionsLevel = (view: Pick<View, "get">, ticket: Ticket): Refusal | undefined =>
+  hasExactOptions(ticket) && featureLevelOf(view.get(keys.meta)) < printOptionsFrom
+    ? refuse("upgrade-under-way")
+    : undefined;
+
+/**
+ * Refuses a queue's default print options if none of the queue's printers supports them. The check is skipped
+ * if neither the defaults nor the printers changed.
+ */
+export function checkQueueDefaults(view: View, queue: Queue, before: Queue | undefined): Refusal | undefined {
+  const { defaults = {} } = queue;
+  if (Object.keys(defaults).length === 0) return undefined;
+  if (JSON.stringify([defaults, queue.printers]) === JSON.stringify([before?.defaults, before?.printers]))
+    return undefined;
+  if (featureLevelOf(view.get(keys.meta)) < printOptionsFrom) return refuse("upgrade-under-way");
+  const printers = queue.printers.map(
+    (name) => view.get(keys.printer(name))?.capabilities ?? defaultCapabilities,
+  );
+  if ((defaults.sides ?? "one-sided") !== "one-sided" && !printers.some(({ duplex }) => duplex))
+    return refuse("bad-input", { field: "sides", detail: "options", options: "one-sided" });
+  return checkOptionValues(defaults.options ?? {}, printers) ?? checkOptionConflicts(defaultTicket(queue));
+}

@@ -1,0 +1,102 @@
+// Writes ledger rows for print attempts that were refused or stopped before any paper came out. They are kept
+// as long as the job history.
+import type { Actor } from "../../../domain/access/actor.ts";
+import type { Settlement } from "../../../domain/jobs/final-charge.ts";
+import {
+  type CommandId,
+  type JobId,
+  type PrinterName,
+  type QueueName,
+  rowId,
+  type UserId,
+} from "../../../domain/ids.ts";
+import type { Job } from "../../../domain/jobs/job.ts";
+import type { Refusal } from "../../../domain/refusal.ts";
+import type { Reservation } from "../../../domain/jobs/reservation.ts";
+import { dayMs } from "../../../domain/time-units.ts";
+import { attemptRowsFrom, featureLevelOf } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { View } from "../../transaction-view.ts";
+import type { EarlierRows } from "../repeated-commands.ts";
+
+/** Repeats within this time, by an impatient user or a retrying client, write only one row. */
+const duplicateWindowMs = 10 * 60_000;
+
+interface RefusedAttempt {
+  readonly user: UserId;
+  readonly refusal: Refusal;
+  readonly job?: JobId;
+  readonly queue?: QueueName;
+  readonly printer?: PrinterName;
+}
+
+/**
+ * Maximum number of ledger rows per day that record refusals. The limit applies to one job, or to all of a
+ * user's rejected documents together.
+ */
+const maxRowsPerDay = 10;
+
+/**
+ * Appends a ledger row that records a refused print attempt. Does nothing if the same refusal was recorded
+ * recently, the daily limit is reached, or the cluster's feature level is too low.
+ */
+export function appendRefusal(view: View, past: EarlierRows, by: Actor, refused: RefusedAttempt): void {
+  if (!supportsAttemptRows(view)) return;
+  const { user, job = user, printer, refusal } = refused;
+  const day = `refusal.${job}.${Math.floor(view.at / dayMs)}`;
+  for (let nth = 0; nth < maxRowsPerDay; nth += 1) {
+    const act = `${day}.${nth}`;
+    const row = view.get(keys.row(rowId(act, 0))) ?? past(act as CommandId)[0];
+    if (row === undefined)
+      return void view.append(act, {
+        kind: "attempt",
+        by: withoutName(by),
+        ...refused,
+        refusal: withoutManager(refusal),
+        legs: [],
+      });
+    const isSame =
+      row.kind === "attempt" && row.printer === printer && row.refusal?.refused === refusal.refused;
+    if (isSame && Math.abs(view.at - row.at) < duplicateWindowMs) return;
+  }
+}
+
+/** Removes the manager's name and the activity list from a refusal. */
+function withoutManager({ refused, with: facts }: Refusal): Refusal {
+  const { manager: _name, activities: _list, ...rest } = facts ?? {};
+  return facts ? { refused, with: rest } : { refused };
+}
+
+/**
+ * Removes the user's name from an actor that goes into a ledger row. The row already has the user's id, and
+ * any other text may stay in the ledger's hash chain forever.
+ */
+const withoutName = (by: Actor): Actor => (by.kind === "user" ? { kind: "user", name: "" } : by);
+
+/**
+ * Appends a ledger row for a job that stopped without printing. All of the box's automatic retries of the job
+ * share one row.
+ */
+export function appendStop(
+  view: View,
+  job: Job,
+  reservation: Reservation,
+  { evidence }: Pick<Settlement, "evidence">,
+): void {
+  const { user } = job.sender;
+  if (user === undefined || !supportsAttemptRows(view) || (job.unsent && reservation.by.kind === "box"))
+    return;
+  const { reasons = [], stoppedBy } = evidence;
+  view.append(`stop.${reservation.id}`, {
+    kind: "attempt",
+    by: withoutName(stoppedBy ?? reservation.by),
+    user,
+    job: job.id,
+    queue: job.queue,
+    printer: reservation.printer,
+    ...(reasons.length > 0 ? { reason: reasons.join(", ") } : {}),
+    legs: [],
+  });
+}
+
+const supportsAttemptRows = (view: View): boolean => featureLevelOf(view.get(keys.meta)) >= attemptRowsFrom;

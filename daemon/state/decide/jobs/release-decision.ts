@@ -1,0 +1,128 @@
+// Decides a release: its price, and whether quotas and purse have room for it. The command `reserve` runs this on
+// the state. `daemon/state/release-explanation.ts` runs it on a scratch copy, so the two cannot differ.
+import type { ConversionEngine } from "../../../domain/jobs/conversion-plan.ts";
+import type { Ticket } from "../../../domain/jobs/document.ts";
+import type { PrinterName } from "../../../domain/ids.ts";
+import type { Job } from "../../../domain/jobs/job.ts";
+import { findMissingJobField } from "../../../domain/jobs/job-field.ts";
+import type { Money } from "../../../domain/money/money.ts";
+import { listPriceOf } from "../../../domain/limits/offered-pages.ts";
+import { isRefusal, lacksMoney, type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { Hold, QuotaHold } from "../../../domain/jobs/reservation.ts";
+import { checkActivityChosen } from "../../activities.ts";
+import { keys } from "../../keys.ts";
+import type { View } from "../../transaction-view.ts";
+import { type AfterRecall, confirmOffer } from "../limits/offered-pages.ts";
+import { type PricedJob, priceRelease, type RuledPrint } from "./payer-and-print-checks.ts";
+import { checkApproved } from "../limits/print-approvals.ts";
+import { holdInPurse } from "./purse-holds.ts";
+import { holdQuotas } from "../limits/quotas.ts";
+
+export interface ReleaseRequest extends AfterRecall {
+  readonly job: Job;
+  readonly printer: PrinterName;
+  readonly ticket: Ticket;
+  readonly engines?: readonly ConversionEngine[] | undefined;
+  /** The price that the user was shown. */
+  readonly shown?: Money;
+}
+
+/** The points of the decision at which a caller sees what was found so far. A refusal ends the decision. */
+export interface ReleaseChecks {
+  /** Called once the print rules have run, before they, the opening hours and the rights can refuse. */
+  readonly onRuled?: (print: RuledPrint) => void;
+  /** Called once the print is allowed and has a price. */
+  readonly checkRequester: (quoted: PricedJob) => Refusal | undefined;
+  /** Called once the offered pages are certain, before anything is set aside. */
+  readonly checkFinalPrice: (priced: PricedJob) => Refusal | undefined;
+}
+
+export interface DecidedRelease {
+  readonly priced: PricedJob;
+  readonly holds: readonly Hold[];
+  readonly quotas: readonly QuotaHold[];
+}
+
+/** Prices a release, and sets its pages and its price aside in `view`. */
+export function decideRelease(
+  view: View,
+  request: ReleaseRequest,
+  checks: ReleaseChecks,
+): DecidedRelease | Refusal {
+  const { job, printer, ticket, engines } = request;
+  const quoted = priceRelease(view, job, printer, ticket, engines, checks.onRuled);
+  if (isRefusal(quoted)) return quoted;
+  const priced = checks.checkRequester(quoted) ?? confirmOffer(view, request, quoted);
+  if (isRefusal(priced)) return priced;
+  // A print-room order has already reserved its price and costs nothing more.
+  const paying = job.order === undefined ? priced : withoutPayer(priced);
+  const quotas = checks.checkFinalPrice(priced) ?? reserveQuotas(view, paying);
+  if (isRefusal(quotas)) return quotas;
+  const holds = reservePrice(view, paying);
+  if (isRefusal(holds)) return holds;
+  // Approval comes last, so that nobody is asked about a print that could not be paid.
+  return checkApproved(view, job, ticket, priced) ?? { priced, holds, quotas };
+}
+
+const withoutPayer = ({ payer: _payer, ...priced }: PricedJob): PricedJob => priced;
+
+/** Returns what the user must still answer before the job prints, as the refusal that asks for it. */
+export const findOpenQuestion = (view: View, quoted: PricedJob, job: Job): Refusal | undefined =>
+  job.order === undefined
+    ? (checkResumePointChosen(quoted) ??
+      checkUserInput(quoted, job) ??
+      checkRequiredFields(view, quoted, job))
+    : undefined;
+
+const checkResumePointChosen = ({ ticket: { resumeAt, copies } }: PricedJob): Refusal | undefined =>
+  resumeAt?.suggested &&
+  refuse("rest-page-needed", { page: resumeAt.page, ...(copies > 1 ? { copy: resumeAt.copy } : {}) });
+
+/** Refuses until the user has chosen an activity and confirmed any rule's prompt. */
+function checkUserInput({ queue, payer, activity, quote }: PricedJob, { agreed }: Job): Refusal | undefined {
+  if (queue.mode === "tracked") return undefined;
+  const activityRefusal = payer && checkActivityChosen(payer, activity);
+  if (activityRefusal) return activityRefusal;
+  const asks = quote.ruled?.asks;
+  if (asks === undefined || agreed) return undefined;
+  return refuse("rule-asks", { total: quote.total, ...(asks === "" ? {} : { message: asks }) });
+}
+
+/** Refuses until a required field is filled in. */
+function checkRequiredFields(view: View, { queue }: PricedJob, { fields }: Job): Refusal | undefined {
+  const missing =
+    queue.mode === "tracked" ? undefined : findMissingJobField(view.get(keys.jobFields) ?? [], fields);
+  return missing && refuse("job-field-needed", { name: missing.title, field: missing.name });
+}
+
+/**
+ * Reserves the pages in all applicable quotas, or in none. A queue in "tracked" mode, which only records
+ * jobs, never refuses.
+ */
+function reserveQuotas(
+  view: View,
+  { payer, quote, queue, activity }: PricedJob,
+): readonly QuotaHold[] | Refusal {
+  if (!payer) return [];
+  const use = { ...quote, total: listPriceOf(quote) };
+  return holdQuotas(view, {
+    payer,
+    activity,
+    use,
+    offered: quote.offered?.use,
+    lenient: queue.mode === "tracked",
+  });
+}
+
+/**
+ * Reserves the price of a job in the purse that pays. On a queue in "tracked" mode, a job is not refused for
+ * lack of credit. It is recorded without a charge instead.
+ */
+function reservePrice(
+  view: View,
+  { payer, quote, queue, isUncharged }: PricedJob,
+): readonly Hold[] | Refusal {
+  if (!payer || isUncharged) return [];
+  const holds = holdInPurse(view, payer, quote.purse, quote.total);
+  return isRefusal(holds) && lacksMoney(holds) && queue.mode === "tracked" ? [] : holds;
+}

@@ -1,0 +1,276 @@
+// Reserves the price of a release before printing starts. Settlement is in `daemon/state/decide/jobs/settle.ts`.
+import type { ConversionEngine } from "../../../domain/jobs/conversion-plan.ts";
+import { defined } from "../../../domain/defined.ts";
+import type { Ticket } from "../../../domain/jobs/document.ts";
+import {
+  type BoxId,
+  type JobId,
+  journalledReservationId,
+  type OrderId,
+  type PrinterName,
+  reservationId,
+} from "../../../domain/ids.ts";
+import { isHeld, isPendingDeletion, type Job } from "../../../domain/jobs/job.ts";
+import type { Actor } from "../../../domain/money/ledger.ts";
+import type { Money } from "../../../domain/money/money.ts";
+import type { Quote } from "../../../domain/jobs/price.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { Reservation, ReservationAnswer } from "../../../domain/jobs/reservation.ts";
+import { encodeRuleEffect, purseOfEffect } from "../../../domain/limits/rule-effect.ts";
+import { type Saving, savingOf } from "../../../domain/reports/saving.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { epochOf } from "../boxes/allowances.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { checkLockedPrintKept } from "./driver-passthrough.ts";
+import { findJobEndRow } from "./job-ending.ts";
+import { listPriceOf } from "../../../domain/limits/offered-pages.ts";
+import { toResumableField } from "./job-rests.ts";
+import type { AfterRecall } from "../limits/offered-pages.ts";
+import { mayRelease, type PricedJob, priceAtOtherPrinter } from "./payer-and-print-checks.ts";
+import { buildAttribution } from "../limits/quota-counts.ts";
+import { appendRefusal } from "./refused-print-rows.ts";
+import { decideRelease, findOpenQuestion } from "./release-decision.ts";
+import type { EarlierRows } from "../repeated-commands.ts";
+
+export interface ReleaseCommands {
+  /** Records a refused release in the job owner's history. */
+  "record-refusal": { input: { job: JobId; printer: PrinterName; refusal: Refusal }; answer: { done: true } };
+  /**
+   * Reserves the price of a release on all accounts atomically. Refuses with `price-changed` if the price
+   * differs from `shown`. `ticket` defaults to the job's ticket. `attempt` must be the job's next attempt
+   * number, so that a late request has no effect. `engines` lists the document converters of the box that
+   * will print. `instead` is the more expensive printer that the user switched away from.
+   */
+  reserve: {
+    input: {
+      job: JobId;
+      printer: PrinterName;
+      ticket?: Ticket;
+      shown?: Money;
+      /**
+       * The effect of the print rules that the user was shown along with the price, encoded by
+       * `encodeRuleEffect`. If absent, only the price is checked for changes.
+       */
+      effect?: string;
+      settler: BoxId;
+      attempt?: number;
+      engines?: readonly ConversionEngine[];
+      instead?: PrinterName;
+    } & AfterRecall;
+    answer: ReservationAnswer;
+  };
+}
+
+export const releaseCommands: CommandTable<ReleaseCommands> = {
+  "record-refusal": {
+    decide: recordRefusal,
+    level: 2,
+    observer: "nothing",
+    permission: "none",
+    offline: "journal",
+    repeat: "idempotent",
+  },
+  reserve: {
+    decide: reserveJob,
+    level: 1,
+    observer: "nothing",
+    permission: "jobs.release",
+    offline: "journal-amounts",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof ReleaseCommands> = CommandOf<ReleaseCommands, N>;
+
+/**
+ * Maximum release attempts per job. Each attempt leaves a key in the store. All these keys are deleted with
+ * the job in one transaction, which allows at most 512 operations.
+ */
+const maxAttempts = 200;
+
+/**
+ * Prices a release, checks the requester's permission, and reserves the price. Refused if the price differs
+ * from the one shown.
+ */
+function reserveJob(command: Command<"reserve">, view: View, stamp: Stamp): ReservationAnswer | Refusal {
+  const job = view.get(keys.job(command.job));
+  if (!job) return refuse("job-not-found");
+  const attemptRefusal = checkAttempt(view, job, command, stamp);
+  if (attemptRefusal) return attemptRefusal;
+  const ticket = command.ticket ?? job.ticket;
+  const epoch = epochOf(view, command.settler);
+  const attempt = job.attempt + 1;
+  const onlineId = reservationId(job.id, command.settler, epoch, attempt);
+  const id = stamp.journal === undefined ? onlineId : journalledReservationId(onlineId, stamp.journal);
+  const decided = decideRelease(
+    view,
+    { ...command, job, ticket },
+    {
+      checkRequester: (quoted) => checkRequester(view, job, command, quoted),
+      checkFinalPrice: ({ quote }) =>
+        checkQuoteUnchanged(command, quote) ??
+        // A reservation with this id was already voided, so it can never be made.
+        (view.get(keys.resolve(id)) === undefined ? undefined : refuse("job-not-possible")),
+    },
+  );
+  if (isRefusal(decided)) return decided;
+  const { priced, holds, quotas } = decided;
+  const reservation: Reservation = {
+    id,
+    job: job.id,
+    settler: command.settler,
+    epoch,
+    attempt,
+    printer: command.printer,
+    ticket: priced.ticket,
+    facts: priced.facts,
+    ...defined({ original: priced.original }),
+    ...toResumableField(view, job, priced, command.printer),
+    profile: priced.profile,
+    quote: withPrinterChoiceSavings(view, job, command, priced),
+    holds,
+    ...(quotas.length > 0 ? { quotas } : {}),
+    ...(job.order === undefined ? attributeRelease(view, job, priced, { holds, quotas }) : {}),
+    by: command.by,
+    at: stamp.at,
+  };
+  view.put(keys.reservation(id), reservation);
+  view.put(
+    keys.job(job.id),
+    markPrinting({ ...job, ticket, ...defined({ activity: priced.activity }) }, reservation),
+  );
+  return { id, holds, quote: priced.quote };
+}
+
+/** Refuses if the requester may not release the job or change its ticket, or has a question to answer first. */
+function checkRequester(
+  view: View,
+  job: Job,
+  command: Command<"reserve">,
+  quoted: PricedJob,
+): Refusal | undefined {
+  const { by, ticket = job.ticket } = command;
+  if (!mayRelease(view, job, quoted.queue, command))
+    return refuse(by.kind === "box" ? "strength-too-low" : "account-authorization-failed");
+  const inputRefusal =
+    findOpenQuestion(view, quoted, job) ??
+    (job.order === undefined ? checkLockedPrintKept(quoted.quote, quoted.facts, by) : undefined);
+  if (inputRefusal) return inputRefusal;
+  const isOwner = by.kind !== "user" || (quoted.payer?.login ?? by.name) === by.name;
+  // Whoever has the first part in hand may say where its rest begins.
+  const allowed = job.ticket.resumeAt ? { ...job.ticket, resumeAt: ticket.resumeAt } : job.ticket;
+  return isOwner || JSON.stringify(ticket) === JSON.stringify(allowed)
+    ? undefined
+    : refuse("account-authorization-failed");
+}
+
+function markPrinting(job: Job, { id, attempt, printer }: Reservation): Job {
+  return { ...job, state: "processing", reasons: ["job-printing"], attempt, reservation: id, printer };
+}
+
+/** Refuses if the price, the purse or the rules' effect differs from what the user saw. */
+function checkQuoteUnchanged(
+  { shown, effect: shownEffect }: Command<"reserve">,
+  quote: Quote,
+): Refusal | undefined {
+  const { total } = quote;
+  const effect = encodeRuleEffect(quote);
+  if (shownEffect !== undefined && shownEffect !== effect) {
+    const { purse = "credit" } = quote;
+    const payer = purseOfEffect(shownEffect) === purse ? {} : { purse };
+    return refuse("price-changed", { total, effect, ...payer });
+  }
+  return shown !== undefined && shown !== total ? refuse("price-changed", { total }) : undefined;
+}
+
+/** Refuses if the job's state does not allow this release attempt. */
+function checkAttempt(view: View, job: Job, command: Command<"reserve">, stamp: Stamp): Refusal | undefined {
+  if (job.reservation !== undefined || !isHeld(job) || job.heldByClient) return refuse("job-not-possible");
+  if (isPendingDeletion(job, stamp.at)) return refuse("job-not-found");
+  if (job.order !== undefined && !isAccepted(view, job.order, command.by)) return refuse("order-state");
+  if (job.attempt >= maxAttempts) return refuse("job-not-possible");
+  // The request is late: another attempt was made since, perhaps offline.
+  if (command.attempt !== undefined && command.attempt !== job.attempt + 1) return refuse("job-not-possible");
+  // A box may reserve only for itself. The document's location is handled in
+  // `daemon/printing/jobs/remote-documents.ts`.
+  if (command.settler !== stamp.box) return refuse("job-not-here");
+  return undefined;
+}
+
+/**
+ * Whether the job of a print-room order may be released: only by an operator, and only once the owner has
+ * accepted the quoted price.
+ */
+const isAccepted = (view: View, order: OrderId, by: Actor): boolean =>
+  by.kind === "operator" && view.get(keys.order(order))?.state === "accepted";
+
+/**
+ * Adds to the quote the savings that depend on the choice of printer. That is either the amount saved by
+ * switching from a more expensive printer, or the amount that a printer suggested by a rule would have saved.
+ */
+function withPrinterChoiceSavings(
+  view: View,
+  job: Job,
+  { printer, instead = job.turnedAway }: Command<"reserve">,
+  priced: PricedJob,
+): Quote {
+  const { quote, queue } = priced;
+  const suggested = queue.mode === "pull" ? quote.ruled?.suggested : undefined;
+  const [dearer, offered] = [instead, suggested].map((other) =>
+    other === undefined || other === printer ? undefined : priceAtOtherPrinter(view, priced, other),
+  );
+  const cheaper = dearer === undefined ? undefined : computeSaving(dearer, listPriceOf(quote), quote);
+  const declined = offered === undefined ? undefined : computeSaving(listPriceOf(quote), offered, quote);
+  return cheaper || declined
+    ? { ...quote, savings: { ...quote.savings, ...defined({ cheaper, declined }) } }
+    : quote;
+}
+
+const computeSaving = (dear: Money, cheap: Money, { impressions }: Quote): Saving | undefined =>
+  savingOf({ total: dear, sheets: 0 }, { total: cheap, sheets: 0 }, impressions);
+
+/**
+ * Records that the release of a job was refused. A box that was cut off from the cluster might report the
+ * refusal after the job has ended. The job's owner is then read from the ledger row that records the job's
+ * end.
+ */
+export function recordRefusal(
+  command: Command<"record-refusal">,
+  view: View,
+  _stamp: Stamp,
+  past: EarlierRows,
+): { done: true } {
+  const { job: id, printer, refusal, by } = command;
+  // An unknown printer name is a typing mistake and not an attempt to print, so record no refusal.
+  if (!view.get(keys.printer(printer))) return { done: true };
+  const job = view.get(keys.job(id));
+  if (job && refusal.refused === "rule-redirects") view.put(keys.job(id), { ...job, turnedAway: printer });
+  const { user, queue } = job
+    ? { user: job.sender.user, queue: job.queue }
+    : (findJobEndRow(view, id, past) ?? {});
+  if (user !== undefined && queue !== undefined)
+    appendRefusal(view, past, by, { user, refusal, job: id, queue, printer });
+  return { done: true };
+}
+
+/**
+ * Returns the department, activity, purse and quotas that a job counts against. If nobody pays for the job, it
+ * counts for the department of the user named as its sender, and for an activity only if a print rule sets
+ * one.
+ */
+function attributeRelease(
+  view: View,
+  { sender }: Job,
+  { payer, activity, quote: { purse } }: PricedJob,
+  { holds, quotas }: Pick<Required<Reservation>, "holds" | "quotas">,
+): Pick<Reservation, "attribution" | "user"> {
+  if (!payer) {
+    const department = sender.user && view.get(keys.user(sender.user))?.department;
+    return { attribution: defined({ department, activity }) };
+  }
+  const attribution = buildAttribution(view, payer, activity, quotas);
+  // A tracked queue records a job that its budget cannot pay, and charges nobody.
+  const isShared = purse === "establishment" || (purse !== undefined && holds.length > 0);
+  return isShared ? { attribution: { ...attribution, purse }, user: payer.id } : { attribution };
+}

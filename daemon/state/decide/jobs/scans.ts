@@ -1,0 +1,106 @@
+// Decides the scan settings: the scanners and where their scans go.
+import { isName, type UserId } from "../../../domain/ids.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import {
+  isHomePath,
+  isScanPath,
+  maxScanners,
+  type ScanFolder,
+  type Scanning,
+} from "../../../domain/jobs/scan.ts";
+import {
+  type CloudFolder,
+  defaultScanPreferences,
+  isCloudServerAllowed,
+  type ScanChoices,
+} from "../../../domain/jobs/scan-preferences.ts";
+import { featureLevelOf, searchableScansFrom, widerDirectoriesFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { SeenVersion } from "../../seen-version.ts";
+import type { View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { isStale, nextVersion } from "../optimistic-locking.ts";
+
+export interface ScanCommands {
+  /** Replaces all scanners and scan destinations at once. */
+  "set-scanning": { input: { scanning: Omit<Scanning, "version"> } & SeenVersion; answer: Scanning };
+  /** Changes what a person wants done with their scans. What is omitted stays unchanged. */
+  "set-scan-preferences": {
+    input: { user: UserId; choices?: Partial<ScanChoices>; cloud?: CloudFolder | "none" };
+    answer: { done: true };
+  };
+}
+
+export const scanCommands: CommandTable<ScanCommands> = {
+  "set-scanning": {
+    decide: setScanning,
+    level: 2,
+    observer: "administrator",
+    permission: "queues.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "set-scan-preferences": {
+    decide: setScanPreferences,
+    level: 3,
+    observer: "person",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof ScanCommands> = CommandOf<ScanCommands, N>;
+
+function checkFolder(view: View, { path, servers = [] }: ScanFolder): Refusal | undefined {
+  if (!isScanPath(path)) return refuse("bad-input", { field: "path", detail: "share" });
+  if (!isHomePath(path)) return undefined;
+  if (featureLevelOf(view.get(keys.meta)) < widerDirectoriesFrom) return refuse("upgrade-under-way");
+  return servers.length === 0 ? refuse("bad-input", { field: "servers", detail: "home-servers" }) : undefined;
+}
+
+const needsNewerBoxes = ({ to, groups = {}, searchable, cloudServers, recipients }: Scanning): boolean =>
+  [to, ...Object.values(groups)].includes("cloud") ||
+  [searchable, cloudServers, recipients].some((field) => field !== undefined);
+
+function setScanning(command: Command<"set-scanning">, view: View): Scanning | Refusal {
+  const before = view.get(keys.scanning);
+  if (isStale(command, before)) return refuse("changed-meanwhile");
+  const { scanning } = command;
+  if (scanning.scanners.length > maxScanners)
+    return refuse("bad-input", { field: "scanners", detail: "too-many", n: maxScanners });
+  if (needsNewerBoxes(scanning) && featureLevelOf(view.get(keys.meta)) < searchableScansFrom)
+    return refuse("upgrade-under-way");
+  const unusable = scanning.folder && checkFolder(view, scanning.folder);
+  if (unusable) return unusable;
+  for (const { name, terminal } of scanning.scanners) {
+    if (!isName(name)) return refuse("bad-input", { field: "scanner", detail: "name" });
+    if (terminal !== undefined && !view.get(keys.terminal(terminal)))
+      return refuse("no-such-thing", { kind: "terminal", name: terminal });
+  }
+  // A command without a folder removes it, and the file server's password with it.
+  const { folder: _folder, ...kept }: Partial<Scanning> = before ?? {};
+  const after: Scanning = { ...kept, ...scanning, version: nextVersion(before) };
+  view.put(keys.scanning, after);
+  appendAuditRow(view, command, "scans set", after.to, `${after.scanners.length}`);
+  return after;
+}
+
+function setScanPreferences(
+  { user: id, choices, cloud }: Command<"set-scan-preferences">,
+  view: View,
+): { done: true } | Refusal {
+  const user = view.get(keys.user(id));
+  if (!user || user.closed) return refuse("no-such-thing", { kind: "user", name: id });
+  if (
+    cloud !== "none" &&
+    cloud?.kind === "webdav" &&
+    !isCloudServerAllowed(view.get(keys.scanning) ?? {}, cloud.url)
+  )
+    return refuse("scan-not-delivered", { detail: "cloud-server" });
+  const { cloud: before, ...kept } = view.get(keys.scanPreferences(id)) ?? defaultScanPreferences;
+  const after = cloud === "none" ? undefined : (cloud ?? before);
+  view.put(keys.scanPreferences(id), { ...kept, ...choices, ...(after && { cloud: after }) });
+  return { done: true };
+}

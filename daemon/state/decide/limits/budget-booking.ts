@@ -1,0 +1,133 @@
+// Writes to budgets and their accounts: terms, allocations, refills, and the warning when a charge leaves little.
+import { withOwedAmount } from "../../../domain/money/account.ts";
+import { type Budget, type BudgetAccount, warningLevelOf } from "../../../domain/limits/budget.ts";
+import { dateAt } from "../../../domain/calendar.ts";
+import { defined } from "../../../domain/defined.ts";
+import { type AccountId, nobody } from "../../../domain/ids.ts";
+import type { Actor } from "../../../domain/money/ledger.ts";
+import { money } from "../../../domain/money/money.ts";
+import { contraAccountOf, movements } from "../../../domain/money/movement.ts";
+import { toBudgetName, type BudgetOwner, budgetAccount } from "../../../domain/limits/purse.ts";
+import {
+  currentBudgetAccount,
+  storedBudgetAccount,
+  titleOfBudget,
+  toNewBudget,
+  unitOfBudget,
+  budgetOf,
+} from "../../budgets.ts";
+import { keys } from "../../keys.ts";
+import type { View } from "../../transaction-view.ts";
+import { contraLeg, customerLeg } from "../money/legs.ts";
+import { notifyBudgetHead } from "../reports/notifications.ts";
+
+/** Stores a budget's terms, and fits its account to them. */
+export function saveBudget(view: View, budget: Budget): void {
+  const id = budgetAccount(budget.owner);
+  if (!view.get(keys.budget(id))) countActivityBudget(view, budget.owner, 1);
+  view.put(keys.budget(id), budget);
+  view.put(keys.account(id), fitAccountToTerms(storedBudgetAccount(view, id), budget, view.today));
+}
+
+/**
+ * Call this when a department or an activity is stored. A budget that was opened before it, in other capitals or
+ * accents, takes its spelling, by which head and title are found.
+ */
+export function adoptUnitName(view: View, owner: BudgetOwner): void {
+  const budget = budgetOf(view, owner);
+  if (budget && !view.get(keys.unit(owner.kind, budget.owner.name)))
+    view.put(keys.budget(budgetAccount(owner)), { ...budget, owner });
+}
+
+export function countActivityBudget(view: View, { kind }: BudgetOwner, change: 1 | -1): void {
+  if (kind === "activity")
+    view.put(keys.activityBudgetCount, (view.get(keys.activityBudgetCount) ?? 0) + change);
+}
+
+/**
+ * Sets or lifts the account's limit. What an unlimited budget has overspent is owed once it gets a limit. The
+ * periods that passed without a refill are forgotten, so that a new refill does not make up for them.
+ */
+function fitAccountToTerms(
+  before: BudgetAccount,
+  { unlimited, refill }: Budget,
+  today: number,
+): BudgetAccount {
+  const { nextRefill, ...account } = before;
+  const isAhead = nextRefill !== undefined && nextRefill > dateAt(today, refill?.zone ?? "UTC");
+  return {
+    ...withOwedAmount({ ...account, limited: !unlimited }, unlimited ? 0 : Number.POSITIVE_INFINITY),
+    ...(isAhead ? { nextRefill } : {}),
+  };
+}
+
+/** Returns a budget whose money moves. If there is none, opens one that pays only when it is chosen. */
+export function reopenBudget(view: View, owner: BudgetOwner): Budget {
+  const existing = budgetOf(view, owner);
+  const budget = existing ?? { ...toNewBudget(view, owner), version: 1 };
+  if (!existing) saveBudget(view, budget);
+  return budget;
+}
+
+interface Allocation {
+  /** The id from which the ledger row's id is made. */
+  readonly act: string;
+  readonly by: Actor;
+  readonly reason?: string;
+  readonly before: BudgetAccount;
+  readonly after: BudgetAccount;
+}
+
+/** Stores a budget's account after an allocation or a refill, and writes the ledger row, which names no user. */
+export function bookAllocation(view: View, { owner }: Budget, allocation: Allocation): void {
+  const { act, by, reason, before, after } = allocation;
+  view.put(keys.account(after.id), after);
+  const amount = money(after.balance - before.balance);
+  if (amount === 0) return;
+  view.append(act, {
+    kind: movements.allocation.kind,
+    by,
+    legs: [customerLeg(after, amount), contraLeg(contraAccountOf({ movement: "allocation" }), amount)],
+    user: nobody,
+    login: "",
+    [owner.kind]: owner.name,
+    purse: toBudgetName(owner),
+    ...defined({ reason }),
+  });
+}
+
+/** Books the refills of a budget that are due, and returns its account. Undefined if there is no such budget. */
+export function bookDueRefill(view: View, id: AccountId): BudgetAccount | undefined {
+  const budget = view.get(keys.budget(id));
+  if (!budget) return undefined;
+  const before = storedBudgetAccount(view, id);
+  const after = currentBudgetAccount(view, budget, view.today);
+  const by = { kind: "box", name: view.box } as const;
+  if (after.nextRefill !== before.nextRefill)
+    bookAllocation(view, budget, { act: `refill.${id}.${after.n}`, by, before, after });
+  return after;
+}
+
+/**
+ * Call this once a charge is stored in a budget's account. Warns its head if the balance fell below the warning
+ * level. A budget that was removed while a cut-off box still charged it is opened again, to show what it owes.
+ */
+export function noteBudgetCharge(
+  view: View,
+  owner: BudgetOwner,
+  before: BudgetAccount,
+  after: BudgetAccount,
+): void {
+  if (after.balance === before.balance) return;
+  const budget = reopenBudget(view, owner);
+  const level = warningLevelOf(budget, after);
+  if (level === 0 || before.balance < level || after.balance >= level) return;
+  const { manager } = unitOfBudget(view, budget.owner);
+  const head = manager && view.get(keys.user(manager));
+  if (head && !head.closed)
+    notifyBudgetHead(view, head, {
+      id: `${after.id} ${after.n} low`,
+      amount: after.balance,
+      facts: { budget: titleOfBudget(view, budget.owner) },
+    });
+}

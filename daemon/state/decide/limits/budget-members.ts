@@ -1,0 +1,89 @@
+// Decides the command with which a budget's head, or an administrator, adds and removes its members. It writes
+// no user's record, so nobody changes department, rights or quotas by it.
+import type { BudgetMembership, ListedBudget } from "../../../domain/limits/budget.ts";
+import { defined } from "../../../domain/defined.ts";
+import type { UserId } from "../../../domain/ids.ts";
+import { type BudgetOwner, isSameBudget } from "../../../domain/limits/purse.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { isUserActive, type User } from "../../../domain/people/user.ts";
+import { budgetOf, findListedBudget, titleOfBudget, unitOfBudget } from "../../budgets.ts";
+import { keys } from "../../keys.ts";
+import { isBudgetMember, listOwnPurses } from "../../purse-choice.ts";
+import type { View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { actsAsHead } from "../../trusted-credentials.ts";
+
+export interface BudgetMemberCommands {
+  /** Lets `member` charge a budget, or no longer. `user` is its head, unless an administrator acts. */
+  "set-budget-member": {
+    input: { owner: BudgetOwner; member: UserId; isMember: boolean; user?: UserId };
+    answer: { done: true };
+  };
+}
+
+export const budgetMemberCommands: CommandTable<BudgetMemberCommands> = {
+  "set-budget-member": {
+    decide: setBudgetMember,
+    level: 3,
+    observer: "person",
+    permission: "administrator",
+    offline: "never",
+    repeat: "idempotent",
+  },
+};
+
+type Command = CommandOf<BudgetMemberCommands>;
+
+/** Every release of the person reads these budgets. */
+const maxJoined = 50;
+
+function setBudgetMember(command: Command, view: View): { done: true } | Refusal {
+  const { by, isMember } = command;
+  const owner = budgetOf(view, command.owner)?.owner;
+  if (!owner || (by.kind !== "operator" && !isSentByHead(view, command, owner)))
+    return refuse("no-such-thing", { kind: "budget", name: command.owner.name });
+  const member = view.get(keys.user(command.member));
+  if (!member || member.closed || member.visit !== undefined)
+    return refuse("no-such-thing", { kind: "user", name: member?.login ?? command.member });
+  if (isBudgetMember(view, member, owner) === isMember) return { done: true };
+  if (isMember && by.kind !== "operator" && needsApproval(view, owner))
+    return refuse("account-authorization-failed", { unlimited: titleOfBudget(view, owner) });
+  const had = listOwnPurses(view, member);
+  if (saveMembership(view, member, owner, isMember).joined.length > maxJoined)
+    return refuse("bad-input", { field: "purse", detail: "too-many", n: maxJoined });
+  // A person's own payer hides those of their groups. A head must not hand the bill on to these.
+  const opensOtherPurse = listOwnPurses(view, member).some(
+    (each) => each !== "credit" && !had.includes(each),
+  );
+  if (!isMember && by.kind !== "operator" && opensOtherPurse) return refuse("account-authorization-failed");
+  appendAuditRow(view, command, `budget member ${isMember ? "added" : "removed"}`, member.login, owner.name);
+  return { done: true };
+}
+
+/** Only the request of an operator can wait for a second approval, so a head cannot make one that needs it. */
+const needsApproval = (view: View, owner: BudgetOwner): boolean =>
+  budgetOf(view, owner)?.unlimited === true && view.get(keys.approvalRule)?.amount !== undefined;
+
+function isSentByHead(view: View, { by, user }: Command, owner: BudgetOwner): boolean {
+  const head = user && view.get(keys.user(user));
+  if (by.kind !== "user" || head?.login !== by.name || !isUserActive(head, view.at)) return false;
+  return actsAsHead(view, head, { ...unitOfBudget(view, owner), ...owner });
+}
+
+/** Keeps an entry only where it differs from what the person's department, activities and payers give. */
+function saveMembership(view: View, member: User, owner: BudgetOwner, isMember: boolean): BudgetMembership {
+  const key = keys.budgetMember(member.id);
+  const before = view.get(key);
+  const others = (owners: readonly ListedBudget[] = []): ListedBudget[] =>
+    owners.filter((each) => !isSameBudget(each, owner) && findListedBudget(view, each));
+  const plain = { ...before, user: member.id, joined: others(before?.joined), left: others(before?.left) };
+  view.put(key, plain);
+  const list = isMember ? "joined" : "left";
+  const listed = { ...owner, ...defined({ generation: budgetOf(view, owner)?.generation }) };
+  const after =
+    isBudgetMember(view, member, owner) === isMember ? plain : { ...plain, [list]: [...plain[list], listed] };
+  if (after.joined.length + after.left.length > 0) view.put(key, after);
+  else view.delete(key);
+  return after;
+}

@@ -1,0 +1,73 @@
+// Decides the commands that open a budget together with its first balance: that of an imported shared account,
+// or what is left of a quota of money.
+import type { Budget, Refill } from "../../../domain/limits/budget.ts";
+import { defined } from "../../../domain/defined.ts";
+import type { Money } from "../../../domain/money/money.ts";
+import { type BudgetOwner, budgetAccount } from "../../../domain/limits/purse.ts";
+import { type Quota, spanAt } from "../../../domain/limits/quota.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { budgetOf, storedBudgetAccount } from "../../budgets.ts";
+import { findConvertibleQuota } from "../../convertible-quota.ts";
+import { keys } from "../../keys.ts";
+import { quotaOf } from "../../remaining-quota.ts";
+import type { View } from "../../transaction-view.ts";
+import { allocateBudget, setBudget } from "./budgets.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { setQuota } from "./quotas.ts";
+
+export interface BudgetOpeningCommands {
+  /** Opens a budget that pays. Refused if there is one, so that no balance is allocated twice. */
+  "open-budget": {
+    input: { owner: BudgetOwner; amount: Money; reason: string; unlimited?: true; refill?: Refill };
+    answer: Budget;
+  };
+  /**
+   * Replaces a quota of money by a budget that pays. The budget starts with what the quota has left, and is
+   * filled up to the quota's limit from the next period on. Limits on pages stay.
+   */
+  "convert-quota": { input: { owner: BudgetOwner; reason: string }; answer: Budget };
+}
+
+const rules = {
+  level: 3,
+  observer: "administrator",
+  permission: "administrator",
+  offline: "never",
+  repeat: "by-id",
+} as const;
+
+export const budgetOpeningCommands: CommandTable<BudgetOpeningCommands> = {
+  "open-budget": { decide: openBudget, ...rules },
+  "convert-quota": { decide: convertQuota, ...rules },
+};
+
+type Command<N extends keyof BudgetOpeningCommands> = CommandOf<BudgetOpeningCommands, N>;
+
+function openBudget(command: Command<"open-budget">, view: View): Budget | Refusal {
+  const { owner, amount, unlimited, refill } = command;
+  if (budgetOf(view, owner)) return refuse("changed-meanwhile", { kind: "budget", name: owner.name });
+  const change = { pays: true, ...defined({ unlimited }) };
+  const opened = setBudget({ ...command, name: "set-budget", change }, view);
+  if (isRefusal(opened)) return opened;
+  const allocated = amount > 0 ? allocateBudget({ ...command, name: "allocate-budget" }, view) : undefined;
+  if (isRefusal(allocated)) return allocated;
+  if (!refill) return opened;
+  // The first balance stands for the current period, so the refills begin with the next.
+  const account = storedBudgetAccount(view, budgetAccount(owner));
+  const postponed = { ...account, nextRefill: spanAt(refill, view.today).next };
+  view.put(keys.account(account.id), postponed);
+  return setBudget({ ...command, name: "set-budget", change: { refill } }, view);
+}
+
+function convertQuota(command: Command<"convert-quota">, view: View): Budget | Refusal {
+  const { owner } = command;
+  const found = findConvertibleQuota(view, owner, view.today);
+  if (!found) return refuse("no-such-thing", { kind: "quota", name: owner.name });
+  const { version: _version, limits, ...quota } = quotaOf(view, owner) as Quota;
+  const { amount: _converted, ...pageLimits } = limits;
+  const kept = setQuota({ ...command, name: "set-quota", quota: { ...quota, limits: pageLimits } }, view);
+  if (isRefusal(kept)) return kept;
+  const { left, limit, span } = found;
+  const refill = limit > 0 ? ({ way: "fill-up", amount: limit, span, zone: quota.zone } as const) : undefined;
+  return openBudget({ ...command, name: "open-budget", amount: left, ...defined({ refill }) }, view);
+}

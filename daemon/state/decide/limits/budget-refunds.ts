@@ -1,0 +1,43 @@
+// Books the refund of a charge that a budget paid. The money goes back to that budget, never to the person.
+import { postAmount } from "../../../domain/money/account.ts";
+import { revenueAccount, userAccount } from "../../../domain/ids.ts";
+import type { MoneyRow } from "../../../domain/money/ledger.ts";
+import { type Money, zero } from "../../../domain/money/money.ts";
+import { dailyTakingsLimit } from "../../../domain/boxes/observer-takings-limit.ts";
+import { type BudgetOwner, budgetAccount } from "../../../domain/limits/purse.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { storedBudgetAccount } from "../../budgets.ts";
+import { keys } from "../../keys.ts";
+import type { View } from "../../transaction-view.ts";
+import { bookDueRefill, reopenBudget } from "./budget-booking.ts";
+import { contraLeg, customerLeg } from "../money/legs.ts";
+import type { MovementRequest } from "../money/movement.ts";
+import { countObserverTakings } from "../boxes/observers.ts";
+
+/** Answers with the person's own balance, as every refund does. It has not changed. */
+export function refundToBudget(
+  { id, by, user, amount, reason }: MovementRequest,
+  view: View,
+  owner: BudgetOwner,
+  fields: Partial<Pick<MoneyRow, "corrects" | "job" | "department" | "activity" | "purse" | "pages">>,
+): { balance: Money } | Refusal {
+  if (id === undefined) return refuse("bad-input", { field: "id", detail: "key" });
+  if (reason.trim() === "") return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
+  const refused =
+    amount > 0 && countObserverTakings(view, view.box, { amount, now: view.at, most: dailyTakingsLimit });
+  if (refused) return refused;
+  if (amount > 0) reopenBudget(view, owner);
+  const account = budgetAccount(owner);
+  const after = postAmount(bookDueRefill(view, account) ?? storedBudgetAccount(view, account), amount);
+  view.put(keys.account(account), after);
+  view.append(id, {
+    kind: "refund",
+    by,
+    reason,
+    legs: [customerLeg(after, amount), contraLeg(revenueAccount, amount)],
+    user,
+    login: view.get(keys.user(user))?.login ?? "",
+    ...fields,
+  });
+  return { balance: view.get(keys.account(userAccount(user)))?.balance ?? zero };
+}

@@ -1,0 +1,194 @@
+// Decides the commands of budgets: their terms, allocations, refills and removal.
+import { availableCredit, spendableCredit } from "../../../domain/money/account.ts";
+import {
+  type Budget,
+  type BudgetAccount,
+  postAllocation,
+  type Refill,
+} from "../../../domain/limits/budget.ts";
+import { defined } from "../../../domain/defined.ts";
+import type { MoneyRow } from "../../../domain/money/ledger.ts";
+import { currencyUnit, type Money, money } from "../../../domain/money/money.ts";
+import { type BudgetOwner, budgetAccount, namesBudget } from "../../../domain/limits/purse.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { budgetOf, storedBudgetAccount, titleOfBudget, toNewBudget } from "../../budgets.ts";
+import { keys } from "../../keys.ts";
+import type { SeenVersion } from "../../seen-version.ts";
+import { readTable } from "../../tables.ts";
+import type { View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import {
+  bookAllocation,
+  bookDueRefill,
+  countActivityBudget,
+  reopenBudget,
+  saveBudget,
+} from "./budget-booking.ts";
+import type { CommandHeader, CommandOf, CommandTable } from "../command-table.ts";
+import { isStale, nextVersion } from "../optimistic-locking.ts";
+
+/** Terms that are left out stay as they are. `false`, `""` and `null` remove one. */
+export interface BudgetChange {
+  readonly pays?: boolean;
+  readonly unlimited?: boolean;
+  readonly code?: string;
+  readonly refill?: Refill | null;
+  readonly warnBelow?: Money | null;
+}
+
+export interface BudgetCommands {
+  /** Opens the budget of a department or an activity, or changes its terms. */
+  "set-budget": { input: { owner: BudgetOwner; change: BudgetChange } & SeenVersion; answer: Budget };
+  /** Adds money to a budget, which is opened if need be. A negative amount takes an allocation back. */
+  "allocate-budget": {
+    input: { owner: BudgetOwner; amount: Money; reason: string };
+    answer: { balance: Money };
+  };
+  /** Books the refills that are due. */
+  "refill-budget": { input: { owner: BudgetOwner }; answer: { done: true } };
+  /** Removes a budget whose balance is zero. Its rows stay in the ledger. */
+  "remove-budget": { input: { owner: BudgetOwner }; answer: { done: true } };
+}
+
+export const budgetCommands: CommandTable<BudgetCommands> = {
+  "set-budget": {
+    decide: setBudget,
+    level: 3,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "allocate-budget": {
+    decide: allocateBudget,
+    level: 3,
+    observer: "administrator",
+    permission: "money.correct",
+    offline: "never",
+    repeat: isSameAllocation,
+  },
+  "refill-budget": {
+    decide: refillBudget,
+    level: 3,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "idempotent",
+  },
+  "remove-budget": {
+    decide: (command, view) => removeBudget(view, command, command.owner) ?? { done: true },
+    level: 3,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof BudgetCommands> = CommandOf<BudgetCommands, N>;
+
+/** Maximum amount of one allocation or refill (1,000,000.00), to catch typing mistakes. */
+const maxAllocation = money(1_000_000 * currencyUnit);
+const tooMuch = refuse("bad-input", { field: "amount", detail: "most-money", total: maxAllocation });
+const notPositive = refuse("bad-input", { field: "amount", detail: "positive" });
+
+export function setBudget(command: Command<"set-budget">, view: View): Budget | Refusal {
+  const { owner, change } = command;
+  const id = budgetAccount(owner);
+  const before = budgetOf(view, owner);
+  if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "budget", name: owner.name });
+  const invalid = validateChange(change);
+  if (invalid) return invalid;
+  // What was due under the former terms is booked by those terms.
+  bookDueRefill(view, id);
+  const { pays, unlimited, code, refill, warnBelow, ...kept } = {
+    ...(before ?? toNewBudget(view, owner)),
+    ...change,
+  };
+  const budget: Budget = {
+    ...kept,
+    ...defined({
+      pays: pays || undefined,
+      unlimited: unlimited || undefined,
+      code: code || undefined,
+      refill: refill ?? undefined,
+      warnBelow: warnBelow ?? undefined,
+    }),
+    version: nextVersion(before),
+  };
+  saveBudget(view, budget);
+  appendAuditRow(view, command, "budget set", budget.owner.name);
+  bookDueRefill(view, id);
+  return budget;
+}
+
+function validateChange({ refill, warnBelow }: BudgetChange): Refusal | undefined {
+  if ((warnBelow ?? 0) < 0) return notPositive;
+  if (!refill) return undefined;
+  const { way, amount, ceiling } = refill;
+  if (amount <= 0) return notPositive;
+  if (amount > maxAllocation) return tooMuch;
+  const isUseless = ceiling !== undefined && (way === "fill-up" || ceiling < amount);
+  return isUseless ? refuse("bad-input", { field: "ceiling", detail: "ceiling" }) : undefined;
+}
+
+export function allocateBudget(
+  command: Command<"allocate-budget">,
+  view: View,
+): { balance: Money } | Refusal {
+  const { id: act, by, owner, amount, reason } = command;
+  if (act === undefined) return refuse("bad-input", { field: "id", detail: "key" });
+  if (amount === 0) return notPositive;
+  if (Math.abs(amount) > maxAllocation) return tooMuch;
+  if (reason.trim() === "") return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
+  const budget = reopenBudget(view, owner);
+  const before = bookDueRefill(view, budgetAccount(owner)) as BudgetAccount;
+  const missing = -amount - availableCredit(before);
+  if (amount < 0 && missing > 0)
+    return refuse("account-limit-reached", {
+      account: before.id,
+      missing: Math.min(missing, -amount),
+      spendable: spendableCredit(before),
+      // Tells the box to recall what is lent, and to try again.
+      ...(missing <= before.allowances ? { lent: before.allowances } : {}),
+    });
+  const after = postAllocation(before, amount);
+  bookAllocation(view, budget, { act, by, reason, before, after });
+  return { balance: after.balance };
+}
+
+function isSameAllocation({ owner, amount, reason }: Command<"allocate-budget">, row: MoneyRow): boolean {
+  const [leg] = row.legs;
+  const isSameReason = reason === row.reason || row.deleted?.["reason"] !== undefined;
+  return leg?.account === budgetAccount(owner) && leg.amount === amount && isSameReason;
+}
+
+function refillBudget({ owner }: Command<"refill-budget">, view: View): { done: true } {
+  bookDueRefill(view, budgetAccount(owner));
+  return { done: true };
+}
+
+/**
+ * Removes a budget's terms, if it has any. Refused while it holds or owes money, or while it is a
+ * group's payer. The account stays, because the ledger numbers its rows without a gap.
+ */
+export function removeBudget(view: View, command: CommandHeader, owner: BudgetOwner): Refusal | undefined {
+  const budget = budgetOf(view, owner);
+  if (!budget) return undefined;
+  const account = storedBudgetAccount(view, budgetAccount(owner));
+  const { id, balance, reserved, generation = 0 } = account;
+  const name = titleOfBudget(view, budget.owner);
+  if (reserved > 0) return refuse("budget-in-use", { name, reserved });
+  if (balance !== 0)
+    return refuse("budget-in-use", balance > 0 ? { name, balance } : { name, debt: -balance });
+  const group = readTable(view, "group-payers")
+    .values()
+    .find((each) => namesBudget(each, owner))?.owner.name;
+  if (group !== undefined) return refuse("budget-in-use", { name, group });
+  view.delete(keys.budget(id));
+  const kept: BudgetAccount = { ...account, generation: generation + 1 };
+  view.put(keys.account(id), kept);
+  countActivityBudget(view, owner, -1);
+  appendAuditRow(view, command, "budget removed", budget.owner.name);
+  return undefined;
+}

@@ -1,0 +1,72 @@
+// Counts a moved charge in quotas as if its new payer had paid from the start. Quotas that cap keep counting the
+// job; offered pages and the quota of an activity follow the payer.
+import { dateAt } from "../../../domain/calendar.ts";
+import { type ChargedSides, toChargedSequence } from "../../../domain/money/moved-charge.ts";
+import type { OfferedSides } from "../../../domain/limits/offered-pages.ts";
+import { spanAt } from "../../../domain/limits/quota.ts";
+import {
+  type CountedQuota,
+  type CountedUse,
+  countedDay,
+  mapUse,
+  noUse,
+} from "../../../domain/limits/quota-usage.ts";
+import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
+import type { User } from "../../../domain/people/user.ts";
+import { listOfferCounters, planOffer } from "../../offering-quotas.ts";
+import { zoneOfOwner } from "../../remaining-quota.ts";
+import type { View } from "../../transaction-view.ts";
+import { type AfterRecall, secureOffer } from "./offered-pages.ts";
+import { buildAttribution, countUnreservedQuotaUse, isSameOwner } from "./quota-counts.ts";
+
+/** Replaces the quota of the job's activity by that of another one. `at` is the time of the job. */
+export function withQuotaOfActivity(
+  view: View,
+  quotas: readonly CountedQuota[],
+  { user, activity, at }: { readonly user: User; readonly activity: string; readonly at: number },
+): readonly CountedQuota[] {
+  const ofActivity = (buildAttribution(view, user, activity).quotas ?? [])
+    .filter(({ owner }) => owner.kind === "activity")
+    .map((quota) => ({ ...quota, day: dateAt(at, zoneOfOwner(view, quota.owner)) }));
+  return [...quotas.filter(({ owner }) => owner.kind !== "activity"), ...ofActivity];
+}
+
+interface OfferRequest extends AfterRecall {
+  readonly user: User;
+  readonly activity: string | undefined;
+  readonly quotas: readonly CountedQuota[];
+  readonly sides: ChargedSides;
+}
+
+/**
+ * Chooses the sides that are offered to a person who takes a charge over. Only quotas that knew the job offer
+ * any, while its period runs. The pages are printed already, so what goes beyond a quota is paid.
+ */
+export function offerMovedPages(view: View, request: OfferRequest): OfferedSides | Refusal {
+  const { user, activity, quotas, sides } = request;
+  const counters = listOfferCounters(view, user, activity).filter(({ limit: { owner, unit, quota } }) =>
+    quotas.some(
+      (counted) =>
+        isSameOwner(counted.owner, owner) &&
+        counted.offers?.includes(unit) &&
+        countedDay(counted, unit) >= spanAt(quota, view.today).first,
+    ),
+  );
+  if (counters.length === 0) return { use: noUse, tally: [] };
+  const sequence = toChargedSequence(sides);
+  const plan = secureOffer({ counters, sequence, plan: planOffer(counters, sequence, false) }, request);
+  return isRefusal(plan) ? plan : plan.sides;
+}
+
+/** Changes the quotas by the difference between two ways of counting one job. */
+export function recountQuotas(view: View, before: CountedUse, after: CountedUse): void {
+  const count = (job: CountedUse, other: CountedUse, sign: 1 | -1): void => {
+    const offered = mapUse((measure) => sign * (job.offered?.[measure] ?? 0));
+    for (const quota of job.quotas) {
+      const use = other.quotas.includes(quota) ? noUse : mapUse((measure) => sign * job.use[measure]);
+      countUnreservedQuotaUse(view, { use, offered, quotas: [quota] });
+    }
+  };
+  count(before, after, -1);
+  count(after, before, 1);
+}

@@ -1,0 +1,70 @@
+// Decides the command that sets who pays for a group or a person.
+import { defined } from "../../../domain/defined.ts";
+import type { UserId } from "../../../domain/ids.ts";
+import {
+  budgetOwnerOf,
+  type OwnedPayerSetting,
+  type PayerOwner,
+  type PayerSetting,
+  toBudgetName,
+} from "../../../domain/limits/purse.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { foldForSearch } from "../../../domain/search-text.ts";
+import { budgetOf, isPayerRemoved } from "../../budgets.ts";
+import { keys } from "../../keys.ts";
+import type { SeenVersion } from "../../seen-version.ts";
+import { readTable, setTableEntry } from "../../tables.ts";
+import type { View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { isStale, nextVersion } from "../optimistic-locking.ts";
+
+export interface PayerCommands {
+  /** Sets who pays for a user, or for each person of a group. Without `setting`, removes what was set. */
+  "set-payer": {
+    input: { owner: PayerOwner; setting?: Omit<PayerSetting, "version"> } & SeenVersion;
+    answer: { setting?: OwnedPayerSetting };
+  };
+}
+
+export const payerCommands: CommandTable<PayerCommands> = {
+  "set-payer": {
+    decide: setPayer,
+    level: 3,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+function setPayer(command: CommandOf<PayerCommands>, view: View): { setting?: OwnedPayerSetting } | Refusal {
+  const { owner } = command;
+  const user = owner.kind === "user" ? view.get(keys.user(owner.name as UserId)) : undefined;
+  if (owner.kind === "user" && !user) return refuse("no-such-thing", { kind: "user", name: owner.name });
+  const group = foldForSearch(owner.name);
+  const before = user ? view.get(keys.payer(user.id)) : readTable(view, "group-payers").get(group);
+  const name = user?.login ?? owner.name;
+  const shown = before && !isPayerRemoved(view, before) ? before : undefined;
+  if (isStale(command, shown)) return refuse("changed-meanwhile", { kind: owner.kind, name });
+  const named = budgetOwnerOf(command.setting?.pays);
+  const budget = budgetOf(view, named);
+  if (named && !budget) return refuse("no-such-thing", { kind: "budget", name: named.name });
+  if (!command.setting && !before) return {};
+  const { forbidsCredit: _forbidden, generation: _generation, ...kept } = before ?? {};
+  const setting = command.setting && {
+    ...kept,
+    owner,
+    pays: budget ? toBudgetName(budget.owner) : command.setting.pays,
+    ...defined({ generation: budget?.generation }),
+    ...(command.setting.forbidsCredit && command.setting.pays !== "credit"
+      ? { forbidsCredit: true as const }
+      : {}),
+    version: nextVersion(before),
+  };
+  if (user && setting) view.put(keys.payer(user.id), setting);
+  else if (user) view.delete(keys.payer(user.id));
+  else setTableEntry(view, "group-payers", group, setting);
+  appendAuditRow(view, command, setting ? "payer set" : "payer removed", name);
+  return setting ? { setting } : {};
+}

@@ -1,0 +1,253 @@
+// Decides requests for the approval of a print and their answers, and refuses a release that still lacks a yes.
+import { formatLoggedJobNumber } from "../../../domain/boxes/box.ts";
+import type { ConversionEngine } from "../../../domain/jobs/conversion-plan.ts";
+import { defined } from "../../../domain/defined.ts";
+import type { Ticket } from "../../../domain/jobs/document.ts";
+import type { JobId, PrinterName, UserId } from "../../../domain/ids.ts";
+import { isHeld, isPendingDeletion, type Job } from "../../../domain/jobs/job.ts";
+import { listPriceOf } from "../../../domain/limits/offered-pages.ts";
+import {
+  type ApprovalTerms,
+  type Approver,
+  coversTerms,
+  isSameApprover,
+  isSameTicket,
+  type PrintApproval,
+} from "../../../domain/limits/print-approval.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { User } from "../../../domain/people/user.ts";
+import { keys } from "../../keys.ts";
+import { listApprovers, maxNotifiedApprovers, mayApprove, nameApprover } from "../../print-approvers.ts";
+import type { View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { enqueueNotification } from "../reports/mail-queue.ts";
+import { notifyOfAnswer, removeApprovalMessages } from "../reports/notifications.ts";
+import { mayRelease, type PricedJob, priceRelease } from "../jobs/payer-and-print-checks.ts";
+import { readRuleBook } from "../../rule-books.ts";
+
+export interface PrintApprovalCommands {
+  /**
+   * Asks all whose yes a print lacks, and who were not asked for it yet. `ticket` becomes the job's.
+   * `candidates` are the people among whom the members of an approving group are found and notified.
+   */
+  "request-print-approval": {
+    input: {
+      job: JobId;
+      printer: PrinterName;
+      ticket?: Ticket;
+      engines?: readonly ConversionEngine[];
+      candidates: readonly UserId[];
+    };
+    answer: { done: true };
+  };
+  /**
+   * Answers the request with this `number`. `reason` is a word for the job's owner. Without `user`, an
+   * administrator answers in their own name, as they could also switch off the rule.
+   */
+  "answer-print-approval": {
+    input: { user?: UserId; job: JobId; number: number; approves: boolean; reason?: string };
+    answer: { done: true };
+  };
+}
+
+export const printApprovalCommands: CommandTable<PrintApprovalCommands> = {
+  "request-print-approval": {
+    decide: requestPrintApproval,
+    level: 3,
+    observer: "nothing",
+    permission: "jobs.release",
+    offline: "journal",
+    repeat: "idempotent",
+  },
+  "answer-print-approval": {
+    decide: answerPrintApproval,
+    level: 3,
+    observer: "person",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof PrintApprovalCommands> = CommandOf<PrintApprovalCommands, N>;
+type Reads = Pick<View, "get" | "at"> & Partial<Pick<View, "isAlone">>;
+
+const done = { done: true } as const;
+
+/** Each change of a job's options allows a new request. This many keep its owner from flooding an approver. */
+const maxRequestsPerJob = 10;
+
+/** A yes that a print lacks. `request` is present if it was asked for on the same terms. */
+interface MissingApproval {
+  readonly approver: Approver;
+  readonly owner: User;
+  readonly terms: ApprovalTerms;
+  readonly request: PrintApproval | undefined;
+}
+
+/** A tracked queue holds nothing back, so its jobs lack none. */
+function listMissingApprovals(job: Job, ticket: Ticket, priced: PricedJob): readonly MissingApproval[] {
+  const { payer: owner, quote, queue } = priced;
+  const approvers = quote.ruled?.approvers;
+  if (!approvers || !owner || queue.mode === "tracked") return [];
+  const terms: ApprovalTerms = {
+    owner: owner.id,
+    document: job.document?.hash ?? "",
+    ticket,
+    impressions: quote.impressions,
+    impressionsColor: quote.impressionsColor,
+    price: listPriceOf(quote),
+    purse: quote.purse ?? "credit",
+    ...(queue.confidential || quote.ruled?.becomes.includes("confidential") ? { confidential: true } : {}),
+  };
+  return approvers.flatMap((approver) => {
+    const request = job.approvals?.find(
+      (each) => isSameApprover(each.approver, approver) && coversTerms(each.terms, terms),
+    );
+    return request?.state === "approved" ? [] : [{ approver, owner, terms, request }];
+  });
+}
+
+const countRequests = ({ approvals = [] }: Job): number =>
+  Math.max(0, ...approvals.map(({ number }) => number));
+
+/** Refuses a print that lacks a yes. `ticket` is the one that was requested, before any rule changed it. */
+export function checkApproved(view: Reads, job: Job, ticket: Ticket, priced: PricedJob): Refusal | undefined {
+  const missing = listMissingApprovals(job, ticket, priced);
+  if (missing.length === 0) return undefined;
+  const declined = missing.find(({ request }) => request?.state === "declined")?.request;
+  if (declined) {
+    const manager = (declined.user && view.get(keys.user(declined.user))?.name) || undefined;
+    return refuse("rule-approval-declined", defined({ manager }));
+  }
+  const names = missing.map(({ approver, owner }) => nameApprover(view, approver, owner));
+  if (names.includes(undefined)) return refuse("rule-approver-missing");
+  const manager = names.join(", ");
+  if (missing.every(({ request }) => request))
+    return refuse("rule-approval-awaited", { manager, ...(view.isAlone ? { cutOff: 1 } : {}) });
+  return countRequests(job) >= maxRequestsPerJob
+    ? refuse("rule-approval-declined")
+    : refuse("rule-approval-needed", { manager });
+}
+
+/**
+ * Refuses an order of the print room that lacks a yes at any printer of the job's queue. The order does not say
+ * where it will be printed, and is checked again at its release.
+ */
+export function checkOrderApproved(view: Reads, job: Job, ticket: Ticket): Refusal | undefined {
+  if (!readRuleBook(view)?.rules.some(({ action }) => action.do === "approve")) return undefined;
+  for (const printer of view.get(keys.queue(job.queue))?.printers ?? []) {
+    const priced = priceRelease(view, job, printer, ticket, ["rasters", "ghostscript", "watermarks"]);
+    const refused = isRefusal(priced) ? undefined : checkApproved(view, job, ticket, priced);
+    if (refused) return refused;
+  }
+  return undefined;
+}
+
+/** Records the requests that a print needs, and notifies those who may answer them. */
+export function requestPrintApproval(
+  command: Command<"request-print-approval">,
+  view: View,
+): { done: true } | Refusal {
+  const { by, printer, candidates } = command;
+  const job = view.get(keys.job(command.job));
+  if (!job || isPendingDeletion(job, view.at)) return refuse("job-not-found");
+  if (!isHeld(job)) return refuse("job-not-possible");
+  const { ticket = job.ticket } = command;
+  const priced = priceRelease(view, job, printer, ticket, command.engines);
+  if (isRefusal(priced)) return priced;
+  const isChanged = !isSameTicket(ticket, job.ticket);
+  const isOwner = by.kind === "user" && by.name === priced.payer?.login;
+  // Whoever may release a rest may say where it begins.
+  const allowed = job.ticket.resumeAt
+    ? { ...job.ticket, ...defined({ resumeAt: ticket.resumeAt }) }
+    : job.ticket;
+  if (!mayRelease(view, job, priced.queue, command) || !(isOwner || isSameTicket(ticket, allowed)))
+    return refuse("account-authorization-failed");
+  const refusal = checkApproved(view, job, ticket, priced);
+  if (refusal === undefined || refusal.refused === "rule-approval-awaited") return done;
+  if (refusal.refused !== "rule-approval-needed") return refusal;
+  const added: PrintApproval[] = [];
+  for (const { approver, owner, terms, request } of listMissingApprovals(job, ticket, priced)) {
+    if (request) continue;
+    const people = listApprovers(view, approver, owner, candidates);
+    if (people.length === 0) return refuse("rule-approver-missing");
+    const number = countRequests(job) + added.length + 1;
+    const approval = { approver, number, terms, printer, state: "asked", at: view.at } as const;
+    for (const person of people.slice(0, maxNotifiedApprovers))
+      notifyApprover(view, person, owner, job.id, approval);
+    added.push(approval);
+  }
+  const kept = (job.approvals ?? []).filter(
+    (each) =>
+      isSameTicket(each.terms.ticket, ticket) &&
+      !added.some(({ approver }) => isSameApprover(approver, each.approver)),
+  );
+  // The owner's confirmation of a rule's question holds only for the ticket that they saw.
+  const { agreed: _agreed, ...unconfirmed } = job;
+  view.put(keys.job(job.id), { ...(isChanged ? unconfirmed : job), ticket, approvals: [...kept, ...added] });
+  return done;
+}
+
+/** Sends a mail and a push message, whatever the approver's preferences. Neither has the document's title. */
+function notifyApprover(
+  view: View,
+  to: User,
+  owner: User,
+  job: JobId,
+  { number, terms }: PrintApproval,
+): void {
+  const message = {
+    id: `${job} approval ${number}`,
+    at: view.at,
+    event: "refused",
+    notice: "info",
+    impressions: terms.impressions,
+    amount: terms.price,
+    facts: { approval: "asked", name: owner.name || owner.login, color: terms.impressionsColor },
+  } as const;
+  enqueueNotification(view, { ...to, mailed: ["refused"] }, "refused", message, true);
+}
+
+/** Whether a request waits for an answer, and is still about the job as it is now. */
+export const isRequestOpen = (job: Job, { state, terms }: PrintApproval, now: number): boolean =>
+  state === "asked" &&
+  isHeld(job) &&
+  !isPendingDeletion(job, now) &&
+  terms.owner === job.sender.user &&
+  isSameTicket(terms.ticket, job.ticket);
+
+/** Records a yes or a no, and tells the job's owner. The first answer to a request counts. */
+function answerPrintApproval(
+  command: Command<"answer-print-approval">,
+  view: View,
+): { done: true } | Refusal {
+  const { by, approves, reason } = command;
+  const user = command.user && view.get(keys.user(command.user));
+  // An administrator or a key must not answer in somebody's name.
+  const isInOwnName = command.user ? by.kind !== "box" && by.name === user?.login : by.kind === "operator";
+  if (!isInOwnName) return refuse("account-authorization-failed");
+  const job = view.get(keys.job(command.job));
+  const request = job?.approvals?.find(({ number }) => number === command.number);
+  const owner = request && view.get(keys.user(request.terms.owner));
+  if (!job || !request || !owner) return refuse("rule-approval-over");
+  const mayAnswer = user ? mayApprove(view, request.approver, owner, user.id) : by.name !== owner.login;
+  if (!mayAnswer) return refuse("account-authorization-failed");
+  if (!isRequestOpen(job, request, view.at)) return refuse("rule-approval-over");
+  const state = approves ? "approved" : "declined";
+  const answered: PrintApproval = { ...request, state, at: view.at, ...defined({ user: user?.id }) };
+  const approvals = (job.approvals ?? []).map((each) => (each === request ? answered : each));
+  view.put(keys.job(job.id), { ...job, approvals });
+  removeApprovalMessages(view, owner.id, job.id);
+  notifyOfAnswer(view, owner, approves ? "info" : "confirm", {
+    id: `${job.id} answer ${request.number}`,
+    title: job.title,
+    // A yes outlasts its job, which a direct queue prints at once.
+    ...(approves ? {} : { job: job.id }),
+    facts: { approval: state, ...defined({ name: user && (user.name || user.login), reason }) },
+  });
+  const number = formatLoggedJobNumber(job.number, view.get(keys.box(job.spoolBox)));
+  appendAuditRow(view, command, `print ${state}`, number, owner.login, reason);
+  return done;
+}

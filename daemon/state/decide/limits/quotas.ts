@@ -1,0 +1,185 @@
+// Decides quotas: administrators set them, each release reserves from them, and they reset every period.
+import { availableCredit } from "../../../domain/money/account.ts";
+import { dateAt } from "../../../domain/calendar.ts";
+import type { AccountId, UserId } from "../../../domain/ids.ts";
+import { money } from "../../../domain/money/money.ts";
+import {
+  immediateTerms,
+  type PrintUse,
+  type Quota,
+  type QuotaOwner,
+  quotaUnits,
+  usedOf,
+} from "../../../domain/limits/quota.ts";
+import { forgetUse, measureOf, noUse, type QuotaUse } from "../../../domain/limits/quota-usage.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { QuotaHold } from "../../../domain/jobs/reservation.ts";
+import { foldForSearch } from "../../../domain/search-text.ts";
+import type { User } from "../../../domain/people/user.ts";
+import { featureLevelOf, offeredPagesFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import { quotaUsageOf } from "../../quota-usage.ts";
+import {
+  type CountedLimit,
+  lentAccountOf,
+  limitsOfOwner,
+  quotaAccountOf,
+  quotaLimitsFor,
+  quotaOf,
+} from "../../remaining-quota.ts";
+import type { SeenVersion } from "../../seen-version.ts";
+import { setTableEntry } from "../../tables.ts";
+import type { View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { isStale, nextVersion } from "../optimistic-locking.ts";
+import { saveQuotaAccount } from "./quota-counts.ts";
+
+export interface QuotaCommands {
+  /**
+   * Sets the quota of a user, a department or an activity, or of each person in a group. A quota that has no
+   * limits is removed.
+   */
+  "set-quota": { input: { quota: Omit<Quota, "version"> } & SeenVersion; answer: Quota };
+  "reset-quota": { input: { owner: QuotaOwner }; answer: { done: true } };
+}
+
+export const quotaCommands: CommandTable<QuotaCommands> = {
+  "set-quota": {
+    decide: setQuota,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "reset-quota": {
+    decide: resetQuota,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof QuotaCommands> = CommandOf<QuotaCommands, N>;
+
+/** Sets an owner's quota. A quota without limits is removed. */
+export function setQuota(command: Command<"set-quota">, view: View): Quota | Refusal {
+  const { owner, limits, ...rest } = command.quota;
+  const before = quotaOf(view, owner);
+  if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "quota", name: owner.name });
+  if (owner.kind === "user" && !view.get(keys.user(owner.name as UserId)))
+    return refuse("no-such-thing", { kind: "user", name: owner.name });
+  if (Object.values(limits).some((limit) => !Number.isSafeInteger(limit) || limit < 0))
+    return refuse("bad-input", { field: "limit", detail: "too-small", n: 0 });
+  if (rest.offered && featureLevelOf(view.get(keys.meta)) < offeredPagesFrom)
+    return refuse("upgrade-under-way");
+  const { sheets: _sheets, now: _now, offered: _offered, ...carriedOver } = before ?? {};
+  const changed: Quota = { ...carriedOver, owner, limits, ...rest, version: nextVersion(before) };
+  const quota = { ...changed, immediate: immediateTerms(before, changed, view.at) };
+  const isNone = Object.keys(limits).length === 0;
+  if (owner.kind === "group")
+    setTableEntry(view, "group-quotas", foldForSearch(owner.name), isNone ? undefined : quota);
+  else if (!isNone) view.put(keys.quota(owner.kind, owner.name), quota);
+  else if (before) view.delete(keys.quota(owner.kind, owner.name));
+  appendAuditRow(
+    view,
+    command,
+    isNone ? "quota removed" : "quota set",
+    nameOf(view, owner),
+    formatLimits(limits),
+  );
+  return quota;
+}
+
+const formatLimits = (limits: Quota["limits"]): string =>
+  Object.entries(limits)
+    .map(([unit, limit]) => `${unit} ${limit}`)
+    .join(", ");
+
+const nameOf = (view: Pick<View, "get">, { kind, name }: QuotaOwner): string =>
+  kind === "user" ? (view.get(keys.user(name as UserId))?.login ?? name) : name;
+
+/**
+ * Resets a quota's usage in the current period to 0. What is reserved for prints, or set aside for boxes to
+ * use offline, stays.
+ */
+function resetQuota(command: Command<"reset-quota">, view: View): { done: true } | Refusal {
+  const { owner } = command;
+  const limits = limitsOfOwner(view, owner);
+  const main = limits[0]?.quota;
+  if (!main) return refuse("no-such-thing", { kind: "quota", name: nameOf(view, owner) });
+  for (const limit of limits) {
+    const account = quotaAccountOf(view, view.today, owner, limit);
+    saveQuotaAccount(view, { ...account, balance: money(account.limit) });
+  }
+  for (const unit of quotaUnits) {
+    const { span } = limits.find((each) => each.unit === unit)?.quota ?? main;
+    const usage = quotaUsageOf(view, view.today, owner, main.zone);
+    if (usage) view.put(keys.quotaUsage(owner), forgetUse(usage, unit, span, dateAt(view.today, main.zone)));
+  }
+  appendAuditRow(view, command, "quota reset", nameOf(view, owner));
+  return { done: true };
+}
+
+/**
+ * Reserves a print's usage in every quota that applies. Refuses at the first quota that has too little left,
+ * unless `lenient` is set. `use` is at list price. A quota that offers pages counts only `offered`.
+ */
+export function holdQuotas(
+  view: View,
+  {
+    payer,
+    activity,
+    use,
+    offered = noUse,
+    lenient,
+  }: {
+    readonly payer: User;
+    readonly activity: string | undefined;
+    readonly use: PrintUse;
+    readonly offered?: QuotaUse | undefined;
+    readonly lenient: boolean;
+  },
+): readonly QuotaHold[] | Refusal {
+  const holds: QuotaHold[] = [];
+  for (const each of quotaLimitsFor(view, payer, activity)) {
+    const before = (view.isAlone ? lentAccountOf : quotaAccountOf)(view, view.today, each.owner, each);
+    const counts = measureOf(each.unit, before);
+    const amount = each.quota.offered ? money(offered[counts]) : usedOf(counts, use);
+    if (amount === 0) continue;
+    // With `lenient` (for a queue that only records jobs and refuses none) the job still counts, and the
+    // quota goes negative.
+    if (amount > availableCredit(before) && !lenient)
+      return refuseQuota(view, each, {
+        account: before.id,
+        missing: amount - availableCredit(before),
+        left: Math.max(0, availableCredit(before)),
+      });
+    saveQuotaAccount(view, { ...before, reserved: money(before.reserved + amount) });
+    holds.push({ account: before.id, amount, counts, ...(each.quota.offered ? { offers: true } : {}) });
+  }
+  return holds;
+}
+
+/** Refuses a job by naming the quota that has too little left. */
+export function refuseQuota(
+  view: Pick<View, "get">,
+  { owner, unit, quota }: CountedLimit,
+  shortfall: { readonly account?: AccountId; readonly missing: number; readonly left: number },
+): Refusal {
+  const unitRecord = owner.kind === "user" ? undefined : view.get(keys.unit(owner.kind, owner.name));
+  const manager = unitRecord?.manager && view.get(keys.user(unitRecord.manager))?.name;
+  const { left: rest, ...facts } = shortfall;
+  return refuse("quota-reached", {
+    owner: owner.kind,
+    unit,
+    span: quota.span,
+    ...facts,
+    [unit === "amount" ? "left" : unit]: rest,
+    ...(owner.kind === "user" ? {} : { name: unitRecord?.title ?? owner.name }),
+    ...(manager ? { manager } : {}),
+  });
+}

@@ -1,0 +1,224 @@
+// Stores the print rules, and applies them and the access rights to each release before it is priced.
+
+import { judgeRight, type PrinterFunction } from "../../../domain/limits/access-right.ts";
+import { defined } from "../../../domain/defined.ts";
+import type { PackedFacts, Ticket } from "../../../domain/jobs/document.ts";
+import { isLabelledConfidential, type Job } from "../../../domain/jobs/job.ts";
+import { isWithinHours, toLocalTime } from "../../../domain/limits/opening-hours.ts";
+import type { Quote, RuledQuote } from "../../../domain/jobs/price.ts";
+import {
+  type Rule,
+  type RuleBook,
+  type RuledJob,
+  type RuleOutcome,
+  type RulePrinter,
+  runRules,
+  testsQuota,
+  maxRules,
+} from "../../../domain/limits/print-rule.ts";
+import type { Printer } from "../../../domain/printers/printing.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { User } from "../../../domain/people/user.ts";
+import { featureLevelOf, widerRulesFrom } from "../../feature-levels.ts";
+import { groupsOf } from "../../groups.ts";
+import { keys } from "../../keys.ts";
+import { checkApproversExist } from "../../print-approvers.ts";
+import { activityOfChoice } from "../../purse-choice.ts";
+import { createQuotaLeftReader } from "../../remaining-quota.ts";
+import { readRightsOf } from "../../rights.ts";
+import { putRuleBook, readRuleBook } from "../../rule-books.ts";
+import type { SeenVersion } from "../../seen-version.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { isStale, nextVersion } from "../optimistic-locking.ts";
+
+export interface RuleCommands {
+  /** Replaces all print rules, in order. Earlier versions are kept so that they can be restored. */
+  "set-rules": { input: { rules: readonly Rule[]; zone: string } & SeenVersion; answer: RuleBook };
+}
+
+export const ruleCommands: CommandTable<RuleCommands> = {
+  "set-rules": {
+    decide: setRules,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof RuleCommands> = CommandOf<RuleCommands, N>;
+
+const isUnknownToOlderBoxes = ({ when, action }: Rule): boolean =>
+  action.do === "approve" ||
+  action.do === "watermark" ||
+  when.sources !== undefined ||
+  when.label !== undefined ||
+  testsQuota(when);
+
+/** Replaces all print rules with a new version, and keeps the recent versions. */
+function setRules(command: Command<"set-rules">, view: View, stamp: Stamp): RuleBook | Refusal {
+  const before = readRuleBook(view);
+  if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "rule", name: "" });
+  if (command.rules.length > maxRules)
+    return refuse("bad-input", { field: "rules", detail: "too-many", n: maxRules });
+  if (featureLevelOf(view.get(keys.meta)) < widerRulesFrom && command.rules.some(isUnknownToOlderBoxes))
+    return refuse("upgrade-under-way");
+  const unknown = checkApproversExist(view, command.rules, before?.rules ?? []);
+  if (unknown) return unknown;
+  const version = nextVersion(before);
+  const book = {
+    ...before,
+    rules: command.rules,
+    zone: command.zone,
+    version,
+    at: stamp.at,
+    by: command.by.name,
+  };
+  view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
+  putRuleBook(view, book);
+  appendAuditRow(
+    view,
+    command,
+    "rules changed",
+    `version ${version}`,
+    `${command.rules.filter(({ off }) => !off).length} on`,
+  );
+  return book;
+}
+
+export interface PrintCheck {
+  readonly ruled: RuleOutcome;
+  readonly user: User | undefined;
+  readonly printer: Printer;
+  readonly quote: Pick<Quote, "impressionsColor">;
+  /** Set if the document goes to the printer although its pages could not be counted. */
+  readonly isUncounted?: true | undefined;
+}
+
+/** Refuses a print because of a rule, the printer's opening hours, confidentiality, or a missing right. */
+export function checkPrintAllowed(view: Pick<View, "get" | "at">, check: PrintCheck): Refusal | undefined {
+  const { ruled, printer } = check;
+  const name = printer.title ?? printer.name;
+  const { refused, redirected } = ruled;
+  if (refused)
+    return refuse("rule-refuses", refused.message === undefined ? undefined : { message: refused.message });
+  if (redirected !== undefined)
+    return refuse("rule-redirects", { name: view.get(keys.printer(redirected))?.title ?? redirected });
+  if (ruled.ticket.confidential && !printer.cleared) return refuse("printer-not-cleared", { name });
+  const { open } = printer;
+  if (
+    open &&
+    open.hours.length > 0 &&
+    !open.hours.some((hours) => isWithinHours(hours, toLocalTime(view.at, open.zone)))
+  )
+    return refuse("printer-closed", { name, opens: open.hours.map(({ from }) => from).toSorted()[0] ?? "" });
+  return checkPrintRights(view, check);
+}
+
+/** Refuses a print on a tracked queue, which only a `never` can. It also binds a sender who is only named. */
+export function checkTrackedPrint(
+  view: Pick<View, "get">,
+  check: PrintCheck,
+  { sender }: Job,
+): Refusal | undefined {
+  const user = check.user ?? (sender.user && view.get(keys.user(sender.user)));
+  return checkPrintRights(view, { ...check, user }, "never");
+}
+
+function checkPrintRights(
+  view: Pick<View, "get">,
+  { user, printer, quote, isUncounted }: PrintCheck,
+  binding: "no" | "never" = "no",
+): Refusal | undefined {
+  const groups = groupsOf(view, user);
+  const rights = readRightsOf(view, groups, printer);
+  const check = (printerFunction: PrinterFunction, least: typeof binding): Refusal | undefined => {
+    const { allowed, group = "", never } = judgeRight(rights, groups, printerFunction, printer);
+    if (allowed || (least === "never" && !never)) return undefined;
+    return refuse("right-missing", {
+      function: printerFunction,
+      name: printer.title ?? printer.name,
+      group,
+      ...(never ? { never: "never" } : {}),
+    });
+  };
+  const refused = check("print", binding);
+  if (refused) return refused;
+  if (quote.impressionsColor > 0) return check("print-color", binding);
+  // A file that the box cannot read may hold colour.
+  return isUncounted && printer.capabilities?.color ? check("print-color", "never") : undefined;
+}
+
+/** Summarises the rules' effect for display with the price. */
+export function toRuledQuote({
+  applied,
+  asks,
+  approvers,
+  suggested,
+  activity,
+  watermark,
+}: RuleOutcome): RuledQuote {
+  const becomes = applied.flatMap(({ action }) =>
+    action.do === "black" || action.do === "two-sided" || action.do === "confidential" ? [action.do] : [],
+  );
+  return {
+    rules: applied.map(({ id }) => id),
+    becomes: watermark ? [...becomes, "watermark"] : becomes,
+    ...(asks ? { asks: asks.message ?? "" } : {}),
+    ...defined({ approvers, suggested, activity, watermark }),
+  };
+}
+
+interface RuleParts {
+  readonly job: Job;
+  readonly facts: PackedFacts;
+  readonly user: User | undefined;
+  readonly printer: Printer;
+  readonly ticket: Ticket;
+  readonly at: RulePrinter;
+}
+
+type RuleReads = Pick<View, "get" | "at"> & Partial<Pick<View, "today">>;
+
+/**
+ * Runs the print rules on a job at a printer. On a tracked queue a sender who is only named counts as nobody,
+ * except for watermarks: those of the named person apply too.
+ */
+export function applyRules(view: RuleReads, parts: RuleParts): RuleOutcome {
+  const outcome = runRuleBook(view, parts);
+  const named = parts.user ? undefined : parts.job.sender.user;
+  if (named === undefined) return outcome;
+  const { watermark, applied } = runRuleBook(view, { ...parts, user: view.get(keys.user(named)) });
+  if (!watermark) return outcome;
+  const added = applied.filter(
+    ({ id, action }) => action.do === "watermark" && !outcome.applied.some((rule) => rule.id === id),
+  );
+  return { ...outcome, watermark, applied: [...outcome.applied, ...added] };
+}
+
+function runRuleBook(view: RuleReads, { job, facts, user, printer, ticket, at }: RuleParts): RuleOutcome {
+  const book = readRuleBook(view);
+  if (!book || book.rules.length === 0) return { ticket, applied: [] };
+  const ruled: RuledJob = {
+    title: job.title,
+    queue: job.queue,
+    printer: printer.name,
+    groups: groupsOf(view, user),
+    facts,
+    ticket,
+    ...(user ? { login: user.login } : {}),
+    isConfidential: isLabelledConfidential(job),
+    ...defined({
+      department: user?.department,
+      source: job.source,
+      quotaLeft:
+        user &&
+        createQuotaLeftReader(view, view.today ?? view.at, user, () => activityOfChoice(view, user, job)),
+    }),
+    ...(job.document ? { format: job.document.format } : {}),
+  };
+  return runRules(book.rules, ruled, toLocalTime(view.at, book.zone), at);
+}

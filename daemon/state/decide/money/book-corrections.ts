@@ -1,0 +1,73 @@
+// Writes correcting entries for faulty ledger rows. Each row is corrected only once, and no credit moves.
+import { type BookCorrection, maxCorrectionsAtOnce } from "../../../domain/money/book-mistakes.ts";
+import { receiptCorrectionCommandId, rowId, vatCorrectionCommandId } from "../../../domain/ids.ts";
+import { isMoneyRow, isPosted, type Row } from "../../../domain/money/ledger.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { toRowVatFields } from "../../../domain/money/vat.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import type { EarlierRows } from "../repeated-commands.ts";
+import { findRow } from "./rows.ts";
+
+export interface BookCorrectionCommands {
+  /** Appends a correcting entry for each of these rows that has none. */
+  "correct-books": { input: { corrections: readonly BookCorrection[] }; answer: { corrected: number } };
+}
+
+export const bookCorrectionCommands: CommandTable<BookCorrectionCommands> = {
+  "correct-books": {
+    decide: correctBooks,
+    level: 3,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof BookCorrectionCommands> = CommandOf<BookCorrectionCommands, N>;
+
+/** Appends the correcting entries that do not exist yet, and returns how many were added. */
+function correctBooks(
+  { corrections, by }: Command<"correct-books">,
+  view: View,
+  _stamp: Stamp,
+  past: EarlierRows,
+): { corrected: number } | Refusal {
+  if (corrections.length > maxCorrectionsAtOnce)
+    return refuse("bad-input", { field: "corrections", detail: "too-many", n: maxCorrectionsAtOnce });
+  let corrected = 0;
+  for (const correction of corrections) {
+    const { row } = correction;
+    if (!fitsRow(correction, findRow(view, row, past)))
+      return refuse("no-such-thing", { kind: "receipt", name: row });
+    const id = "vat" in correction ? vatCorrectionCommandId(row) : receiptCorrectionCommandId(row);
+    if (findRow(view, rowId(id, 0), past)) continue;
+    const content =
+      "vat" in correction
+        ? { act: "VAT corrected" as const, subject: row, ...toRowVatFields(correction.vat) }
+        : {
+            act: "receipt number explained" as const,
+            subject: correction.receipt,
+            receipt: correction.receipt,
+          };
+    view.append(id, { kind: "audit", by, corrects: row, ...content });
+    corrected += 1;
+  }
+  return { corrected };
+}
+
+/**
+ * Whether a correction matches the ledger row that it corrects: it has the same receipt number, or it applies
+ * VAT to no more than the row's amount.
+ */
+function fitsRow(correction: BookCorrection, row: Row | undefined): boolean {
+  if (!row || !isPosted(row)) return false;
+  if ("receipt" in correction) return row.till?.receipt === correction.receipt;
+  const moved = Math.abs(row.legs[0]?.amount ?? 0);
+  return (
+    isMoneyRow(row) &&
+    correction.vat.length > 0 &&
+    correction.vat.every(({ net, amount }) => Math.abs(net + amount) <= moved)
+  );
+}

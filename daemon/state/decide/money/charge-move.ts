@@ -1,0 +1,260 @@
+// Moves a charge to another payer: a whole refund and a new charge, in one transaction. The new charge can be
+// refunded or moved in its turn.
+import { type Account, availableCredit, postAmount, spendableCredit } from "../../../domain/money/account.ts";
+import { defined } from "../../../domain/defined.ts";
+import { listTakenFromGrants } from "../../../domain/money/grant.ts";
+import {
+  type CopierName,
+  jobOfCharge,
+  type OrderId,
+  type ReservationId,
+  refundCommandId,
+  revenueAccount,
+  type UserId,
+} from "../../../domain/ids.ts";
+import type { JobRow, MoneyRow } from "../../../domain/money/ledger.ts";
+import { type Money, money } from "../../../domain/money/money.ts";
+import {
+  listedLinesOf,
+  listPriceOfCharge,
+  movedChargeId,
+  payerOfCharge,
+} from "../../../domain/money/moved-charge.ts";
+import { deductOffered, type OfferedSides } from "../../../domain/limits/offered-pages.ts";
+import {
+  budgetOwnerOf,
+  type Purse,
+  payingAccount,
+  toBudgetName,
+  toPurseField,
+} from "../../../domain/limits/purse.ts";
+import { type CountedUse, noUse, toOfferedField } from "../../../domain/limits/quota-usage.ts";
+import {
+  type ChargeRows,
+  type Refundable,
+  refundableOf,
+  unitsOfCharge,
+} from "../../../domain/money/refund-amount.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { User } from "../../../domain/people/user.ts";
+import { budgetOf, titleOfBudget } from "../../budgets.ts";
+import { keys } from "../../keys.ts";
+import { activityOfChoice, isBudgetMember } from "../../purse-choice.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { noteBudgetCharge } from "../limits/budget-booking.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { bookDueGrants } from "./grant-booking.ts";
+import { findJobEndRow } from "../jobs/job-ending.ts";
+import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
+import { offerMovedPages, recountQuotas, withQuotaOfActivity } from "../limits/moved-quotas.ts";
+import type { AfterRecall } from "../limits/offered-pages.ts";
+import { defaultPrice } from "../jobs/price-profiles.ts";
+import { openPurse } from "../jobs/purse-holds.ts";
+import { bookRefund, countedUseOf, findChargeRows } from "./refund.ts";
+import { type EarlierRows, isSameMovement } from "../repeated-commands.ts";
+import { settlementActionId } from "../jobs/settle.ts";
+import { taxCharge } from "./vat.ts";
+
+export interface ChargeMoveCommands {
+  /** Has the command id of the charge's refund, so that a charge is either refunded or moved, and only once. */
+  "move-charge": {
+    input: {
+      user: UserId;
+      reservation: ReservationId;
+      purse: Purse;
+      reason: string;
+      order?: OrderId;
+    } & AfterRecall;
+    answer: object;
+  };
+}
+
+export const chargeMoveCommands: CommandTable<ChargeMoveCommands> = {
+  "move-charge": {
+    decide: moveCharge,
+    level: 3,
+    observer: "administrator",
+    permission: "money.refund",
+    offline: "never",
+    repeat: (command, row) =>
+      row.movedTo !== undefined &&
+      isSamePayer(command.user, row.movedTo, command.purse) &&
+      isSameMovement(command, row, "refund"),
+  },
+};
+
+type Command = CommandOf<ChargeMoveCommands>;
+
+/** The charge that is moved. */
+interface Source {
+  readonly user: User;
+  readonly rows: ChargeRows;
+  readonly whole: Refundable;
+  readonly job: JobRow;
+  readonly listed: Money;
+  readonly counted: CountedUse;
+}
+
+/** The charge that replaces it. */
+interface Target {
+  readonly purse: Purse;
+  readonly activity: string | undefined;
+  readonly offered: OfferedSides;
+  readonly counted: CountedUse;
+}
+
+const isSamePayer = (user: UserId, a: Purse, b: Purse): boolean =>
+  payingAccount(user, a) === payingAccount(user, b);
+
+function moveCharge(command: Command, view: View, stamp: Stamp, past: EarlierRows): object | Refusal {
+  const source = findSource(command, view, past);
+  if (isRefusal(source)) return source;
+  const target = planTarget(command, view, source);
+  if (isRefusal(target)) return target;
+  const { rows, whole, counted } = source;
+  const refunded = bookRefund({ ...command, amount: whole.paid }, view, stamp, {
+    rows,
+    paid: whole.paid,
+    fields: {
+      pages: whole.pages,
+      colorPages: whole.colorPages,
+      ...toOfferedField(counted.offered),
+      movedTo: target.purse,
+    },
+  });
+  if (isRefusal(refunded)) return refunded;
+  recountQuotas(view, counted, target.counted);
+  moveRefundRequest(view, command.reservation);
+  return bookCharge(command, view, source, target) ?? {};
+}
+
+function findSource(command: Command, view: View, past: EarlierRows): Source | Refusal {
+  const { id, reservation } = command;
+  const rows = findChargeRows(view, command, past);
+  const whole = refundableOf(rows);
+  const job = findJobEndRow(view, jobOfCharge(reservation), past);
+  if (!job || whole?.user !== command.user || id !== refundCommandId(reservation))
+    return refuse("job-not-possible");
+  const user = view.get(keys.user(whole.user));
+  if (!user || user.erasedAt !== undefined) return refuse("account-closed");
+  const listed = listPriceOfCharge(rows, whole);
+  if (listed === 0) return refuse("charge-not-movable");
+  const { use = noUse, offered, quotas = [] } = countedUseOf(view, rows) ?? {};
+  const counted = { use: { ...use, amount: use.amount || listed }, ...toOfferedField(offered), quotas };
+  return { user, rows, whole, job, listed, counted };
+}
+
+/** A budget must have the person as a member. An operator may charge credit where the person may not choose it. */
+function checkPayer(view: View, { user, rows }: Source, purse: Purse): Purse | Refusal {
+  if (purse === "establishment") return refuse("charge-not-movable", { establishment: 1 });
+  if (isSamePayer(user.id, purse, payerOfCharge(rows))) return refuse("charge-not-movable", { same: 1 });
+  const owner = budgetOwnerOf(purse);
+  if (!owner) return user.closed ? refuse("account-closed") : purse;
+  const budget = budgetOf(view, owner);
+  return budget && isBudgetMember(view, user, owner)
+    ? toBudgetName(budget.owner)
+    : refuse("purse-not-allowed", { name: titleOfBudget(view, owner) });
+}
+
+function planTarget(command: Command, view: View, source: Source): Target | Refusal {
+  const { user, rows, whole, job, listed, counted } = source;
+  const purse = checkPayer(view, source, command.purse);
+  if (isRefusal(purse)) return purse;
+  const former = unitsOfCharge(rows).activity;
+  const owner = budgetOwnerOf(purse);
+  const isOfActivity = owner?.kind === "activity" && activityOfChoice(view, user, { purse }) === owner.name;
+  const activity = isOfActivity ? owner.name : former;
+  const quotas =
+    activity === undefined || activity === former
+      ? counted.quotas
+      : withQuotaOfActivity(view, counted.quotas, { user, activity, at: job.at });
+  const { sheets, service = "print" } = job;
+  const sides = { ...whole, sheets, service, total: listed, lines: listedLinesOf(rows) };
+  const offered = owner
+    ? { use: noUse, tally: [] }
+    : offerMovedPages(view, { user, activity, quotas, sides, ...defined({ recalled: command.recalled }) });
+  if (isRefusal(offered)) return offered;
+  return { purse, activity, offered, counted: { use: counted.use, ...toOfferedField(offered.use), quotas } };
+}
+
+/** Writes a row also if every page is offered, because a later refund needs one. */
+function bookCharge(command: Command, view: View, source: Source, target: Target): Refusal | undefined {
+  const { user, rows, whole, job, listed } = source;
+  const { purse, activity, offered, counted } = target;
+  const listedLines = listedLinesOf(rows);
+  const { total, lines } = deductOffered({ total: listed, lines: listedLines }, offered);
+  const before = openPurse(view, user, purse);
+  if (!before) return refuse("account-closed");
+  if (before.limited && total > spendableCredit(before))
+    return refuseShortfall(view, { user, purse, account: before, total });
+  const amount = money(0 - total);
+  const after = postAmount(before, amount);
+  view.put(keys.account(after.id), after);
+  const grants = listTakenFromGrants(before, after);
+  const reservation = movedChargeId(command.reservation);
+  const units = {
+    ...defined({ department: unitsOfCharge(rows).department, activity }),
+    ...toPurseField(purse),
+  };
+  const fields: Partial<MoneyRow> = {
+    ...defined({ corrects: (rows.charge ?? rows.ending)?.id }),
+    ...(listedLines.length > 0 ? { lines } : {}),
+    ...(grants.length > 0 ? { grants } : {}),
+    ...taxCharge(view, { before, after, permille: vatRateOf(view, job) }),
+  };
+  view.append(settlementActionId(reservation), {
+    ...fields,
+    kind: "charge",
+    by: command.by,
+    reason: command.reason,
+    legs: [customerLeg(after, amount), contraLeg(revenueAccount, amount)],
+    ...toRowUserFields(user, units),
+    movedFrom: payerOfCharge(rows),
+    standalone: true,
+    reservation,
+    job: job.job,
+    pages: whole.pages,
+    colorPages: whole.colorPages,
+    counted,
+  });
+  const owner = budgetOwnerOf(purse);
+  if (owner) noteBudgetCharge(view, owner, before, after);
+  bookDueGrants(view, user, after);
+  return undefined;
+}
+
+interface Shortfall {
+  readonly user: User;
+  readonly purse: Purse;
+  readonly account: Account;
+  readonly total: Money;
+}
+
+/** With `lent`, the box recalls what other boxes hold and tries again. */
+function refuseShortfall(view: View, { user, purse, account, total }: Shortfall): Refusal {
+  const owner = budgetOwnerOf(purse);
+  const missing = total - availableCredit(account);
+  return refuse(owner ? "budget-reached" : "account-limit-reached", {
+    payer: owner ? titleOfBudget(view, owner) : user.login,
+    account: account.id,
+    missing,
+    ...(account.allowances >= missing ? { lent: account.allowances } : {}),
+  });
+}
+
+/** Returns today's VAT rate of the prices at the job's printer or copier. */
+function vatRateOf(view: View, { printer, queue, service }: JobRow): number {
+  // The row of a copier's job names the copier as its queue.
+  const copier = service && view.get(keys.copier(queue as string as CopierName));
+  const name = copier?.price ?? (printer && view.get(keys.printer(printer))?.price) ?? defaultPrice;
+  return view.get(keys.price(name))?.vat ?? 0;
+}
+
+/** The person's request for a refund follows the charge. */
+function moveRefundRequest(view: View, from: ReservationId): void {
+  const request = view.get(keys.refundRequest(from));
+  if (!request) return;
+  const reservation = movedChargeId(from);
+  view.delete(keys.refundRequest(from));
+  view.put(keys.refundRequest(reservation), { ...request, reservation });
+}

@@ -1,0 +1,54 @@
+// Settles a debt by hand, because it was paid outside the tills or is written off.
+import { type Account, debtOf } from "../../../domain/money/account.ts";
+import { type UserId, userAccount } from "../../../domain/ids.ts";
+import { type Money, money } from "../../../domain/money/money.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { moveCredit } from "./movement.ts";
+import { isSameMovement } from "../repeated-commands.ts";
+import { taxPayment } from "./vat.ts";
+
+export interface DebtCommands {
+  /** Settles all or part of a debt. `reason` is the payment's reference, or why the debt is written off. */
+  "settle-debt": {
+    input: { user: UserId; amount: Money; how: "paid" | "written-off"; reason: string };
+    answer: { balance: Money };
+  };
+}
+
+export const debtCommands: CommandTable<DebtCommands> = {
+  "settle-debt": {
+    decide: settleDebt,
+    level: 3,
+    observer: "administrator",
+    permission: "money.correct",
+    offline: "never",
+    repeat: (command, row) =>
+      isSameMovement(command, row, command.how === "paid" ? "top-up" : "adjustment", command.amount),
+  },
+};
+
+type Command<N extends keyof DebtCommands> = CommandOf<DebtCommands, N>;
+
+/** Books a payment or write-off of all or part of a debt. The amount cannot exceed the debt. */
+function settleDebt(command: Command<"settle-debt">, view: View, stamp: Stamp): { balance: Money } | Refusal {
+  const { user, amount, how } = command;
+  const key = keys.account(userAccount(user));
+  const before = view.get(key);
+  if (!before) return refuse("no-such-thing", { kind: "user", name: user });
+  if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
+  if (amount > debtOf(before))
+    return refuse("bad-input", { field: "amount", detail: "most-money", total: debtOf(before) });
+  if (how === "paid")
+    return moveCredit(command, view, stamp, {
+      movement: "top-up",
+      names: taxPayment(view, user, amount),
+    });
+  const moved = moveCredit(command, view, stamp, { movement: "write-off" });
+  if (isRefusal(moved)) return moved;
+  const writtenOff = { amount: money((before.writtenOff?.amount ?? 0) + amount), at: stamp.at };
+  view.put(key, { ...(view.get(key) as Account), writtenOff });
+  return moved;
+}

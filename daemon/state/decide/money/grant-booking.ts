@@ -1,0 +1,49 @@
+// Brings an account's granted money up to date: adds due regular grants and removes expired ones.
+import type { Account } from "../../../domain/money/account.ts";
+import { listTakenFromGrants } from "../../../domain/money/grant.ts";
+import { userAccount } from "../../../domain/ids.ts";
+import { money } from "../../../domain/money/money.ts";
+import { contraAccountOf, movements } from "../../../domain/money/movement.ts";
+import { isBudgetAccount } from "../../../domain/limits/purse.ts";
+import { listDueGrantSteps } from "../../../domain/money/regular-grant.ts";
+import type { User } from "../../../domain/people/user.ts";
+import { entitlementOf } from "../../current-credit.ts";
+import { keys } from "../../keys.ts";
+import type { View } from "../../transaction-view.ts";
+import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
+
+/**
+ * Brings a user's account up to date and returns it. Writes a ledger row for each grant that became due or
+ * expired since the account last changed. A budget that pays for the user gets none of their grants.
+ */
+export function bookDueGrants(view: View, user: User, account: Account): Account {
+  if (isBudgetAccount(account.id)) return account;
+  let current = account;
+  for (const { before, after, grant } of listDueGrantSteps(
+    account,
+    entitlementOf(view, user, account),
+    view.today,
+  )) {
+    const amount = money(after.balance - before.balance);
+    current = after;
+    if (amount === 0) continue;
+    view.append(`grant.${account.id}.${after.n}`, {
+      kind: movements.grant.kind,
+      by: { kind: "box", name: view.box },
+      legs: [customerLeg(after, amount), contraLeg(contraAccountOf({ movement: "grant" }), amount)],
+      ...toRowUserFields(user),
+      grants: grant ? [grant] : listTakenFromGrants(before, after),
+    });
+  }
+  if (current !== account) view.put(keys.account(account.id), current);
+  return current;
+}
+
+/**
+ * Takes back the granted money of a user who is leaving. Any part that is reserved is taken back once its
+ * reservation ends.
+ */
+export function endGrantsOf(view: View, user: User): void {
+  const account = view.get(keys.account(userAccount(user.id)));
+  if (account) bookDueGrants(view, { ...user, closed: true }, account);
+}

@@ -1,0 +1,75 @@
+// Decides the groups' regular grant plans, and books the grants that are due.
+import type { GrantPlan, GrantPlans } from "../../../domain/money/grant-plan.ts";
+import { type UserId, userAccount } from "../../../domain/ids.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { foldForSearch } from "../../../domain/search-text.ts";
+import { keys } from "../../keys.ts";
+import { readTable, setTableEntry } from "../../tables.ts";
+import type { View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { bookDueGrants } from "./grant-booking.ts";
+
+export interface GrantPlanCommands {
+  /** Books the regular grants and grant expiries that are due for these users. */
+  "book-grants": { input: { users: readonly UserId[] }; answer: { done: true } };
+  /** Sets the regular grant for a group's members, or stops it if `plan` is absent. */
+  "set-grant-plan": { input: { group: string; plan?: Omit<GrantPlan, "group"> }; answer: GrantPlans };
+}
+
+export const grantPlanCommands: CommandTable<GrantPlanCommands> = {
+  "book-grants": {
+    decide: bookGrants,
+    level: 2,
+    observer: "voter",
+    permission: "none",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "set-grant-plan": {
+    decide: setGrantPlan,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof GrantPlanCommands> = CommandOf<GrantPlanCommands, N>;
+
+/**
+ * Maximum number of users in one "book-grants" command. For each user the command writes an account and up to
+ * three ledger rows, and a transaction allows 512 operations.
+ */
+const maxUsersPerCommand = 100;
+
+/** Books the due and expired grants of a batch of users. */
+function bookGrants({ users }: Command<"book-grants">, view: View): { done: true } | Refusal {
+  if (users.length > maxUsersPerCommand)
+    return refuse("bad-input", { field: "users", detail: "too-many", n: maxUsersPerCommand });
+  for (const id of users) {
+    const user = view.get(keys.user(id));
+    const account = view.get(keys.account(userAccount(id)));
+    if (user && account) bookDueGrants(view, user, account);
+  }
+  return { done: true };
+}
+
+/**
+ * Sets a group's grant plan: the money that its members are granted each period. If the command has no
+ * `plan`, the group's plan is removed. Money that was already granted stays until it expires.
+ */
+function setGrantPlan(command: Command<"set-grant-plan">, view: View): GrantPlans | Refusal {
+  const { group, plan } = command;
+  if (plan && plan.amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
+  setTableEntry(view, "grant-plans", foldForSearch(group), plan && { group, ...plan });
+  appendAuditRow(
+    view,
+    command,
+    plan ? "regular grant set" : "regular grant removed",
+    group,
+    plan && `${plan.amount} each ${plan.span}`,
+  );
+  return Object.fromEntries(readTable(view, "grant-plans").entries());
+}

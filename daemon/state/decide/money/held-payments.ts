@@ -1,0 +1,78 @@
+// Holds the payments of a box that came back with a token, and books or dismisses them for an administrator.
+// A held payment is in the ledger and in its till's cash book at once, but on the suspense account.
+import { defined } from "../../../domain/defined.ts";
+import type { HeldPayment } from "../../../domain/money/held-payment.ts";
+import type { MoneyRow } from "../../../domain/money/ledger.ts";
+import type { Money } from "../../../domain/money/money.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { moveCredit } from "./movement.ts";
+import { markTaxedCredit, toPaidPart, vatOfPaidPart } from "./vat.ts";
+
+export interface HeldPaymentCommands {
+  /** Credits a held payment to the user who paid. `reason` appears on the user's statement. */
+  "book-held-payment": { input: { payment: string; reason: string }; answer: { balance: Money } };
+  /** Ends the wait of a held payment without crediting anybody. Its amount stays on the suspense account. */
+  "dismiss-held-payment": { input: { payment: string; reason: string }; answer: { done: true } };
+}
+
+export const heldPaymentCommands: CommandTable<HeldPaymentCommands> = {
+  "book-held-payment": {
+    decide: bookHeldPayment,
+    level: 3,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: (command, row) => row.kind === "adjustment" && row.reason === command.reason,
+  },
+  "dismiss-held-payment": {
+    decide: dismissHeldPayment,
+    level: 3,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof HeldPaymentCommands> = CommandOf<HeldPaymentCommands, N>;
+
+/** Lists a payment as waiting, and returns the VAT for its row on the suspense account. */
+export function holdPayment(view: View, payment: HeldPayment): Pick<MoneyRow, "vat"> {
+  const part = toPaidPart(view, payment.amount);
+  view.put(keys.heldPayment(payment.id), { ...payment, ...part });
+  return vatOfPaidPart(part);
+}
+
+/** Removes a held payment from the list. The same transaction decides it, so it is decided once. */
+function takeHeldPayment(view: View, id: string): HeldPayment | Refusal {
+  const held = view.get(keys.heldPayment(id));
+  if (!held) return refuse("payment-not-held");
+  view.delete(keys.heldPayment(id));
+  return held;
+}
+
+function bookHeldPayment(
+  command: Command<"book-held-payment">,
+  view: View,
+  stamp: Stamp,
+): { balance: Money } | Refusal {
+  const held = takeHeldPayment(view, command.payment);
+  if (isRefusal(held)) return held;
+  const { user, amount, permille } = held;
+  markTaxedCredit(view, user, { amount, ...defined({ permille }) });
+  return moveCredit({ ...command, user, amount }, view, stamp, { movement: "held-payment", most: "any" });
+}
+
+function dismissHeldPayment(command: Command<"dismiss-held-payment">, view: View): { done: true } | Refusal {
+  if (command.reason.trim() === "")
+    return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
+  const held = takeHeldPayment(view, command.payment);
+  if (isRefusal(held)) return held;
+  const login = view.get(keys.user(held.user))?.login ?? "";
+  appendAuditRow(view, command, "held payment dismissed", login, held.receipt ?? held.id, command.reason);
+  return { done: true };
+}

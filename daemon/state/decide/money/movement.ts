@@ -1,0 +1,161 @@
+// Changes one user's credit and writes a ledger row with two legs: one for the user's account and one for the
+// balancing account. Each command id takes effect once. Used for payments, corrections, grants and refunds.
+import {
+  type Account,
+  addMoney,
+  availableCredit,
+  freeOwnBalance,
+  ownBalance,
+  takeMoney,
+} from "../../../domain/money/account.ts";
+import { defined } from "../../../domain/defined.ts";
+import type { Grant } from "../../../domain/money/grant.ts";
+import { type RowId, type UserId, userAccount } from "../../../domain/ids.ts";
+import type { MoneyRow } from "../../../domain/money/ledger.ts";
+import { currencyUnit, type Money, money } from "../../../domain/money/money.ts";
+import { contraAccountOf, type MovementChoice, movements } from "../../../domain/money/movement.ts";
+import { dailyTakingsLimit } from "../../../domain/boxes/observer-takings-limit.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import type { CommandHeader } from "../command-table.ts";
+import { bookDueGrants } from "./grant-booking.ts";
+import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
+import { clearLowCreditMessages } from "../reports/notifications.ts";
+import { countObserverTakings } from "../boxes/observers.ts";
+import { reclaimWriteOff } from "./write-offs.ts";
+
+/** Maximum amount of one movement (10,000.00), to catch typing mistakes. */
+const maxMovementAmount = money(10_000 * currencyUnit);
+
+/**
+ * How much of the user's own money (paid in, not granted) a debit is allowed to take. `payable` allows only
+ * own money that is not reserved, and is used for pay-outs, transfers and vouchers. `overdraft` also allows
+ * the user's overdraft, or any amount if the account has no credit limit. `none` sets no limit, and is used
+ * to book a payment reversal that has already happened; the user then owes any shortfall.
+ */
+export type DebitLimit = "payable" | "overdraft" | "none";
+
+/** The fields of a command that changes a user's credit. A negative `amount` takes credit away. */
+export interface MovementRequest extends CommandHeader {
+  readonly user: UserId;
+  readonly amount: Money;
+  readonly reason: string;
+}
+
+interface MovementOptions {
+  /**
+   * Extra fields for the ledger row. `grants` is the part of the amount that is granted money. The rest is
+   * money that the user paid in.
+   */
+  readonly names?: Partial<
+    Pick<MoneyRow, "corrects" | "job" | "vat" | "moreVat" | "untaxed" | "grants" | "till" | "voucher">
+  >;
+  /** For a refund: the refunded pages, and the department and activity of the original charge. */
+  readonly refunded?: Pick<MoneyRow, "department" | "activity" | "purse" | "pages" | "colorPages" | "quotas">;
+  /** Set for a transfer between accounts, which does not count as money that the box has taken in. */
+  readonly within?: true;
+  /**
+   * The most money that the box may take in per day if it is an observer (a box without a vote). "any" means
+   * no limit, for a movement that brings no money in.
+   */
+  readonly most?: Money | "any";
+  /** Time of the charge that a refund undoes, ms since 1970. */
+  readonly chargedAt?: number;
+  /** How far a debit is allowed to lower the balance. Defaults to `overdraft`. */
+  readonly limit?: DebitLimit;
+}
+
+/** Like `moveCreditWithRow`, but returns only the new balance. */
+export function moveCredit(...args: Parameters<typeof moveCreditWithRow>): { balance: Money } | Refusal {
+  const moved = moveCreditWithRow(...args);
+  return isRefusal(moved) ? moved : { balance: moved.balance };
+}
+
+/** Moves a user's credit, and returns the new balance and the id of the row written. */
+export function moveCreditWithRow(
+  command: MovementRequest,
+  view: View,
+  { box, at: now }: Stamp,
+  options: MovementChoice & MovementOptions,
+): { balance: Money; row: RowId } | Refusal {
+  const { names, refunded, within, most = dailyTakingsLimit, limit = "overdraft", chargedAt } = options;
+  const { kind, means } = movements[options.movement];
+  if (command.id === undefined) return refuse("bad-input", { field: "id", detail: "key" });
+  if (Math.abs(command.amount) > maxMovementAmount)
+    return refuse("bad-input", { field: "amount", detail: "most-money", total: maxMovementAmount });
+  if (command.reason.trim() === "")
+    return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
+  const user = view.get(keys.user(command.user));
+  const before = view.get(keys.account(userAccount(command.user)));
+  if (!user || !before) return refuse("no-such-thing", { kind: "user", name: command.user });
+  const account = bookDueGrants(view, user, before);
+  const { amount } = command;
+  const parts: readonly Grant[] = names?.grants ?? [];
+  const after = amount < 0 ? takeMoney(account, money(-amount), parts) : addMoney(account, amount, parts);
+  // A closed user's balance may only move towards zero. Refunds and reversals are exempt, unless the user's
+  // data has been erased.
+  const isUndoing = user.erasedAt === undefined && (kind === "refund" || limit === "none");
+  if (user.closed && !isUndoing && !movesTowardsZero(ownBalance(account), amount))
+    return refuse("account-closed", { balance: ownBalance(account) });
+  const limitRefusal = amount < 0 ? checkDebitLimit(account, after, limit) : undefined;
+  if (limitRefusal) return limitRefusal;
+  const refused =
+    command.amount > 0 && !within && most !== "any"
+      ? countObserverTakings(view, box, { amount: command.amount, now, most })
+      : undefined;
+  if (refused) return refused;
+  view.put(keys.account(account.id), after);
+  if (command.amount > 0) clearLowCreditMessages(view, user.id);
+  const row = view.append(command.id, {
+    kind,
+    by: command.by,
+    reason: command.reason,
+    legs: [customerLeg(after, command.amount), contraLeg(contraAccountOf(options), command.amount)],
+    ...toRowUserFields(user, refunded),
+    ...refunded,
+    ...defined({ means }),
+    ...names,
+  });
+  const reclaimed =
+    chargedAt === undefined
+      ? after
+      : reclaimWriteOff(view, user, { before: account, after, causedAt: chargedAt });
+  // Expire grants again, since the refund may have returned money to a grant that has expired.
+  return { balance: bookDueGrants(view, user, reclaimed).balance, row };
+}
+
+/**
+ * Refuses a debit that exceeds `limit`. The missing money might only be set aside for boxes to spend offline
+ * (allowances). In that case the refusal includes `lent`, because recalling the allowances could make the
+ * debit possible.
+ */
+function checkDebitLimit(before: Account, after: Account, limit: DebitLimit): Refusal | undefined {
+  if (limit === "none" || (limit === "overdraft" && !before.limited)) return undefined;
+  const overdraft = limit === "overdraft" ? before.overdraft : 0;
+  const missingAfter = (account: Account): number => {
+    // A debit that takes only granted money, and none that the user paid in, has a looser limit. The
+    // remaining balance must still cover the reservations and the credit set aside for boxes to spend offline
+    // (allowances).
+    const takesOwn = ownBalance(account) < ownBalance(before);
+    return takesOwn
+      ? -(freeOwnBalance(account) + overdraft)
+      : Math.min(-availableCredit(account), account.reserved + account.allowances);
+  };
+  const missing = missingAfter(after);
+  if (missing <= 0) return undefined;
+  const amount = before.balance - after.balance;
+  const isLent = missingAfter({ ...after, allowances: money(0) }) <= 0;
+  return refuse("account-limit-reached", {
+    missing: Math.min(missing, amount),
+    spendable: Math.max(0, amount - missing),
+    account: before.id,
+    ...(isLent ? { lent: before.allowances } : {}),
+    // The credit set aside for boxes (allowances) can be partly funded by the user's overdraft. In that case
+    // the boxes must give back more than the debited amount.
+    ...(isLent && missing > amount ? { toRecall: missing } : {}),
+  });
+}
+
+const movesTowardsZero = (balance: Money, amount: Money): boolean =>
+  Math.sign(amount) === -Math.sign(balance) && Math.abs(amount) <= Math.abs(balance);

@@ -1,0 +1,112 @@
+// Decides pay-outs of credit and transfers between users.
+import { ownMoney } from "../../../domain/money/account.ts";
+import { type UserId, userAccount } from "../../../domain/ids.ts";
+import { type Money, money } from "../../../domain/money/money.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { moveCredit } from "./movement.ts";
+import { isSameMovement } from "../repeated-commands.ts";
+import { taxPayOut, transferTaxedCredit } from "./vat.ts";
+
+export interface PayOutCommands {
+  /** Pays a user their credit; `reason` is the reference of the payment. */
+  "pay-out": { input: { user: UserId; amount: Money; reason: string }; answer: { balance: Money } };
+  transfer: {
+    input: { user: UserId; to: UserId; amount: Money; reason: string };
+    answer: { balance: Money };
+  };
+  /** Allows or forbids transfers of credit between users. */
+  "set-transfers": { input: { open: boolean }; answer: { done: true } };
+}
+
+export const payOutCommands: CommandTable<PayOutCommands> = {
+  "pay-out": {
+    decide: payOut,
+    level: 2,
+    observer: "administrator",
+    permission: "money.correct",
+    offline: "never",
+    repeat: (command, row) => isSameMovement(command, row, "adjustment", -command.amount),
+  },
+  transfer: {
+    decide: transfer,
+    level: 2,
+    observer: "person",
+    permission: "administrator",
+    offline: "never",
+    repeat: (command, row) => isSameMovement(command, row, "adjustment", -command.amount),
+  },
+  "set-transfers": {
+    decide: setTransfers,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof PayOutCommands> = CommandOf<PayOutCommands, N>;
+
+/**
+ * Refuses an amount above the money that the user paid in, even if the user has no credit limit. Granted
+ * money can never be paid out or transferred.
+ */
+function checkOwnMoneyCovers(
+  view: View,
+  { user, amount }: Pick<Command<"pay-out">, "user" | "amount">,
+): Refusal | undefined {
+  if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
+  const account = view.get(keys.account(userAccount(user)));
+  const own = account ? ownMoney(account) : money(0);
+  return amount > own
+    ? refuse("bad-input", { field: "amount", detail: "most-money", total: own })
+    : undefined;
+}
+
+/** Books a pay-out of a user's own money; granted money is never paid out. */
+function payOut(command: Command<"pay-out">, view: View, stamp: Stamp): { balance: Money } | Refusal {
+  return (
+    checkOwnMoneyCovers(view, command) ??
+    moveCredit({ ...command, amount: money(-command.amount) }, view, stamp, {
+      movement: "pay-out",
+      names: taxPayOut(view, command.user, command.amount),
+      limit: "payable",
+    })
+  );
+}
+
+/** Transfers credit between two users in one transaction, with one row for each account. */
+function transfer(command: Command<"transfer">, view: View, stamp: Stamp): { balance: Money } | Refusal {
+  const { user, to, amount } = command;
+  if (!view.get(keys.transfers)?.open) return refuse("transfers-off");
+  if (user === to) return refuse("bad-input", { field: "login", detail: "yourself" });
+  const recipient = view.get(keys.user(to));
+  if (!recipient || recipient.closed)
+    return refuse("no-such-thing", { kind: "user", name: recipient?.login ?? to });
+  const refused = checkOwnMoneyCovers(view, command);
+  if (refused) return refused;
+  const movement = {
+    movement: "transfer",
+    within: true,
+    limit: "payable",
+  } as const;
+  const debit = moveCredit({ ...command, amount: money(-amount) }, view, stamp, movement);
+  if (isRefusal(debit)) return debit;
+  transferTaxedCredit(view, user, to, amount);
+  const credit = moveCredit({ ...command, user: to }, view, stamp, movement);
+  return isRefusal(credit) ? credit : debit;
+}
+
+/** Allows or forbids transfers of credit between users. */
+function setTransfers(command: Command<"set-transfers">, view: View): { done: true } {
+  const before = view.get(keys.transfers);
+  if ((before?.open ?? false) !== command.open) {
+    view.put(keys.transfers, { ...before, open: command.open });
+    appendAuditRow(view, command, command.open ? "transfers allowed" : "transfers forbidden", "transfers");
+  }
+  return { done: true };
+}

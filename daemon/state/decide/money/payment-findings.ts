@@ -1,0 +1,239 @@
+// Decides commands for payment findings: problems with online payments that an administrator must look at.
+// Each finding is recorded once and settled once, and the settlement is recorded in the ledger.
+import { completePayment, reversalRound } from "../../../domain/money/booked-payment.ts";
+import { defined } from "../../../domain/defined.ts";
+import {
+  type CommandId,
+  paymentCreditCommandId,
+  paymentTime,
+  reversalCommandId,
+  rowId,
+  type UserId,
+} from "../../../domain/ids.ts";
+import { currencyUnit, type Money, money } from "../../../domain/money/money.ts";
+import type { Payment } from "../../../domain/money/payment.ts";
+import {
+  maxPaymentFindings,
+  type NewPaymentFinding,
+  type PaymentFinding,
+} from "../../../domain/money/payment-finding.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { creditPayment, dropFinding, reversePayment } from "./payments.ts";
+import type { EarlierRows } from "../repeated-commands.ts";
+import { findRow } from "./rows.ts";
+
+export interface PaymentFindingCommands {
+  "record-payment-finding": { input: { finding: NewPaymentFinding }; answer: { done: true } };
+  "withdraw-payment-finding": { input: { finding: string }; answer: { done: true } };
+  /**
+   * Settles a problem found with an online payment. With `user`, the payment is credited to that person.
+   * `amount` is needed if the finding has no amount.
+   */
+  "settle-payment-finding": {
+    input: { finding: string; user?: UserId; amount?: Money; reason: string };
+    answer: { balance?: Money };
+  };
+}
+
+export const paymentFindingCommands: CommandTable<PaymentFindingCommands> = {
+  "record-payment-finding": {
+    decide: recordPaymentFinding,
+    level: 3,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "withdraw-payment-finding": {
+    decide: withdrawPaymentFinding,
+    level: 3,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "settle-payment-finding": {
+    decide: settlePaymentFinding,
+    level: 3,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof PaymentFindingCommands> = CommandOf<PaymentFindingCommands, N>;
+
+type Settlement = Command<"settle-payment-finding">;
+
+const done = { done: true } as const;
+/** A manually entered amount has the same limit as a top-up. */
+const maxTypedAmount = money(10_000 * currencyUnit);
+
+const hasRow = (view: View, act: CommandId, past: EarlierRows): boolean =>
+  findRow(view, rowId(act, 0), past) !== undefined;
+
+/**
+ * Returns the command ids under which the ledger records that a payment problem (a finding) was settled. The
+ * first id includes the finding's amount. If money was reversed, a second id also includes the total reversed
+ * so far, so that a later reversal counts as a new finding.
+ */
+function settlementActionIds({ id, amount = money(0), reversed }: NewPaymentFinding): readonly CommandId[] {
+  const act = `finding.${id}.${amount}`;
+  return (reversed ? [act, `${act}.${reversed}`] : [act]) as CommandId[];
+}
+
+/**
+ * Records a problem with an online payment for an administrator to look at, or updates an open one. A settled
+ * one is not reopened.
+ */
+function recordPaymentFinding(
+  { finding }: Command<"record-payment-finding">,
+  view: View,
+  { at }: Stamp,
+  past: EarlierRows,
+): { done: true } | Refusal {
+  const { id, kind, payment } = finding;
+  // The box that reports the finding may have an older copy of the state than the box that started or
+  // credited the payment.
+  const isCredited = (): boolean => hasRow(view, paymentCreditCommandId(payment), past);
+  if (
+    (kind === "unknown" && (view.get(keys.payment(payment)) || isCredited())) ||
+    (kind === "account" && isCredited())
+  )
+    return refuse("changed-meanwhile", { kind: "payment", name: payment });
+  const before = view.get(keys.paymentFinding(id));
+  if (!before) {
+    if (settlementActionIds(finding).every((act) => hasRow(view, act, past))) return done;
+    const count = view.get(keys.paymentFindingCount) ?? 0;
+    if (count >= maxPaymentFindings) return refuse("payment-findings-full");
+    view.put(keys.paymentFindingCount, count + 1);
+  }
+  view.put(keys.paymentFinding(id), { at, ...before, ...finding });
+  return done;
+}
+
+/**
+ * Removes a recorded problem with an online payment that has resolved itself, because the provider has
+ * answered or returned the money.
+ */
+function withdrawPaymentFinding(
+  { finding }: Command<"withdraw-payment-finding">,
+  view: View,
+): { done: true } {
+  dropFinding(view, finding);
+  return done;
+}
+
+/** Closes a recorded problem with an online payment, by crediting `user` or without moving money. */
+function settlePaymentFinding(
+  command: Settlement,
+  view: View,
+  stamp: Stamp,
+  past: EarlierRows,
+): { balance?: Money } | Refusal {
+  const { user, reason, by } = command;
+  const finding = view.get(keys.paymentFinding(command.finding));
+  if (!finding) return refuse("no-such-thing", { kind: "payment finding", name: command.finding });
+  if (reason.trim() === "") return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
+  if (user === undefined && command.amount !== undefined)
+    return refuse("bad-input", { field: "login", detail: "missing" });
+  const credit = finding.kind === "reinstated" ? reinstateFinding : creditFinding;
+  const outcome = user === undefined ? {} : credit({ command, finding, user, stamp, past }, view);
+  if (isRefusal(outcome)) return outcome;
+  dropFinding(view, finding.id);
+  const uncredited = view.get(keys.payment(finding.payment));
+  if (uncredited?.state === "doubt")
+    view.put(keys.payment(finding.payment), { ...uncredited, settledAt: stamp.at });
+  for (const [place, act] of settlementActionIds(finding).entries()) {
+    if (hasRow(view, act, past)) continue;
+    const name = place === 0 ? "payment finding settled" : "reversal finding settled";
+    view.append(act, {
+      kind: "audit",
+      act: name,
+      subject: finding.reference ?? finding.payment,
+      detail: finding.kind,
+      reason,
+      by,
+    });
+  }
+  return outcome;
+}
+
+interface FindingCredit {
+  readonly command: Settlement;
+  readonly finding: PaymentFinding;
+  readonly user: UserId;
+  readonly stamp: Stamp;
+  readonly past: EarlierRows;
+}
+
+/**
+ * Settles a payment problem (a finding) by crediting the payment to a user. Uses the same command id as a
+ * normal credit of that payment. A later notification from the payment provider then sees the payment as
+ * booked, and a later reversal finds the user.
+ */
+function creditFinding(
+  { command, finding, user, stamp, past }: FindingCredit,
+  view: View,
+): { balance: Money } | Refusal {
+  const { by, reason, amount = finding.amount } = command;
+  const { payment: id, contract, reference } = finding;
+  if (hasRow(view, paymentCreditCommandId(id), past)) return refuse("payment-credited");
+  if (amount === undefined) return refuse("bad-input", { field: "amount", detail: "missing" });
+  const max = finding.amount ?? maxTypedAmount;
+  if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
+  if (amount > max) return refuse("bad-input", { field: "amount", detail: "most-money", total: max });
+  const at = paymentTime(id) || stamp.at;
+  const known = view.get(keys.payment(id)) ?? {
+    id,
+    contract,
+    box: stamp.box,
+    at,
+    until: at,
+    ...defined({ reference }),
+  };
+  const payment: Payment = { ...known, user, amount, mode: "live", state: "open" };
+  view.put(keys.payment(id), payment);
+  const credited = creditPayment(
+    { name: "credit-payment", by, id: paymentCreditCommandId(id), payment: id, user, amount, reason },
+    view,
+    stamp,
+  );
+  const total = money(Math.min(amount, finding.reversed ?? 0));
+  if (isRefusal(credited) || total === 0) return credited;
+  // Book the reversal in the box's name instead of the administrator's, so that the payment provider can
+  // still undo it.
+  const box = { kind: "box", name: stamp.box } as const;
+  return reversePayment(
+    { name: "reverse-payment", by: box, id: reversalCommandId(id, total), payment: id, user, total, reason },
+    view,
+    stamp,
+    past,
+  );
+}
+
+/**
+ * Reduces a reversal that was booked by hand to the total that the payment provider reports. The difference
+ * can be credited only to the user who paid.
+ */
+function reinstateFinding(
+  { command, finding, user, stamp, past }: FindingCredit,
+  view: View,
+): { balance: Money } | Refusal {
+  const { by, reason } = command;
+  const { payment: id, reversed: total = money(0) } = finding;
+  const payment = completePayment(id, view.get(keys.paid(user, id)), past);
+  if (payment?.user !== user || command.amount !== undefined || total >= (payment.reversed ?? 0))
+    return refuse("payment-credited");
+  const act = reversalCommandId(id, total, reversalRound(payment, total));
+  return reversePayment(
+    { name: "reverse-payment", by, id: act, payment: id, user, total, reason },
+    view,
+    stamp,
+    past,
+  );
+}

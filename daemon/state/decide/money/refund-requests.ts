@@ -1,0 +1,156 @@
+// Decides users' refund requests. Approving one refunds the charge in the same transaction.
+import { defined } from "../../../domain/defined.ts";
+import {
+  type OrderId,
+  type ReservationId,
+  refundCommandId,
+  type UserId,
+  rowId,
+} from "../../../domain/ids.ts";
+import type { Money } from "../../../domain/money/money.ts";
+import type { RefundRequest } from "../../../domain/money/refund-request.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { toPurseFacts } from "../../budgets.ts";
+import { featureLevelOf, pageRefundsFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { notifyUserAlways } from "../reports/notifications.ts";
+import { type RefundCommands, refundCharge } from "./refund.ts";
+import { type EarlierRows, fingerprintOf, isInLedger } from "../repeated-commands.ts";
+import { findMoneyRow } from "./rows.ts";
+
+export interface RefundRequestCommands {
+  "request-refund": {
+    input: { user: UserId; request: Omit<RefundRequest, "at" | "decision" | "user"> };
+    answer: RefundRequest;
+  };
+  /**
+   * Decides a user's refund request. An `amount` of 0 rejects the request. If `granted` is also set, the
+   * request is accepted instead, and only pages are refunded, no money. `title` is the document's title, for
+   * the message to its owner.
+   */
+  "decide-refund": {
+    input: {
+      user: UserId;
+      reservation: ReservationId;
+      amount: Money;
+      pages?: number;
+      reason: string;
+      title?: string;
+      granted?: true;
+      order?: OrderId;
+    };
+    answer: RefundRequest;
+  };
+}
+
+export const refundRequestCommands: CommandTable<RefundRequestCommands> = {
+  "request-refund": {
+    decide: requestRefund,
+    level: 2,
+    observer: "person",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "decide-refund": {
+    decide: decideRefund,
+    level: 2,
+    observer: "administrator",
+    permission: "money.refund",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof RefundRequestCommands> = CommandOf<RefundRequestCommands, N>;
+
+/** Records a user's refund request. A repeat returns the same request until it is decided. */
+function requestRefund(
+  { user, request }: Command<"request-refund">,
+  view: View,
+  { at }: Stamp,
+): RefundRequest | Refusal {
+  const before = view.get(keys.refundRequest(request.reservation));
+  if (before) return before.user === user && !before.decision ? before : refuse("refunded-before");
+  const pending: RefundRequest = { ...request, user, at };
+  view.put(keys.refundRequest(request.reservation), pending);
+  return pending;
+}
+
+/**
+ * Approves a refund request, or rejects it with an amount of 0, and notifies the user. Both need a reason.
+ */
+function decideRefund(
+  command: Command<"decide-refund">,
+  view: View,
+  stamp: Stamp,
+  past: EarlierRows,
+): RefundRequest | Refusal {
+  const { user: id, reservation, amount, pages, reason, title, granted, order, by } = command;
+  const request = view.get(keys.refundRequest(reservation));
+  const user = view.get(keys.user(id));
+  if (!user || request?.user !== id)
+    return refuse("no-such-thing", { kind: "refund request", name: reservation });
+  if (request.decision) return refuse("refunded-before");
+  if (reason.trim() === "") return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
+  const isGranted = amount > 0 || granted === true;
+  if (isGranted) {
+    // Pass `pages` only once every box supports it. Until then, the number of refunded pages is derived from
+    // the refunded amount.
+    const size = defined({
+      pages: featureLevelOf(view.get(keys.meta)) >= pageRefundsFrom ? pages : undefined,
+      order,
+    });
+    const refundCommand: CommandOf<RefundCommands, "refund"> = {
+      name: "refund",
+      by,
+      id: refundCommandId(reservation),
+      user: id,
+      reservation,
+      amount,
+      reason,
+      ...size,
+    };
+    const refused = refundOnce(refundCommand, view, stamp, past);
+    if (refused) return refused;
+  }
+  const decision = { amount, ...defined({ pages, granted }), reason, by: by.name, at: stamp.at };
+  const decided: RefundRequest = { ...request, decision };
+  view.put(keys.refundRequest(reservation), decided);
+  if (!isGranted) appendAuditRow(view, command, "refund refused", user.login, undefined, reason);
+  const refund = isGranted ? findMoneyRow(view, rowId(refundCommandId(reservation), 0), past) : undefined;
+  const facts = {
+    decision: isGranted ? "given" : "refused",
+    reason,
+    ...(granted ? defined({ pages }) : toPurseFacts(view, refund?.purse)),
+  };
+  if (!user.closed)
+    notifyUserAlways(view, user, "refunded", {
+      id: `refund ${reservation}`,
+      refunded: amount,
+      facts,
+      ...defined({ title }),
+    });
+  return decided;
+}
+
+/**
+ * Refunds a charge, unless it was already refunded after the user asked. Stores the outcome under the
+ * refund's command id, as the `refund` command does, so that the charge cannot be refunded twice.
+ */
+function refundOnce(
+  command: CommandOf<RefundCommands, "refund">,
+  view: View,
+  stamp: Stamp,
+  past: EarlierRows,
+): Refusal | undefined {
+  const id = refundCommandId(command.reservation);
+  if (view.get(keys.receipt(id)) || isInLedger(id, past)) return refuse("refunded-before");
+  const outcome = refundCharge(command, view, stamp, past);
+  if (isRefusal(outcome)) return outcome;
+  view.put(keys.receipt(id), { fingerprint: fingerprintOf(command), outcome, at: stamp.at });
+  return undefined;
+}

@@ -1,0 +1,294 @@
+// Decides refunds and approvals of past charges. A refund's ledger row refers to the original charge and
+// reverses that charge's VAT.
+import { formatLoggedJobNumber } from "../../../domain/boxes/box.ts";
+import { dateAt } from "../../../domain/calendar.ts";
+import { defined } from "../../../domain/defined.ts";
+import { splitRefundToGrants } from "../../../domain/money/grant.ts";
+import {
+  type CommandId,
+  chargeApprovalId,
+  type JobId,
+  jobOfCharge,
+  type OrderId,
+  orderChargeCommandId,
+  type ReservationId,
+  refundCommandId,
+  rowId,
+  type UserId,
+} from "../../../domain/ids.ts";
+import { hasStrength } from "../../../domain/jobs/job.ts";
+import type { JobRow, MoneyRow, Row } from "../../../domain/money/ledger.ts";
+import { type Money, zero } from "../../../domain/money/money.ts";
+import { budgetOwnerOf } from "../../../domain/limits/purse.ts";
+import { parseQuotaAccountId, type QuotaOwner, type QuotaUnit } from "../../../domain/limits/quota.ts";
+import {
+  type CountedQuota,
+  type CountedUse,
+  mapUse,
+  noUse,
+  quotaUseOf,
+  toOfferedField,
+} from "../../../domain/limits/quota-usage.ts";
+import {
+  type ChargeRows,
+  chargeIdOf,
+  type Refundable,
+  type RefundedPages,
+  refundableOf,
+  refundedOffer,
+  refundedPages,
+  refundedUse,
+  unitsOfCharge,
+} from "../../../domain/money/refund-amount.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { mayPrintFor } from "../../activities.ts";
+import { featureLevelOf, pageRefundsFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import { quotaUsageOf } from "../../quota-usage.ts";
+import { zoneOfOwner } from "../../remaining-quota.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { refundToBudget } from "../limits/budget-refunds.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { findJobEndRow } from "../jobs/job-ending.ts";
+import { type MovementRequest, moveCredit } from "./movement.ts";
+import { countUnreservedQuotaUse, quotasOfAccounts } from "../limits/quota-counts.ts";
+import { type EarlierRows, isSameMovement } from "../repeated-commands.ts";
+import { settlementActionId } from "../jobs/settle.ts";
+import { taxRefund } from "./vat.ts";
+
+export interface RefundCommands {
+  /**
+   * Refunds all or part of a job's charge. A charge can be refunded only once, under a dedicated command id
+   * (decide/refund.ts). `pages` defaults to the same share as the money: refunding half the price refunds
+   * half the pages. `order` is set if the charge was for a print-room order.
+   */
+  refund: {
+    input: {
+      user: UserId;
+      reservation: ReservationId;
+      amount: Money;
+      reason: string;
+      pages?: number;
+      colorPages?: number;
+      order?: OrderId;
+    };
+    answer: { balance: Money };
+  };
+  /** Approves an unverified charge after an administrator has reviewed it. */
+  "approve-charge": { input: { job: JobId }; answer: { done: true } };
+}
+
+export const refundCommands: CommandTable<RefundCommands> = {
+  refund: {
+    decide: refundCharge,
+    level: 1,
+    observer: "administrator",
+    permission: "money.refund",
+    offline: "never",
+    repeat: isSameRefund,
+  },
+  "approve-charge": {
+    decide: approveCharge,
+    level: 1,
+    observer: "administrator",
+    permission: "jobs.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof RefundCommands> = CommandOf<RefundCommands, N>;
+
+/**
+ * Refunds all or part of a charge, once: money to the account that paid, and pages and money to the quotas
+ * that counted them.
+ */
+export function refundCharge(
+  command: Command<"refund">,
+  view: View,
+  stamp: Stamp,
+  past: EarlierRows,
+): { balance: Money } | Refusal {
+  const { id, reservation, amount } = command;
+  const rows = findChargeRows(view, command, past);
+  const refundable = refundableOf(rows);
+  if (!refundable || id !== refundCommandId(reservation)) return refuse("job-not-possible");
+  const pages = refundedPages(refundable, command);
+  const refused = validateRefundSize(command, refundable, pages) ?? checkRefundLevel(view, command);
+  if (refused) return refused;
+  const counted = countedUseOf(view, rows);
+  const use = counted ? refundedUse(counted, rows, refundable, { ...pages, amount }) : noUse;
+  const offered = refundedOffer(counted?.offered, refundable, { ...pages, amount });
+  const changes = countUnreservedQuotaUse(view, {
+    use: mapUse((measure) => -use[measure]),
+    offered: mapUse((measure) => -offered[measure]),
+    quotas: counted?.quotas ?? [],
+  });
+  const quotas = changes.map((change) => ({ ...change, amount: -change.amount }));
+  const fields = { ...pages, ...toOfferedField(offered), ...(quotas.length > 0 ? { quotas } : {}) };
+  return bookRefund(command, view, stamp, { rows, paid: refundable.paid, fields });
+}
+
+interface Refund {
+  readonly rows: ChargeRows;
+  /** What the charge took from its payer. */
+  readonly paid: Money;
+  readonly fields: Pick<MoneyRow, "pages" | "colorPages" | "offered" | "quotas" | "movedTo">;
+}
+
+/** Gives money back to the account that paid a charge, with its VAT and to its grants, and writes the row. */
+export function bookRefund(
+  command: MovementRequest,
+  view: View,
+  stamp: Stamp,
+  { rows, paid, fields }: Refund,
+): { balance: Money } | Refusal {
+  const { amount } = command;
+  const { charge, ending } = rows;
+  const grants = splitRefundToGrants(charge?.grants ?? [], paid, amount);
+  const rowFields = {
+    ...defined({ corrects: charge?.id ?? ending?.id, job: charge?.job ?? ending?.job }),
+    ...(charge && !charge.purse ? taxRefund(view, charge, paid, amount) : {}),
+    ...(grants.length > 0 ? { grants } : {}),
+  };
+  const refunded = { ...unitsOfCharge(rows), ...fields };
+  const budget = budgetOwnerOf(refunded.purse);
+  if (budget) return refundToBudget(command, view, budget, { ...refunded, ...rowFields });
+  return moveCredit(command, view, stamp, {
+    movement: "refund",
+    names: rowFields,
+    refunded,
+    ...defined({ chargedAt: charge?.at }),
+  });
+}
+
+function validateRefundSize(
+  { user, amount }: Command<"refund">,
+  refundable: Refundable,
+  { pages, colorPages }: RefundedPages,
+): Refusal | undefined {
+  const paid = user === refundable.user ? refundable.paid : zero;
+  if (amount < 0 || (amount === 0 && pages === 0))
+    return refuse("bad-input", { field: "amount", detail: "positive" });
+  if (amount > paid) return refuse("bad-input", { field: "amount", detail: "most-money", total: paid });
+  if (user !== refundable.user) return refuse("job-not-possible");
+  if (!Number.isSafeInteger(pages) || pages < 0)
+    return refuse("bad-input", { field: "pages", detail: "too-small", n: 0 });
+  if (pages > refundable.pages)
+    return refuse("bad-input", { field: "pages", detail: "too-big", n: refundable.pages });
+  const maxColor = Math.min(pages, refundable.colorPages);
+  const minColor = Math.max(0, pages - (refundable.pages - refundable.colorPages));
+  if (colorPages > maxColor)
+    return refuse("bad-input", { field: "colorPages", detail: "too-big", n: maxColor });
+  if (!Number.isSafeInteger(colorPages) || colorPages < minColor)
+    return refuse("bad-input", { field: "colorPages", detail: "too-small", n: minColor });
+  return undefined;
+}
+
+/**
+ * Refuses a refund of pages, or a refund of a print-room order, until all boxes support it. An older box
+ * would see only the money of a page refund, and would not find the charge of an order.
+ */
+function checkRefundLevel(
+  view: View,
+  { amount, pages, colorPages, order }: Command<"refund">,
+): Refusal | undefined {
+  const isNew = amount === 0 || pages !== undefined || colorPages !== undefined || order !== undefined;
+  return isNew && featureLevelOf(view.get(keys.meta)) < pageRefundsFrom
+    ? refuse("upgrade-under-way")
+    : undefined;
+}
+
+/**
+ * Returns the usage that was counted against quotas for a charge. Older software versions did not record that
+ * usage: they recorded only which quota accounts were used, and nothing at all for free jobs.
+ */
+export function countedUseOf(view: View, { charge, ending }: ChargeRows): CountedUse | undefined {
+  const counted = charge?.counted ?? ending?.counted;
+  if (counted) return counted;
+  const isPaper = ending !== undefined && ending.service !== "scan" && ending.service !== "fax";
+  const pages = isPaper ? quotaUseOf({ ...ending, total: zero }) : noUse;
+  if (!charge) return ending && { use: pages, quotas: carriedQuotas(view, ending) };
+  const accounts = charge.quotas ?? [];
+  const amountOfUnit = (unit: QuotaUnit): number | undefined =>
+    accounts.find(({ account }) => parseQuotaAccountId(account)?.unit === unit)?.amount;
+  const use = mapUse((measure) =>
+    isPaper && measure !== "amount"
+      ? pages[measure]
+      : (amountOfUnit(measure === "sheets" ? "pages" : measure) ?? 0),
+  );
+  return { use, quotas: quotasOfAccounts(view, accounts, charge.at) };
+}
+
+/**
+ * Returns the quotas that counted a free job, for a job that ended before the quota counters of an older
+ * version were migrated.
+ */
+function carriedQuotas(
+  view: View,
+  { user, activity, report, reservation, strength, price, at }: JobRow,
+): readonly CountedQuota[] {
+  const isOnlyRecorded =
+    reservation === undefined || (price !== undefined && !hasStrength(strength, "bound"));
+  if (user === undefined || isOnlyRecorded) return [];
+  const person = view.get(keys.user(user));
+  const owners: QuotaOwner[] = [{ kind: "user", name: user }];
+  if (report?.department !== undefined) owners.push({ kind: "department", name: report.department });
+  if (person && activity !== undefined && mayPrintFor(view, person, activity))
+    owners.push({ kind: "activity", name: activity });
+  return owners.flatMap((owner) => {
+    const zone = zoneOfOwner(view, owner);
+    const carriedAt = quotaUsageOf(view, view.today, owner, zone)?.carriedAt;
+    return carriedAt !== undefined && at <= carriedAt ? [{ owner, day: dateAt(at, zone) }] : [];
+  });
+}
+
+/** Approves an unverified charge. Idempotent. */
+function approveCharge(
+  { job, by }: Command<"approve-charge">,
+  view: View,
+  _stamp: Stamp,
+  past: EarlierRows,
+): { done: true } | Refusal {
+  const ended = findJobEndRow(view, job, past);
+  if (ended?.review === undefined) return refuse("job-not-possible");
+  const actionId = chargeApprovalId(job);
+  if (view.get(keys.row(rowId(actionId, 0))) === undefined && past(actionId as CommandId).length === 0)
+    view.append(actionId, {
+      kind: "audit",
+      act: "charge approved",
+      subject: formatLoggedJobNumber(ended.number, view.get(keys.box(ended.spoolBox))),
+      ...(ended.login ? { detail: ended.login } : {}),
+      by,
+    });
+  return { done: true };
+}
+
+/** Finds a charge's rows, in the ledger or among the rows still waiting to be copied there. */
+export function findChargeRows(
+  view: View,
+  { reservation, order }: Pick<Command<"refund">, "reservation" | "order">,
+  past: EarlierRows,
+): ChargeRows {
+  const job = jobOfCharge(reservation);
+  const actionId = order === undefined ? settlementActionId(reservation) : orderChargeCommandId(order);
+  const rows: readonly (Row | undefined)[] = [view.get(keys.row(rowId(actionId, 0))), ...past(actionId)];
+  const charge = rows.find((row): row is MoneyRow => row?.kind === "charge");
+  const ending = findJobEndRow(view, job, past);
+  // Each charge has exactly one id under which it can be refunded. For a print-room order, that is the id of
+  // the reservation made when the order was printed. If there was no reservation, it is the job's id.
+  if (order !== undefined && (charge?.job !== job || reservation !== chargeIdOf({ ...charge, job })))
+    return {};
+  return defined({ charge, ending: ending && chargeIdOf(ending) === reservation ? ending : undefined });
+}
+
+/** Says whether a refund in the ledger came from the same request. */
+function isSameRefund(command: Command<"refund">, row: MoneyRow): boolean {
+  const { pages = row.pages, colorPages = row.colorPages, amount } = command;
+  return (
+    row.movedTo === undefined &&
+    pages === row.pages &&
+    colorPages === row.colorPages &&
+    isSameMovement(command, row, "refund", amount)
+  );
+}

@@ -1,0 +1,267 @@
+// Decides a cashier's commands: open a till, hand money to the accountant, count and close. Live requests are
+// validated; commands replayed from an offline box's journal are booked whatever the till's state, because
+// the money has already moved.
+import { defined } from "../../../domain/defined.ts";
+import type { TillName } from "../../../domain/ids.ts";
+import { type Money, money, zero } from "../../../domain/money/money.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import {
+  type Amounts,
+  areAmountsZero,
+  maxUnclaimedEntries,
+  noAmounts,
+  noTotals,
+  openIfAutomatic,
+  payForms,
+  subtractAmounts,
+  sumAmounts,
+  type TillState,
+  type UnclaimedCash,
+  withDeposit,
+} from "../../../domain/money/till.ts";
+import { featureLevelOf, floatsFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import {
+  closeEndedPeriods,
+  inDrawerOfBox,
+  settleFormerDrawers,
+  type TillAction,
+  tillStateOf,
+  writeTillLine,
+} from "./till-lines.ts";
+import { findLocalTill, findOpenTill, idRequiredRefusal } from "./tills.ts";
+
+export interface TillCountCommands {
+  /**
+   * `float` is the cash in the till when the cashier starts; `topped` is the part of it that the accountant
+   * added since the last count.
+   */
+  "open-till": { input: { till: TillName; float: Money; topped?: Money }; answer: TillState };
+  /** Hands money from the till to the accountant. */
+  "empty-till": { input: { till: TillName; amounts: Amounts }; answer: TillState };
+  /** `left`: cash that stays in the till; the rest goes to the accountant. */
+  "close-till": { input: { till: TillName; counted: Amounts; left: Money }; answer: TillState };
+  /** Closes days, months and years that are over. */
+  "close-till-periods": { input: { till: TillName }; answer: { done: true } };
+  /** Records money inserted into an automatic till when the box does not know whose it is. */
+  "report-unclaimed": { input: { till: TillName; unclaimed: UnclaimedCash }; answer: { done: true } };
+}
+
+export const tillCountCommands: CommandTable<TillCountCommands> = {
+  "open-till": {
+    decide: openTill,
+    level: 2,
+    // A box can only act on the tills that an administrator gave it.
+    observer: "nothing",
+    permission: "money.add",
+    offline: "journal",
+    repeat: "by-id",
+  },
+  "empty-till": {
+    decide: actAtOpenTill,
+    level: 2,
+    observer: "nothing",
+    permission: "money.add",
+    offline: "journal",
+    repeat: "by-id",
+  },
+  "close-till": {
+    decide: actAtOpenTill,
+    level: 2,
+    observer: "nothing",
+    permission: "money.add",
+    offline: "journal",
+    repeat: "by-id",
+  },
+  "close-till-periods": {
+    decide: closeTillPeriods,
+    level: 2,
+    observer: "nothing",
+    permission: "none",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "report-unclaimed": {
+    decide: reportUnclaimed,
+    level: 2,
+    observer: "nothing",
+    permission: "none",
+    offline: "journal",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof TillCountCommands> = CommandOf<TillCountCommands, N>;
+
+export type DrawerCommand = Command<"open-till" | "empty-till" | "close-till" | "report-unclaimed">;
+
+const isNonNegative = (amount: Money): boolean => amount >= 0;
+const refuseNegative = (field: string): Refusal => refuse("bad-input", { field, detail: "too-small", n: 0 });
+
+function validateAmounts(command: DrawerCommand): Refusal | undefined {
+  if (command.name === "open-till") {
+    const { float, topped = zero } = command;
+    if (!isNonNegative(float) || !isNonNegative(topped)) return refuseNegative("float");
+    return topped > float
+      ? refuse("bad-input", { field: "topped", detail: "most-money", total: float })
+      : undefined;
+  }
+  if (command.name === "empty-till") {
+    const isPositive =
+      payForms.every((form) => isNonNegative(command.amounts[form])) && sumAmounts(command.amounts) > 0;
+    return isPositive ? undefined : refuse("bad-input", { field: "amount", detail: "positive" });
+  }
+  if (command.name === "report-unclaimed") return undefined;
+  const { counted, left } = command;
+  if (!payForms.every((form) => isNonNegative(counted[form])) || left < 0) return refuseNegative("counted");
+  return left > counted.cash
+    ? refuse("bad-input", { field: "left", detail: "most-money", total: counted.cash })
+    : undefined;
+}
+
+/** Opens a till for a cashier, with the float that they counted. */
+function openTill(command: Command<"open-till">, view: View, stamp: Stamp): TillState | Refusal {
+  const { till: name, by, id } = command;
+  if (id === undefined) return idRequiredRefusal;
+  if (command.topped !== undefined && featureLevelOf(view.get(keys.meta)) < floatsFrom)
+    return refuse("upgrade-under-way");
+  const localTill = validateAmounts(command) ?? findLocalTill(view, name, stamp);
+  if (isRefusal(localTill)) return localTill;
+  if (localTill.state.open) return refuse("till-open", { name, by: localTill.state.open.by });
+  return applyDrawerCommand(command, view, { id, by, till: localTill.till }, false);
+}
+
+/**
+ * Runs a command that needs an open till: hand money to the accountant, count and close, or record unclaimed
+ * money.
+ */
+function actAtOpenTill(
+  command: Exclude<DrawerCommand, Command<"open-till">>,
+  view: View,
+  stamp: Stamp,
+): TillState | Refusal {
+  const { till: name, by, id } = command;
+  if (id === undefined) return idRequiredRefusal;
+  const localTill = findOpenTill(view, name, by, stamp);
+  if (isRefusal(localTill)) return localTill;
+  const { held } = localTill.state;
+  const shortForm =
+    command.name === "empty-till" && payForms.find((form) => command.amounts[form] > held[form]);
+  if (shortForm)
+    return refuse("bad-input", { field: shortForm, detail: "most-money", total: held[shortForm] });
+  return (
+    validateAmounts(command) ?? applyDrawerCommand(command, view, { id, by, till: localTill.till }, false)
+  );
+}
+
+/**
+ * Records that an automatic till took in money and that it is unknown who paid it. The money is counted when
+ * the till is emptied.
+ */
+function reportUnclaimed(
+  command: Command<"report-unclaimed">,
+  view: View,
+  stamp: Stamp,
+): { done: true } | Refusal {
+  const reported = actAtOpenTill(command, view, stamp);
+  return isRefusal(reported) ? reported : { done: true };
+}
+
+/**
+ * Books a till command from the offline journal of a box, and returns the same result that the box gave while
+ * offline. Refuses only invalid amounts, which no box would have accepted.
+ */
+export function bookJournalledTillCommand(
+  command: DrawerCommand,
+  view: View,
+): TillState | { done: true } | Refusal {
+  const { till: name, by, id } = command;
+  if (id === undefined) return idRequiredRefusal;
+  const refused = validateAmounts(command);
+  if (refused) return refused;
+  const former = inDrawerOfBox(view, name, (till, isFormer) => {
+    if (command.name !== "open-till")
+      view.put(keys.tillState(name), openIfAutomatic(till, tillStateOf(view, name), view.at));
+    applyDrawerCommand(command, view, { id, by, till }, isFormer);
+    return isFormer ? till : undefined;
+  });
+  if (former && command.name === "close-till") settleFormerDrawers(view, { id, by, till: former });
+  return command.name === "report-unclaimed" ? { done: true } : tillStateOf(view, name);
+}
+
+function applyDrawerCommand(
+  command: DrawerCommand,
+  view: View,
+  action: TillAction,
+  isFormer: boolean,
+): TillState {
+  const { name } = action.till;
+  if (!isFormer && command.name === "open-till") settleFormerDrawers(view, action, "cash");
+  if (!isFormer && command.name === "close-till") settleFormerDrawers(view, action, "all");
+  if (command.name === "open-till") writeOpening(command, view, action);
+  else if (command.name === "close-till") writeCount(command, view, action);
+  else if (command.name === "empty-till") {
+    const { line } = writeTillLine(view, action, {
+      act: "deposited",
+      forms: subtractAmounts(noAmounts, command.amounts),
+    });
+    view.put(keys.tillState(name), withDeposit(tillStateOf(view, name), line, command.amounts));
+  } else {
+    const { unclaimed } = command;
+    writeTillLine(view, action, { act: "unclaimed" }, { unclaimed });
+    const state = tillStateOf(view, name);
+    view.put(keys.tillState(name), {
+      ...state,
+      unclaimed: [...(state.unclaimed ?? []), unclaimed].slice(-maxUnclaimedEntries),
+    });
+  }
+  return tillStateOf(view, name);
+}
+
+/**
+ * Records the opening of a till. `float` is the starting cash. If the cashier declares that part of it was
+ * added (`topped`), that part is booked as coming from the accountant. If nothing is declared and the drawer
+ * was empty, all of `float` is booked that way. Any other change in the cash is booked as an unexplained
+ * difference.
+ */
+function writeOpening({ float, topped }: Command<"open-till">, view: View, action: TillAction): void {
+  const { name } = action.till;
+  const cashInDrawer = tillStateOf(view, name).held.cash;
+  const supplied = topped ?? (cashInDrawer === 0 ? float : zero);
+  const { line } = writeTillLine(view, action, { act: "opened", forms: { cash: supplied } });
+  const difference = money(float - cashInDrawer - supplied);
+  if (difference !== 0) writeTillLine(view, action, { act: "difference", forms: { cash: difference } });
+  const open = { by: action.by.name, at: view.at, first: line, float, totals: noTotals };
+  view.put(keys.tillState(name), { ...tillStateOf(view, name), open });
+}
+
+/**
+ * Records the cashier's count when a till is closed. Any difference from the expected amount is booked as a
+ * separate till line. Everything except the cash left for the next day goes to the accountant.
+ */
+function writeCount({ counted, left }: Command<"close-till">, view: View, action: TillAction): void {
+  const { name } = action.till;
+  const difference = subtractAmounts(counted, tillStateOf(view, name).held);
+  if (!areAmountsZero(difference)) writeTillLine(view, action, { act: "difference", forms: difference });
+  const deposited = subtractAmounts(counted, { cash: left });
+  if (!areAmountsZero(deposited))
+    writeTillLine(view, action, { act: "deposited", forms: subtractAmounts(noAmounts, deposited) });
+  const { open, unclaimed: _settled, ...closed } = tillStateOf(view, name);
+  view.put(keys.tillState(name), closed);
+  const session = open && { at: open.at, first: open.first, float: open.float, totals: open.totals };
+  writeTillLine(view, action, { act: "counted" }, defined({ session }));
+}
+
+/** Closes the accounting periods that have ended. Needed for a till that goes unused for days. */
+function closeTillPeriods(
+  command: Command<"close-till-periods">,
+  view: View,
+  stamp: Stamp,
+): { done: true } | Refusal {
+  const localTill = findLocalTill(view, command.till, stamp);
+  if (isRefusal(localTill)) return localTill;
+  closeEndedPeriods(view, command.by, localTill.till);
+  return { done: true };
+}

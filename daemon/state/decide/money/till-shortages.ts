@@ -1,0 +1,43 @@
+// Records why money was missing from a till. An explanation moves no money and changes no till line.
+import type { TillName } from "../../../domain/ids.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { keys } from "../../keys.ts";
+import type { View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+
+export interface TillShortageCommands {
+  /** `line` is the number of the till's line in which the shortage was booked. */
+  "explain-till-shortage": {
+    input: { till: TillName; line: number; reason: string };
+    answer: { done: true };
+  };
+}
+
+export const tillShortageCommands: CommandTable<TillShortageCommands> = {
+  "explain-till-shortage": {
+    decide: explainShortage,
+    level: 3,
+    observer: "administrator",
+    permission: "money.correct",
+    offline: "never",
+    repeat: "idempotent",
+  },
+};
+
+/**
+ * This must be at least the number of shortages that the box reads from the ledger. Otherwise an explained
+ * shortage could reappear as a task.
+ */
+const maxExplainedLines = 500;
+
+function explainShortage(command: CommandOf<TillShortageCommands>, view: View): { done: true } | Refusal {
+  const { till, line, reason } = command;
+  if (!view.get(keys.till(till))) return refuse("no-such-thing", { kind: "till", name: till });
+  const explained = view.get(keys.explainedTillLines(till)) ?? [];
+  if (explained.includes(line)) return { done: true };
+  const lines = [...explained, line].sort((a, b) => a - b).slice(-maxExplainedLines);
+  view.put(keys.explainedTillLines(till), lines);
+  appendAuditRow(view, command, "till shortage explained", till, `#${line}`, reason);
+  return { done: true };
+}

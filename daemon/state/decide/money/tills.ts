@@ -1,0 +1,376 @@
+// Decides the commands that set up tills and those that issue a receipt. Only a till's own box changes the
+// till, so these decisions do not depend on other boxes.
+import { ownMoney } from "../../../domain/money/account.ts";
+import { defined } from "../../../domain/defined.ts";
+import {
+  type RowId,
+  type TillName,
+  takeBackCommandId,
+  type UserId,
+  userAccount,
+} from "../../../domain/ids.ts";
+import type { Actor } from "../../../domain/money/ledger.ts";
+import { type Money, money } from "../../../domain/money/money.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { hasPermission, scopesGrantPermission } from "../../../domain/access/role-permissions.ts";
+import {
+  isInDrawer,
+  maxRecentReceipts,
+  noAmounts,
+  openIfAutomatic,
+  type PayForm,
+  payForms,
+  subtractAmounts,
+  type Till,
+  type TillLine,
+  type TillReceipt,
+  type TillState,
+} from "../../../domain/money/till.ts";
+import type { TillMovement } from "../../../domain/money/till-bookkeeping.ts";
+import type { Vat } from "../../../domain/money/vat.ts";
+import { featureLevelOf, reservedReceiptsFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { SeenVersion } from "../../seen-version.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { type MovementRequest, moveCreditWithRow } from "./movement.ts";
+import { isStale, nextVersion } from "../optimistic-locking.ts";
+import { type EarlierRows, isSameMovement } from "../repeated-commands.ts";
+import { findMoneyRow } from "./rows.ts";
+import { inDrawerOfBox, moveTillFromBox, recordAtTill, tillStateOf, writeTillLine } from "./till-lines.ts";
+import { taxPayOut, taxReversal } from "./vat.ts";
+import { findOperator } from "../access/limited-operators.ts";
+
+export interface TillCommands {
+  "set-till": { input: { till: Omit<Till, "version"> } & SeenVersion; answer: Till };
+  "remove-till": { input: { till: TillName }; answer: { done: true } };
+  /** Records that a receipt is printed or mailed. `first` is false for a duplicate. */
+  "hand-out-receipt": { input: { till: TillName; payment: RowId }; answer: { first: boolean } };
+  /** Reverses a till payment exactly once: the command id is derived from the payment. */
+  "take-back": {
+    input: { till: TillName; payment: RowId; reason?: string; after?: number };
+    answer: { balance: Money; receipt: string };
+  };
+  /** Pays a user's credit out in cash. */
+  "pay-out-cash": {
+    input: { till: TillName; user: UserId; amount: Money; reason: string; after?: number };
+    answer: { balance: Money; receipt: string };
+  };
+}
+
+export const tillCommands: CommandTable<TillCommands> = {
+  "set-till": {
+    decide: setTill,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-till": {
+    decide: removeTill,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "hand-out-receipt": {
+    decide: handOutReceipt,
+    level: 2,
+    observer: "nothing",
+    permission: "money.add",
+    offline: "journal",
+    repeat: "by-id",
+  },
+  "take-back": {
+    decide: takeBackPayment,
+    level: 2,
+    observer: "administrator",
+    permission: "money.add",
+    offline: "never",
+    repeat: (command, row) => command.payment === row.corrects,
+  },
+  "pay-out-cash": {
+    decide: payOutCash,
+    level: 2,
+    observer: "administrator",
+    permission: "money.refund",
+    offline: "never",
+    repeat: (command, row) => isSameMovement(command, row, "adjustment", -command.amount),
+  },
+};
+
+type Command<N extends keyof TillCommands> = CommandOf<TillCommands, N>;
+
+/** Well above the number of cash desks in any school. */
+const maxTills = 2_000;
+
+/**
+ * Adds or changes a till. Moving a till to another box starts a new series of receipt numbers. An open till
+ * can be moved only if its current box was removed from the cluster.
+ */
+function setTill(command: Command<"set-till">, view: View): Till | Refusal {
+  const { name, box } = command.till;
+  const before = view.get(keys.till(name));
+  if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "till", name });
+  const state = view.get(keys.tillState(name));
+  const from = before?.box ?? state?.removedFrom?.box ?? box;
+  const isLost = view.get(keys.box(from))?.removed !== undefined;
+  if (before && from !== box && state?.open && !isLost)
+    return refuse("till-open", { name, by: state.open.by });
+  if (from !== box) moveTillFromBox(view, name, from);
+  const count = view.get(keys.tillCount) ?? 0;
+  if (!before && count >= maxTills)
+    return refuse("bad-input", { field: "tills", detail: "too-many", n: maxTills });
+  const till: Till = { ...before, ...command.till, version: nextVersion(before) };
+  if (!before) view.put(keys.tillCount, count + 1);
+  view.put(keys.till(name), till);
+  appendAuditRow(view, command, before ? "till changed" : "till added", name);
+  return till;
+}
+
+/** Removes a till but keeps its state, so a new till of the same name continues its numbering. */
+function removeTill(command: Command<"remove-till">, view: View): { done: true } | Refusal {
+  const name = command.till;
+  const till = view.get(keys.till(name));
+  if (!till) return refuse("no-such-thing", { kind: "till", name });
+  const state = tillStateOf(view, name);
+  if (state.open) return refuse("till-open", { name, by: state.open.by });
+  view.put(keys.tillState(name), { ...state, removedFrom: { box: till.box, zone: till.zone } });
+  view.delete(keys.till(name));
+  view.put(keys.tillCount, (view.get(keys.tillCount) ?? 1) - 1);
+  appendAuditRow(view, command, "till removed", name);
+  return { done: true };
+}
+
+interface LocalTill {
+  readonly till: Till;
+  readonly state: TillState;
+}
+
+/** Returns the till and its state, or a refusal if the till is unknown or belongs to another box. */
+export function findLocalTill(view: View, name: TillName, { box }: Stamp): LocalTill | Refusal {
+  const till = view.get(keys.till(name));
+  if (!till) return refuse("no-such-thing", { kind: "till", name });
+  if (till.box !== box)
+    return refuse("till-elsewhere", { name, box: view.get(keys.box(till.box))?.name ?? till.box });
+  return { till, state: tillStateOf(view, name) };
+}
+
+/**
+ * Returns the till if this cashier has opened it, else a refusal. Administrators and programs may act for the
+ * cashier.
+ */
+export function findOpenTill(view: View, name: TillName, by: Actor, stamp: Stamp): LocalTill | Refusal {
+  const localTill = findLocalTill(view, name, stamp);
+  if (isRefusal(localTill)) return localTill;
+  if (localTill.till.automatic) {
+    const state = openIfAutomatic(localTill.till, localTill.state, stamp.at);
+    view.put(keys.tillState(name), state);
+    return { ...localTill, state };
+  }
+  const { open } = localTill.state;
+  if (!open) return refuse("till-closed", { name });
+  return open.by === by.name || mayCorrectTill(view, by)
+    ? localTill
+    : refuse("till-open", { name, by: open.by });
+}
+
+/** Says whether an actor may correct the work of cashiers. */
+function mayCorrectTill(view: View, by: Actor): boolean {
+  const operator = findOperator(view, by);
+  if (operator === undefined || operator === "unlimited") return operator === "unlimited";
+  return "key" in operator
+    ? scopesGrantPermission(operator.key.scopes, "money.correct", false)
+    : hasPermission(operator.user, "money.correct");
+}
+
+/**
+ * Adds an entry to a till's cash book, with the till's next receipt number. In a cluster, the till's box has
+ * reserved the number that follows `after` for this request. If that box is then cut off, it can issue
+ * further numbers on its own. The request is therefore refused if numbers beyond `after` have already been
+ * issued.
+ */
+export function recordReceipt(
+  view: View,
+  { by, after }: { readonly by: Actor; readonly after?: number },
+  till: Till,
+  movement: Pick<TillMovement, "act" | "forms">,
+): TillLine | Refusal {
+  const isOvertaken = after !== undefined && after < tillStateOf(view, till.name).receipts && !view.isAlone;
+  if (isOvertaken && featureLevelOf(view.get(keys.meta)) >= reservedReceiptsFrom)
+    return refuse("receipt-overtaken");
+  return recordAtTill(view, by, till, { ...movement, receipt: true, after: after ?? 0 });
+}
+
+/**
+ * Adds a payment to a till's cash book that a box took while cut off from the cluster. Works even if the till
+ * has since been closed, moved or removed.
+ */
+export const recordOfflinePayment = (
+  view: View,
+  by: Actor,
+  name: TillName,
+  movement: TillMovement,
+): TillLine =>
+  inDrawerOfBox(view, name, (till) => {
+    view.put(keys.tillState(name), openIfAutomatic(till, tillStateOf(view, name), view.at));
+    return recordAtTill(view, by, till, movement);
+  });
+
+interface PaidAtTill {
+  readonly row: RowId;
+  readonly balance: Money;
+  readonly till: TillLine;
+  readonly form: PayForm;
+  readonly vat?: Vat;
+  readonly moreVat?: readonly Vat[];
+}
+
+/** Adds the receipt to its till's list of recent receipts. */
+export function rememberReceipt(
+  view: View,
+  { by, user, amount }: Pick<MovementRequest, "by" | "user" | "amount">,
+  { row, balance, till: { name, line, receipt = "" }, form, vat, moreVat }: PaidAtTill,
+): { balance: Money; receipt: string } {
+  const state = tillStateOf(view, name);
+  const recentReceipt: TillReceipt = {
+    row,
+    receipt,
+    line,
+    user,
+    amount,
+    form,
+    at: view.at,
+    by: by.name,
+    balance,
+    ...defined({ vat, moreVat }),
+  };
+  view.put(keys.tillState(name), {
+    ...state,
+    recent: [recentReceipt, ...state.recent].slice(0, maxRecentReceipts),
+  });
+  return { balance, receipt };
+}
+
+/** Marks a receipt as handed out. `first` is false if this printout is a duplicate. */
+export function handOutReceipt(
+  command: Command<"hand-out-receipt">,
+  view: View,
+  stamp: Stamp,
+): { first: boolean } | Refusal {
+  const localTill = findLocalTill(view, command.till, stamp);
+  if (isRefusal(localTill)) return localTill;
+  const found = localTill.state.recent.find(({ row }) => row === command.payment);
+  if (!found || found.handed) return { first: false };
+  changeReceipt(view, localTill.state, { ...found, handed: true });
+  return { first: true };
+}
+
+const changeReceipt = (view: View, state: TillState, changed: TillReceipt): void =>
+  view.put(keys.tillState(state.till), {
+    ...state,
+    recent: state.recent.map((each) => (each.row === changed.row ? changed : each)),
+  });
+
+export const idRequiredRefusal = refuse("bad-input", { field: "id", detail: "key" });
+
+/**
+ * Reverses a till payment by booking the opposite amount. The cashier may do this until the till is counted;
+ * after that it takes an administrator and a reason. If the money was already handed to the accountant, it is
+ * first booked back from the accountant, so the drawer's contents do not change.
+ */
+function takeBackPayment(
+  command: Command<"take-back">,
+  view: View,
+  stamp: Stamp,
+  past: EarlierRows,
+): { balance: Money; receipt: string } | Refusal {
+  const { till: name, payment, by, reason = "", id } = command;
+  if (id !== takeBackCommandId(payment)) return idRequiredRefusal;
+  const localTill = findOpenTill(view, name, by, stamp);
+  if (isRefusal(localTill)) return localTill;
+  const paid = findMoneyRow(view, payment, past);
+  const amount = paid?.legs.find(({ n }) => n !== undefined)?.amount ?? 0;
+  if (paid?.till?.act !== "paid" || paid.till.name !== name || amount <= 0)
+    return refuse("no-such-thing", { kind: "receipt", name: payment });
+  const isCounted = paid.till.line < (localTill.state.open?.first ?? 0);
+  if (isCounted && !mayCorrectTill(view, by)) return refuse("receipt-counted");
+  if (isCounted && reason.trim() === "")
+    return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
+  const forms = subtractAmounts(noAmounts, paid.till.forms ?? {});
+  const form = payForms.find((each) => forms[each] !== 0) ?? "cash";
+  if (!isInDrawer(localTill.state, { line: paid.till.line, form, amount: money(amount) }))
+    writeTillLine(
+      view,
+      { id: `${id}.returned`, by, till: localTill.till },
+      { act: "returned", forms: { [form]: amount } },
+    );
+  const till = recordReceipt(view, command, localTill.till, { act: "taken-back", forms });
+  if (isRefusal(till)) return till;
+  const reversal = {
+    name: "take-back",
+    by,
+    id,
+    user: paid.user,
+    amount: money(0 - amount),
+    reason: reason || (paid.till.receipt ?? name),
+  } as const;
+  const rowFields = {
+    till,
+    ...taxReversal(view, { user: paid.user, payment, before: 0, after: amount }, past),
+  };
+  // Reversing a bounced cheque, or an administrator's correction, is allowed to leave the user in debt. A
+  // cashier or a card reader can give back only the credit that the user has left.
+  const limit = forms.cheque !== 0 || (isCounted && by.kind !== "box") ? "none" : "overdraft";
+  const moved = moveCreditWithRow(reversal, view, stamp, {
+    movement: "till-payment",
+    till: name,
+    names: { ...rowFields, corrects: paid.id },
+    limit,
+  });
+  if (isRefusal(moved)) return moved;
+  const state = tillStateOf(view, name);
+  const before = state.recent.find(({ row }) => row === paid.id);
+  if (before) changeReceipt(view, state, { ...before, back: true });
+  return rememberReceipt(view, reversal, { ...moved, ...rowFields, form });
+}
+
+/** Pays a user's credit out in cash. */
+function payOutCash(
+  command: Command<"pay-out-cash">,
+  view: View,
+  stamp: Stamp,
+): { balance: Money; receipt: string } | Refusal {
+  const { till: name, amount, by } = command;
+  if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
+  const localTill = findOpenTill(view, name, by, stamp);
+  if (isRefusal(localTill)) return localTill;
+  if (!localTill.till.paysOut && !localTill.till.automatic) return refuse("till-keeps-cash", { name });
+  // Only money that the user paid in can be paid out, not granted credit.
+  const own = ownMoney(view.get(keys.account(userAccount(command.user))) ?? { balance: money(0) });
+  if (amount > own)
+    return refuse("account-limit-reached", {
+      missing: amount - own,
+      spendable: own,
+      account: userAccount(command.user),
+    });
+  const { cash } = localTill.state.held;
+  if (amount > cash) return refuse("bad-input", { field: "amount", detail: "most-money", total: cash });
+  const till = recordReceipt(view, command, localTill.till, {
+    act: "paid-out",
+    forms: { cash: money(0 - amount) },
+  });
+  if (isRefusal(till)) return till;
+  const rowFields = { till, ...taxPayOut(view, command.user, amount) };
+  const payOut = { ...command, amount: money(0 - amount) };
+  const moved = moveCreditWithRow(payOut, view, stamp, {
+    movement: "till-pay-out",
+    till: name,
+    names: rowFields,
+    limit: "payable",
+  });
+  return isRefusal(moved) ? moved : rememberReceipt(view, payOut, { ...moved, ...rowFields, form: "cash" });
+}

@@ -1,0 +1,248 @@
+// Decides payments, corrections and grants made by an administrator or at a till.
+import type { Account } from "../../../domain/money/account.ts";
+import { splitCorrection } from "../../../domain/money/correction.ts";
+import { defined } from "../../../domain/defined.ts";
+import { haveSameExpiry, isGrantExpired, listRemainingGrants } from "../../../domain/money/grant.ts";
+import {
+  type CommandId,
+  undoIdOf,
+  rowId,
+  type TillName,
+  type UserId,
+  userAccount,
+} from "../../../domain/ids.ts";
+import { movementOfRow } from "../../../domain/money/ledger.ts";
+import { type Money, money } from "../../../domain/money/money.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { PayForm } from "../../../domain/money/till.ts";
+import { computeCurrentCredit } from "../../current-credit.ts";
+import { debtsFrom, featureLevelOf } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { moveCredit, moveCreditWithRow } from "./movement.ts";
+import { type EarlierRows, isSameMovement } from "../repeated-commands.ts";
+import { findMoneyRow } from "./rows.ts";
+import { findOpenTill, recordReceipt, rememberReceipt } from "./tills.ts";
+import { markCarriedOver, taxPayment, taxReversal } from "./vat.ts";
+
+export interface CreditCommands {
+  /**
+   * Adds credit to a user's account. `till` is the till where the money was paid; the answer then has a
+   * receipt number. `after` is the last receipt number that the till's box issued or reserved. `alone` in the
+   * answer means that the box was cut off, so `balance` is only the balance known to that box.
+   *
+   * `onlyHere` promises that this command's id is sent to no other box. Only the box that takes the payment
+   * reads it: it is neither stored nor passed on. `deferred` in the answer means that the money cannot be spent
+   * until the box is connected again.
+   */
+  "top-up": {
+    input: {
+      user: UserId;
+      amount: Money;
+      reason: string;
+      till?: PayingTill;
+      after?: number;
+      onlyHere?: boolean;
+    };
+    answer: { balance: Money; alone?: true; deferred?: true; receipt?: string };
+  };
+  /**
+   * Corrects a user's balance. With `own`, only the money that the user paid in changes, and granted money is
+   * left alone. That is used, for example, for a purchase at a machine.
+   */
+  adjust: { input: { user: UserId; amount: Money; reason: string; own?: true }; answer: { balance: Money } };
+  /**
+   * Reverses the payment that the command `payment` booked without a till, and its VAT. The command's id is
+   * derived from the payment, so that happens only once.
+   */
+  "take-back-top-up": {
+    input: { user: UserId; payment: CommandId; reason: string };
+    answer: { balance: Money };
+  };
+  /**
+   * Books a balance from another product as the user's own money, outside the takings. A negative `amount` is a
+   * debt, or undoes an earlier balance.
+   */
+  "carry-over": { input: { user: UserId; amount: Money; reason: string }; answer: { balance: Money } };
+  /** Gives free credit that expires on the day `next` and is never paid out. */
+  "grant-credit": {
+    input: { user: UserId; amount: Money; next: string; zone: string; reason: string };
+    answer: { balance: Money };
+  };
+  /** Takes back a grant of which nothing was spent. */
+  "take-back-grant": {
+    input: { user: UserId; amount: Money; next: string; zone: string; reason: string };
+    answer: { balance: Money };
+  };
+}
+
+/** The till at which a payment is made, and the form of payment. */
+export interface PayingTill {
+  readonly name: TillName;
+  readonly form: PayForm;
+}
+
+export const creditCommands: CommandTable<CreditCommands> = {
+  "top-up": {
+    decide: topUp,
+    level: 1,
+    // A box without a vote in the cluster can send this for a till, where the limit that an administrator set
+    // for that till applies.
+    observer: ({ till }) => (till === undefined ? "administrator" : "nothing"),
+    permission: "money.add",
+    offline: "journal-amounts",
+    repeat: (command, row) => isSameMovement(command, row, "top-up", command.amount),
+  },
+  adjust: {
+    decide: adjust,
+    level: 1,
+    observer: "administrator",
+    permission: "money.correct",
+    offline: "never",
+    repeat: (command, row) => isSameMovement(command, row, "adjustment", command.amount),
+  },
+  "take-back-top-up": {
+    decide: takeBackTopUp,
+    level: 3,
+    observer: "administrator",
+    permission: "money.correct",
+    offline: "never",
+    repeat: (command, row) => isSameMovement(command, row, "top-up"),
+  },
+  "carry-over": {
+    decide: carryOver,
+    level: 3,
+    observer: "administrator",
+    permission: "money.correct",
+    offline: "never",
+    repeat: (command, row) => isSameMovement(command, row, "adjustment", command.amount),
+  },
+  "grant-credit": {
+    decide: grantCredit,
+    level: 2,
+    observer: "administrator",
+    permission: "money.correct",
+    offline: "never",
+    repeat: (command, row) => isSameMovement(command, row, "adjustment", command.amount),
+  },
+  "take-back-grant": {
+    decide: takeBackGrant,
+    level: 2,
+    observer: "administrator",
+    permission: "money.correct",
+    offline: "never",
+    repeat: (command, row) => isSameMovement(command, row, "adjustment", -command.amount),
+  },
+};
+
+type Command<N extends keyof CreditCommands> = CommandOf<CreditCommands, N>;
+
+/**
+ * Credits a payment to a user. A payment at a till is also added to the till's transactions, with a receipt.
+ */
+function topUp(
+  command: Command<"top-up">,
+  view: View,
+  stamp: Stamp,
+): CreditCommands["top-up"]["answer"] | Refusal {
+  const { amount, by, till: payingTill } = command;
+  if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
+  if (payingTill === undefined)
+    return moveCredit(command, view, stamp, {
+      movement: "top-up",
+      names: taxPayment(view, command.user, amount),
+    });
+  const openedTill = findOpenTill(view, payingTill.name, by, stamp);
+  if (isRefusal(openedTill)) return openedTill;
+  const forms = { [payingTill.form]: amount };
+  const till = recordReceipt(view, command, openedTill.till, { act: "paid", forms });
+  if (isRefusal(till)) return till;
+  const rowFields = { till, ...taxPayment(view, command.user, amount) };
+  const moved = moveCreditWithRow(command, view, stamp, {
+    movement: "till-payment",
+    till: payingTill.name,
+    names: rowFields,
+    most: openedTill.till.mostADay,
+  });
+  return isRefusal(moved)
+    ? moved
+    : rememberReceipt(view, command, { ...moved, ...rowFields, form: payingTill.form });
+}
+
+/** Reverses a payment that went through no till. Refused if the user's own money no longer covers it. */
+function takeBackTopUp(
+  command: Command<"take-back-top-up">,
+  view: View,
+  stamp: Stamp,
+  past: EarlierRows,
+): { balance: Money } | Refusal {
+  const { user, id } = command;
+  if (id !== undoIdOf(command.payment)) return refuse("bad-input", { field: "id", detail: "key" });
+  const payment = past(command.payment)[0]?.id ?? rowId(command.payment, 0);
+  const paid = findMoneyRow(view, payment, past);
+  const amount = paid?.legs[0]?.amount ?? 0;
+  if (paid?.user !== user || movementOfRow(paid) !== "top-up" || amount <= 0)
+    return refuse("no-such-thing", { kind: "receipt", name: payment });
+  const vat = taxReversal(view, { user, payment, before: 0, after: amount }, past);
+  return moveCredit({ ...command, amount: money(-amount) }, view, stamp, {
+    movement: "top-up",
+    names: { ...vat, corrects: payment },
+  });
+}
+
+function carryOver(command: Command<"carry-over">, view: View, stamp: Stamp): { balance: Money } | Refusal {
+  if (command.amount === 0) return refuse("bad-input", { field: "amount", detail: "not-zero" });
+  markCarriedOver(view, command.user, command.amount);
+  return moveCredit(command, view, stamp, { movement: "carry-over" });
+}
+
+/** Corrects a user's balance up or down, against the adjustments account. */
+function adjust(command: Command<"adjust">, view: View, stamp: Stamp): { balance: Money } | Refusal {
+  const { user, amount, own } = command;
+  if (amount === 0) return refuse("bad-input", { field: "amount", detail: "not-zero" });
+  const account = own ? undefined : computeCurrentCredit(view, user, view.today)?.account;
+  const split = account && splitCorrection(account, amount, view.today);
+  const rowFields = split && split.grants.length > 0 ? { grants: split.grants } : {};
+  // A failed sale is refunded even if the buyer's visit has ended since.
+  const limit = own && amount > 0 && command.by.kind === "box" ? { limit: "none" as const } : {};
+  const moved = moveCredit(command, view, stamp, { movement: "correction", names: rowFields, ...limit });
+  if (isRefusal(moved) || !split || featureLevelOf(view.get(keys.meta)) < debtsFrom) return moved;
+  const { corrected: _before, ...after } = view.get(keys.account(userAccount(user))) as Account;
+  view.put(keys.account(after.id), { ...after, ...defined({ corrected: split.corrected }) });
+  return moved;
+}
+
+/** Gives a user a grant, whose expiry must be in the future. */
+function grantCredit(
+  command: Command<"grant-credit">,
+  view: View,
+  stamp: Stamp,
+): { balance: Money } | Refusal {
+  const { amount, next, zone } = command;
+  if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
+  if (isGrantExpired({ next, zone }, view.today))
+    return refuse("bad-input", { field: "until", detail: "past" });
+  return moveCredit(command, view, stamp, {
+    movement: "grant",
+    names: { grants: [{ amount, next, zone }] },
+  });
+}
+
+/** Takes back a grant. Refused if part of it was spent or the account has reservations. */
+function takeBackGrant(
+  command: Command<"take-back-grant">,
+  view: View,
+  stamp: Stamp,
+): { balance: Money } | Refusal {
+  const { amount, next, zone } = command;
+  const account = computeCurrentCredit(view, command.user, view.today)?.account;
+  const found = account && listRemainingGrants(account).find((grant) => haveSameExpiry(grant, command));
+  if (!account || !found || found.amount < amount || account.reserved > 0)
+    return refuse("account-limit-reached", { missing: amount - (found?.amount ?? 0) });
+  const rowFields = { grants: [{ amount, next, zone }] };
+  return moveCredit({ ...command, amount: money(-amount) }, view, stamp, {
+    movement: "grant",
+    names: rowFields,
+  });
+}

@@ -1,0 +1,41 @@
+// Decides the command that sets the VAT rule.
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { type VatRule, vatRuleSet, withEarlierRule } from "../../../domain/money/vat.ts";
+import { featureLevelOf, taxedCreditFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { SeenVersion } from "../../seen-version.ts";
+import type { View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { isStale, nextVersion } from "../optimistic-locking.ts";
+
+export interface VatCommands {
+  "set-vat": { input: { vat: Pick<VatRule, "due" | "permille"> } & SeenVersion; answer: VatRule };
+}
+
+export const vatCommands: CommandTable<VatCommands> = {
+  "set-vat": {
+    decide: setVat,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof VatCommands> = CommandOf<VatCommands, N>;
+
+/** Sets the rate of VAT, and whether it is due with prints or with payments. */
+function setVat(command: Command<"set-vat">, view: View): VatRule | Refusal {
+  const before = view.get(keys.vat);
+  if (isStale(command, before)) return refuse("changed-meanwhile");
+  const changed: VatRule = { ...before, ...command.vat, version: nextVersion(before) };
+  const rule =
+    featureLevelOf(view.get(keys.meta)) >= taxedCreditFrom
+      ? withEarlierRule(changed, before, view.today)
+      : changed;
+  view.put(keys.vat, rule);
+  appendAuditRow(view, command, vatRuleSet, rule.due, `${rule.permille / 10} %`);
+  return rule;
+}

@@ -1,0 +1,187 @@
+// Decides the commands for vouchers, which are added in batches and redeemed once. Two boxes that redeem the
+// same voucher conflict on its record, so only one succeeds.
+import { freeOwnBalance } from "../../../domain/money/account.ts";
+import { firstDayOfNextSpan } from "../../../domain/calendar.ts";
+import { defaultLastDay } from "../../../domain/money/credit-origin.ts";
+import { type UserId, userAccount } from "../../../domain/ids.ts";
+import type { MoneyRow } from "../../../domain/money/ledger.ts";
+import { type Money, money } from "../../../domain/money/money.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import {
+  maxVouchersPerBatch,
+  maxVouchersPerCommand,
+  type VoucherBatch,
+} from "../../../domain/money/voucher.ts";
+import { creditOriginsFrom, featureLevelOf, voucherEndsFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { moveCredit } from "./movement.ts";
+import { markCarriedOver, taxPayment, taxPayOut } from "./vat.ts";
+
+export interface VoucherCommands {
+  /** `index` is the hash of a voucher's code; only this site's boxes can compute it. */
+  "add-vouchers": {
+    input: {
+      batch: Omit<VoucherBatch, "count" | "madeAt" | "by" | "ended">;
+      cards: readonly { readonly index: string; readonly amount: Money; readonly endsAt?: number }[];
+    };
+    answer: VoucherBatch;
+  };
+  /** Ends a batch: its vouchers can no longer be redeemed. */
+  "end-vouchers": { input: { batch: string }; answer: VoucherBatch };
+  "redeem-voucher": { input: { user: UserId; voucher: string }; answer: { balance: Money; amount: Money } };
+  /** Turns a visitor's remaining money into one voucher of the batch, and creates the batch if it is new. */
+  "give-voucher": {
+    input: { user: UserId; batch: Pick<VoucherBatch, "id" | "title">; voucher: string };
+    answer: { amount: Money };
+  };
+}
+
+export const voucherCommands: CommandTable<VoucherCommands> = {
+  "add-vouchers": {
+    decide: addVouchers,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "end-vouchers": {
+    decide: endVouchers,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "redeem-voucher": {
+    decide: redeemVoucher,
+    level: 2,
+    observer: "person",
+    permission: "money.add",
+    offline: "never",
+    repeat: (command, row) => row.voucher !== undefined && command.user === row.user,
+  },
+  "give-voucher": {
+    decide: giveVoucher,
+    level: 2,
+    observer: "person",
+    permission: "administrator",
+    offline: "never-recall-credit",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof VoucherCommands> = CommandOf<VoucherCommands, N>;
+
+/**
+ * Adds vouchers to a batch, and creates the batch if it is new. Idempotent: vouchers that already exist are
+ * skipped.
+ */
+function addVouchers(command: Command<"add-vouchers">, view: View, stamp: Stamp): VoucherBatch | Refusal {
+  const { batch, cards, by } = command;
+  const before = view.get(keys.voucherBatch(batch.id));
+  if (cards.length > maxVouchersPerCommand)
+    return refuse("bad-input", { field: "vouchers", detail: "too-many", n: maxVouchersPerCommand });
+  const newCards = cards.filter(({ index }) => view.get(keys.voucher(index)) === undefined);
+  const count = (before?.count ?? 0) + newCards.length;
+  if (count > maxVouchersPerBatch)
+    return refuse("bad-input", { field: "vouchers", detail: "too-many", n: maxVouchersPerBatch });
+  if (cards.some(({ amount }) => amount <= 0))
+    return refuse("bad-input", { field: "amount", detail: "positive" });
+  const hasOwnEnds = cards.some(({ endsAt }) => endsAt !== undefined);
+  if (hasOwnEnds && featureLevelOf(view.get(keys.meta)) < voucherEndsFrom) return refuse("upgrade-under-way");
+  if (batch.credit && featureLevelOf(view.get(keys.meta)) < creditOriginsFrom)
+    return refuse("upgrade-under-way");
+  for (const { index, ...card } of newCards) view.put(keys.voucher(index), { batch: batch.id, ...card });
+  const after: VoucherBatch = { ...(before ?? { ...batch, madeAt: stamp.at, by: by.name }), count };
+  view.put(keys.voucherBatch(batch.id), after);
+  if (!before) appendAuditRow(view, command, "vouchers made", batch.title);
+  return after;
+}
+
+/** Ends a batch: its vouchers can no longer be redeemed. */
+function endVouchers(command: Command<"end-vouchers">, view: View): VoucherBatch | Refusal {
+  const batch = view.get(keys.voucherBatch(command.batch));
+  if (!batch) return refuse("no-such-thing", { kind: "vouchers", name: command.batch });
+  if (batch.ended) return batch;
+  const ended: VoucherBatch = { ...batch, ended: true };
+  view.put(keys.voucherBatch(batch.id), ended);
+  appendAuditRow(view, command, "vouchers ended", batch.title);
+  return ended;
+}
+
+/** Credits a voucher to a user, once. Refuses one that is unknown, used, or of a batch that has ended. */
+function redeemVoucher(
+  command: Command<"redeem-voucher">,
+  view: View,
+  stamp: Stamp,
+): { balance: Money; amount: Money } | Refusal {
+  const voucher = view.get(keys.voucher(command.voucher));
+  const batch = voucher && view.get(keys.voucherBatch(voucher.batch));
+  if (!batch) return refuse("voucher-unknown");
+  if (voucher.usedAt !== undefined) return refuse("voucher-used", { at: voucher.usedAt });
+  const { endsAt = batch.endsAt } = voucher;
+  if (batch.ended || (endsAt !== undefined && stamp.at >= endsAt)) return refuse("voucher-over");
+  const { amount } = voucher;
+  const { movement, fields } = prepareBooking(view, batch, command.user, amount);
+  const moved = moveCredit({ ...command, amount, reason: batch.title }, view, stamp, {
+    movement,
+    names: { voucher: batch.id, ...fields },
+    most: "any",
+  });
+  if (isRefusal(moved)) return moved;
+  view.put(keys.voucher(command.voucher), { ...voucher, usedAt: stamp.at });
+  return { ...moved, amount };
+}
+
+/** Chooses the movement that books a voucher, and notes the VAT rate of money that becomes the user's own. */
+function prepareBooking(
+  view: View,
+  { credit }: VoucherBatch,
+  user: UserId,
+  amount: Money,
+): { movement: "voucher-payment" | "grant" | "carry-over"; fields?: Pick<MoneyRow, "grants" | "vat"> } {
+  if (!credit) return { movement: "voucher-payment", fields: taxPayment(view, user, amount) };
+  if (credit.origin === "carried-over") {
+    markCarriedOver(view, user, amount);
+    return { movement: "carry-over" };
+  }
+  const { zone } = credit;
+  const next = firstDayOfNextSpan("day", defaultLastDay(view.today, zone));
+  return { movement: "grant", fields: { grants: [{ amount, next, zone }] } };
+}
+
+/** Turns a visitor's unspent paid-in money into a new voucher. */
+function giveVoucher(
+  command: Command<"give-voucher">,
+  view: View,
+  stamp: Stamp,
+): { amount: Money } | Refusal {
+  const { user: id, batch, voucher, by } = command;
+  const account =
+    view.get(keys.user(id))?.visit === undefined ? undefined : view.get(keys.account(userAccount(id)));
+  if (!account) return refuse("account-authorization-failed");
+  const amount = freeOwnBalance(account);
+  if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
+  if (view.get(keys.voucher(voucher)) !== undefined) return refuse("command-conflict");
+  const before = view.get(keys.voucherBatch(batch.id)) ?? {
+    ...batch,
+    count: 0,
+    imported: true as const,
+    madeAt: stamp.at,
+    by: by.name,
+  };
+  const paid = money(-amount);
+  const rowFields = { voucher: batch.id, ...taxPayOut(view, id, amount) };
+  const moved = moveCredit({ ...command, amount: paid, reason: before.title }, view, stamp, {
+    movement: "voucher-pay-out",
+    names: rowFields,
+  });
+  if (isRefusal(moved)) return moved;
+  view.put(keys.voucher(voucher), { batch: batch.id, amount });
+  view.put(keys.voucherBatch(batch.id), { ...before, count: before.count + 1 });
+  return { amount };
+}

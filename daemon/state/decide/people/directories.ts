@@ -1,0 +1,491 @@
+// Decides commands for the sources from which users are synchronised (directories and imported lists):
+// starting and ending a sync run, and adding, changing and removing users during it.
+import { availableCredit, openAccount } from "../../../domain/money/account.ts";
+import { defined } from "../../../domain/defined.ts";
+import { type BoxId, type SourceName, type UserId, userAccount } from "../../../domain/ids.ts";
+import { isDirectoryLogin, isLogin, normalizeLogin } from "../../../domain/people/login.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { PersonSource, User } from "../../../domain/people/user.ts";
+import {
+  addRecentLeavers,
+  type RunCounts,
+  type Source,
+  type SourceRun,
+  type SyncedFields,
+} from "../../../domain/people/user-source.ts";
+import { cloudSourcesFrom, featureLevelOf, widerDirectoriesFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { SeenVersion } from "../../seen-version.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { findAuditChanges } from "../reports/audit-comparison.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { hasMaxCards } from "../access/credentials.ts";
+import { withoutEmpty } from "../empty-fields.ts";
+import { wasRemoved } from "./leavers.ts";
+import { isStale, nextVersion } from "../optimistic-locking.ts";
+import { alwaysStoredFields, needsUpgrade } from "./people.ts";
+import { hasAllAliases, nameSyncedUser, withoutSource } from "./synced-logins.ts";
+import type { EarlierRows } from "../repeated-commands.ts";
+import { chooseSourceSecrets } from "./source-secrets.ts";
+
+export interface DirectoryCommands {
+  "set-source": {
+    input: {
+      source: Pick<Source, "name" | "kind"> &
+        Partial<Omit<Source, "paused" | "token">> & { paused?: boolean };
+    } & SeenVersion;
+    answer: Source;
+  };
+  /**
+   * Removes a directory or list from which users are synchronised. Its users remain, and all their fields
+   * become editable.
+   */
+  "remove-source": { input: { source: SourceName }; answer: { done: true } };
+  /**
+   * Starts a sync run. `run` must follow the last run's number, so that only one of two concurrent starts
+   * succeeds.
+   */
+  "begin-run": { input: { source: SourceName; run: number; box: BoxId; full: boolean }; answer: SourceRun };
+  /** Says that a long sync run is still going on, so that no other one takes its place. */
+  "continue-run": { input: { source: SourceName; run: number }; answer: SourceRun };
+  "end-run": {
+    /**
+     * `confirmed` means that an administrator approved this run's removals of users. They then do not count
+     * towards the safeguard against mass removals in later sync runs.
+     */
+    input: { source: SourceName; run: number; counts: RunCounts; confirmed?: boolean } & Partial<
+      Pick<SourceRun, "problem" | "detail" | "awaits" | "marker">
+    >;
+    answer: SourceRun;
+  };
+  /**
+   * Adds or updates a user from a source (a directory or imported list). The id `user` is derived from the
+   * source and `personId`, so it is the same in every sync run. If `adopts` is set, an existing local user
+   * with the same login is linked to the source. `cards` is absent if the source supplies no cards.
+   */
+  "sync-person": {
+    input: {
+      source: SourceName;
+      run: number;
+      user: UserId;
+      personId: string;
+      /**
+       * The id to use instead of `user` if this person was removed earlier. The old id cannot be reused,
+       * because the ledger already has rows for its account.
+       */
+      returning: UserId;
+      /** Hash of the fields below, by which the next directory sync detects that nothing changed. */
+      digest: string;
+      login: string;
+      fields: SyncedFields;
+      cards?: readonly { readonly index: string; readonly ends?: string }[];
+      /** Further names by which the user signs in or writes, normalised like logins. */
+      aliases?: readonly string[];
+      adopts: boolean;
+    };
+    answer: SyncAnswer;
+  };
+  /**
+   * Reports that a source (a directory or imported list) no longer has this user. If no other source has the
+   * user, the user counts as having left: their cards, codes and sessions end at once, even during a print.
+   */
+  "leave-source": { input: { source: SourceName; run: number; user: UserId }; answer: User };
+}
+
+export interface SyncAnswer {
+  readonly user: User;
+  readonly change: "added" | "changed";
+  /**
+   * Number of cards from the directory or list that were not added, because other users have them or this
+   * user has too many.
+   */
+  readonly cardsTaken: number;
+}
+
+export const directoryCommands: CommandTable<DirectoryCommands> = {
+  "set-source": {
+    decide: setSource,
+    level: 2,
+    observer: "administrator",
+    // An imported user list needs a lesser permission than a directory, because a list is not used to verify
+    // passwords.
+    permission: ({ source }) => (source.kind === "list" ? "people.import" : "settings.change"),
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-source": {
+    decide: removeSource,
+    level: 2,
+    observer: "administrator",
+    permission: "settings.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "begin-run": {
+    decide: beginRun,
+    level: 2,
+    // Any box with a vote in the cluster can run a directory sync.
+    observer: "voter",
+    permission: "people.import",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "continue-run": {
+    decide: continueRun,
+    level: 3,
+    observer: "voter",
+    permission: "people.import",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "end-run": {
+    decide: endRun,
+    level: 2,
+    observer: "voter",
+    permission: "people.import",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "sync-person": {
+    decide: syncPerson,
+    level: 2,
+    observer: "voter",
+    permission: "people.import",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "leave-source": {
+    decide: leaveSource,
+    level: 2,
+    observer: "voter",
+    permission: "people.import",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof DirectoryCommands> = CommandOf<DirectoryCommands, N>;
+
+const done = { done: true } as const;
+/** A sync run that has not ended and has given no sign of life for this long counts as interrupted. */
+const runTimeoutMs = 15 * 60_000;
+
+/** Adds or changes a directory or list from which users are synchronised. */
+function setSource(command: Command<"set-source">, view: View): Source | Refusal {
+  const { name } = command.source;
+  const before = view.get(keys.source(name));
+  if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "source", name });
+  if (
+    ["cloud", "scim"].includes(command.source.kind) &&
+    featureLevelOf(view.get(keys.meta)) < cloudSourcesFrom
+  )
+    return refuse("upgrade-under-way");
+  if (hasNewerOptions(command.source.options) && !hasWiderDirectories(view))
+    return refuse("upgrade-under-way");
+  const secrets = chooseSourceSecrets(before, command.source);
+  if (isRefusal(secrets)) return secrets;
+  const defaults = { order: 0, options: {} };
+  // A SCIM token ends with the source's kind, since no page would show it until it worked again.
+  const { token: _token, ...withoutToken } = before ?? {};
+  const kept = command.source.kind === "scim" ? before : withoutToken;
+  const source = withoutEmpty<Source>(
+    { ...defaults, ...kept, ...command.source, ...secrets, version: nextVersion(before) },
+    ["order"],
+  );
+  view.put(keys.source(name), source);
+  appendAuditRow(view, command, before ? "source changed" : "source added", name);
+  return source;
+}
+
+/** Says whether settings hold something that the boxes of an earlier release cannot read. */
+const hasNewerOptions = ({ fallbacks, clientCertificate, attributes }: Source["options"] = {}): boolean =>
+  fallbacks !== undefined || clientCertificate !== undefined || Object.hasOwn(attributes ?? {}, "aliases");
+
+const hasWiderDirectories = (view: View): boolean =>
+  featureLevelOf(view.get(keys.meta)) >= widerDirectoriesFrom;
+
+/**
+ * Removes a directory or list from which users are synchronised, and the record of its last sync. Its users
+ * remain.
+ */
+function removeSource(command: Command<"remove-source">, view: View): { done: true } {
+  if (!view.get(keys.source(command.source))) return done;
+  view.delete(keys.source(command.source));
+  if (view.get(keys.run(command.source))) view.delete(keys.run(command.source));
+  appendAuditRow(view, command, "source removed", command.source);
+  return done;
+}
+
+/**
+ * Starts the next sync run of a directory or user list. Refused while another run is in progress, unless that
+ * run has timed out.
+ */
+function beginRun(command: Command<"begin-run">, view: View, stamp: Stamp): SourceRun | Refusal {
+  const { source, run, box, full } = command;
+  if (!view.get(keys.source(source))) return refuse("no-such-thing", { kind: "source", name: source });
+  const before = view.get(keys.run(source));
+  const isUnderWay =
+    before !== undefined &&
+    before.endedAt === undefined &&
+    Math.abs(stamp.at - (before.aliveAt ?? before.startedAt)) < runTimeoutMs;
+  if (isUnderWay || run !== (before?.run ?? 0) + 1) return refuse("run-under-way", { name: source });
+  const {
+    aliveAt: _alive,
+    endedAt: _ended,
+    counts: _counts,
+    problem: _problem,
+    detail: _detail,
+    awaits: _awaits,
+    ...carriedOver
+  } = before ?? {};
+  const begun: SourceRun = { ...carriedOver, source, run, box, full, startedAt: stamp.at };
+  view.put(keys.run(source), begun);
+  return begun;
+}
+
+function continueRun(command: Command<"continue-run">, view: View, stamp: Stamp): SourceRun | Refusal {
+  const run = findActiveRun(view, command);
+  if ("refused" in run) return run;
+  const continued = { ...run, aliveAt: stamp.at };
+  view.put(keys.run(command.source), continued);
+  return continued;
+}
+
+/** Ends a sync run and records its counts or its problem. Also records how many users left recently. */
+function endRun(command: Command<"end-run">, view: View, stamp: Stamp): SourceRun | Refusal {
+  const run = findActiveRun(view, command);
+  if ("refused" in run) return run;
+  const { counts, problem, detail, awaits, marker = run.marker, confirmed = false } = command;
+  const left = confirmed ? [] : addRecentLeavers(run.left ?? [], { at: stamp.at, people: counts.left });
+  const fullAt = run.full && problem === undefined ? stamp.at : run.fullAt;
+  const ended = withoutEmpty<SourceRun>(
+    { ...run, endedAt: stamp.at, fullAt, counts, problem, detail, awaits, marker, left },
+    ["full"],
+  );
+  view.put(keys.run(command.source), ended);
+  if (counts.added + counts.changed + counts.left > 0)
+    appendAuditRow(
+      view,
+      command,
+      "people read",
+      command.source,
+      `${counts.added} added, ${counts.changed} changed, ${counts.left} left`,
+    );
+  return ended;
+}
+
+/**
+ * Returns the sync run that a command belongs to. Refuses the command if that run has ended or a newer run
+ * has replaced it.
+ */
+function findActiveRun(
+  view: View,
+  { source, run }: { readonly source: SourceName; readonly run: number },
+): SourceRun | Refusal {
+  const found = view.get(keys.run(source));
+  return found?.run === run && found.endedAt === undefined ? found : refuse("run-over", { name: source });
+}
+
+/** Adds or updates a user from a directory or imported list, with their fields, cards and logins. */
+function syncPerson(
+  command: Command<"sync-person">,
+  view: View,
+  stamp: Stamp,
+  past: EarlierRows,
+): SyncAnswer | Refusal {
+  const run = findActiveRun(view, command);
+  if ("refused" in run) return run;
+  const login = normalizeLogin(command.login);
+  if (!isDirectoryLogin(login)) return refuse("bad-input", { field: "login", detail: "login" });
+  if (!isLogin(login) && !hasWiderDirectories(view)) return refuse("upgrade-under-way");
+  if (needsUpgrade(view, command.fields)) return refuse("upgrade-under-way");
+  const known = findSyncedUser(view, command, login);
+  // Do not reopen a closed user whom the source identifies only by login. Otherwise a new person who gets the
+  // same login next year would inherit the closed user's money.
+  if (known?.closed && normalizeLogin(command.personId) === login) return refuse("account-closed");
+  const before = known ?? createSyncedUser(view, command, login, past);
+  const cards = syncCards(view, command, before, stamp);
+  const { source, aliases = [] } = command;
+  const mustAliasesWait = aliases.length > 0 && featureLevelOf(view.get(keys.meta)) < cloudSourcesFrom;
+  const sourceEntry: PersonSource = {
+    name: command.source,
+    id: command.personId,
+    fields: Object.keys(command.fields),
+    // If some of the cards belong to other users, clear the digest (the hash that marks the user as
+    // unchanged), so that every sync run tries those cards again.
+    digest: cards.taken > 0 ? "" : command.digest,
+    ...(cards.given.length === 0 ? {} : { cards: cards.given }),
+    ...(aliases.length === 0 || mustAliasesWait ? {} : { aliases }),
+  };
+  const { leavingSince: _left, closedAt: _closed, ...present } = withoutLiftedEnd(before, command);
+  const after = withoutEmpty<User>(
+    {
+      ...present,
+      ...toReturnsField(before),
+      ...pickSourceFields(view, command, before),
+      cards: cards.all,
+      sources: withSource(present, sourceEntry),
+      closed: false,
+    },
+    alwaysStoredFields,
+  );
+  const named = nameSyncedUser(view, after, { source, login, known });
+  const isSettled =
+    setLimit(view, named) && named.login === login && hasAllAliases(named) && !mustAliasesWait;
+  // Clear the digest (the hash that marks the user as unchanged), so that the next sync run tries again. By
+  // then the login may be free, or the debt paid.
+  const user = isSettled ? named : { ...named, sources: withSource(named, { ...sourceEntry, digest: "" }) };
+  view.put(keys.user(user.id), user);
+  if (!known || known.closed) view.put(keys.userCount, (view.get(keys.userCount) ?? 0) + 1);
+  if (!known) appendAuditRow(view, command, "user added", user.login, command.source);
+  else if (findAuditChanges(view, "user changed", user.login).length > 0)
+    appendAuditRow(view, command, "user changed", user.login);
+  return { user, change: known ? "changed" : "added", cardsTaken: cards.taken };
+}
+
+/**
+ * Removes the end of an account if the source that gave it gives none any more. An end that an operator has set
+ * stays. The user's other sources are applied again at their next run, since one of them may have an end too.
+ */
+function withoutLiftedEnd(user: User, { source, fields }: Command<"sync-person">): User {
+  const { endsAt: _lifted, sources = [], ...rest } = user;
+  const givers = sources.filter((each) => each.fields.includes("endsAt"));
+  if (fields.endsAt !== undefined || !givers.some(({ name }) => name === source)) return user;
+  const marked = sources.map((each) => (givers.includes(each) ? { ...each, digest: "" } : each));
+  return { ...(givers.length > 1 ? user : rest), sources: marked };
+}
+
+const toReturnsField = ({ closed, leavingSince, returns = 0 }: User): Pick<User, "returns"> =>
+  closed || leavingSince !== undefined ? { returns: returns + 1 } : {};
+
+const withSource = ({ sources = [] }: User, sourceEntry: PersonSource): readonly PersonSource[] =>
+  sources.some(({ name }) => name === sourceEntry.name)
+    ? sources.map((each) => (each.name === sourceEntry.name ? sourceEntry : each))
+    : [...sources, sourceEntry];
+
+/**
+ * Handles a user who is no longer in the source. Users with a role stay until an administrator closes them.
+ */
+function leaveSource(command: Command<"leave-source">, view: View, stamp: Stamp): User | Refusal {
+  const run = findActiveRun(view, command);
+  if ("refused" in run) return run;
+  const before = view.get(keys.user(command.user));
+  if (!before || before.closed) return refuse("no-such-thing", { kind: "user", name: command.user });
+  const isElsewhere =
+    before.sources?.some(({ name }) => name !== command.source && view.get(keys.source(name))) ?? false;
+  if (isElsewhere || (before.roles?.length ?? 0) > 0) {
+    const user = withoutSource(view, before, command.source);
+    view.put(keys.user(user.id), user);
+    return user;
+  }
+  for (const card of before.cards) view.delete(keys.card(card));
+  if (before.code !== undefined) view.delete(keys.code(before.code));
+  const { code: _code, pin: _pin, password: _password, ...rest } = before;
+  const user: User = { ...rest, cards: [], leavingSince: stamp.at };
+  view.put(keys.user(user.id), user);
+  appendAuditRow(view, command, "user left", user.login, command.source);
+  return user;
+}
+
+/**
+ * Finds the existing user by the id derived from their directory entry or, with `adopts`, a local user with
+ * the same login.
+ */
+function findSyncedUser(
+  view: View,
+  { user: id, adopts }: Command<"sync-person">,
+  login: string,
+): User | undefined {
+  const known = view.get(keys.user(view.get(keys.linked(id)) ?? id));
+  if (known || !adopts) return known;
+  const holder = view.get(keys.login("local", login));
+  const localUser = holder === undefined ? undefined : view.get(keys.user(holder));
+  if (
+    !localUser ||
+    localUser.login !== login ||
+    localUser.sources?.some(({ name }) => view.get(keys.source(name)))
+  )
+    return undefined;
+  // A local user who has a role is never linked to a directory entry with the same login.
+  if ((localUser.roles?.length ?? 0) > 0) return undefined;
+  view.put(keys.linked(id), localUser.id);
+  return localUser;
+}
+
+/**
+ * Creates a new user. A person who was removed earlier gets a new id and a new account, because reusing the
+ * old account would restart the numbering of its ledger rows at 1.
+ */
+function createSyncedUser(
+  view: View,
+  { user, returning }: Command<"sync-person">,
+  login: string,
+  past: EarlierRows,
+): User {
+  const isBack = wasRemoved(view, user, past);
+  if (isBack) view.put(keys.linked(user), returning);
+  const id = isBack ? returning : user;
+  const account = userAccount(id);
+  if (!view.get(keys.account(account))) view.put(keys.account(account), openAccount(account, true));
+  return {
+    id,
+    realm: "local",
+    login,
+    name: login,
+    limited: true,
+    release: "default",
+    cards: [],
+    closed: false,
+  };
+}
+
+/**
+ * Sets whether the user's account has a credit limit, to match the user's `limited` flag. Returns false if a
+ * debt must be paid first.
+ */
+function setLimit(view: View, { id, limited }: User): boolean {
+  const account = view.get(keys.account(userAccount(id)));
+  if (!account || account.limited === limited) return true;
+  if (limited && availableCredit(account) < 0) return false;
+  view.put(keys.account(account.id), { ...account, limited });
+  return true;
+}
+
+/** Returns this source's fields, except those that a higher-priority source already supplies. */
+function pickSourceFields(
+  view: View,
+  { source, fields }: Command<"sync-person">,
+  { sources = [] }: User,
+): SyncedFields {
+  const order = view.get(keys.source(source))?.order ?? 0;
+  const earlier = sources.filter(
+    ({ name }) => name !== source && (view.get(keys.source(name))?.order ?? Number.POSITIVE_INFINITY) < order,
+  );
+  const taken = new Set(earlier.flatMap((each) => each.fields));
+  return Object.fromEntries(Object.entries(fields).filter(([field]) => !taken.has(field)));
+}
+
+/**
+ * Adds the source's cards and removes those it no longer has. A card that belongs to another user stays with
+ * them.
+ */
+function syncCards(view: View, { source, cards }: Command<"sync-person">, user: User, { at }: Stamp) {
+  if (cards === undefined) return { all: user.cards, given: [], taken: 0 };
+  const before = user.sources?.find(({ name }) => name === source)?.cards ?? [];
+  const sourceCards = new Set(cards.map(({ index }) => index));
+  const keptCards = user.cards.filter((card) => sourceCards.has(card) || !before.includes(card));
+  for (const card of user.cards) if (!keptCards.includes(card)) view.delete(keys.card(card));
+  const all = [...keptCards];
+  let taken = 0;
+  for (const { index, ends } of cards) {
+    if (all.includes(index)) continue;
+    if (view.get(keys.card(index)) || hasMaxCards(all)) {
+      taken += 1;
+      continue;
+    }
+    all.push(index);
+    view.put(keys.card(index), { user: user.id, addedAt: at, ...defined({ ends }) });
+  }
+  return { all, given: all.filter((card) => sourceCards.has(card)), taken };
+}

@@ -1,0 +1,26 @@
+// Runs after every decision, and records the logins, names and mail addresses that a user no longer has. It goes
+// by the changed records, so no command can leave it out.
+import { listIdentifiers, type UserIdentifiers } from "../../../domain/people/user.ts";
+import { featureLevelOf, widerErasureFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { View } from "../../transaction-view.ts";
+import { listChanges } from "../changed-records.ts";
+
+/** People can change their own address at will, so only the latest of each kind are kept. */
+const maxFormerWords = 20;
+
+export function recordFormerIdentifiers(view: View): void {
+  for (const { before, after } of listChanges(view, "/q/user/")) {
+    // An erased user has no login, and a visit has no name of its own.
+    if (!before || !after || after.login === "" || before.visit !== undefined) continue;
+    const { former: _former, ...current } = after;
+    const known = listIdentifiers(before);
+    const kept = listIdentifiers(current);
+    const listLost = (kind: keyof UserIdentifiers): string[] =>
+      known[kind].filter((word) => !kept[kind].includes(word)).slice(-maxFormerWords);
+    const former = { logins: listLost("logins"), names: listLost("names"), emails: listLost("emails") };
+    const hasLostAny = Object.values(former).some((words) => words.length > 0);
+    if (hasLostAny && featureLevelOf(view.get(keys.meta)) >= widerErasureFrom)
+      view.put(keys.user(after.id), { ...after, former });
+  }
+}

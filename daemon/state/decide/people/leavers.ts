@@ -1,0 +1,121 @@
+// Removes users who left long ago from the replicated state. Their ledger rows stay, along with a record that
+// their account was once used.
+import { ownBalance } from "../../../domain/money/account.ts";
+import { checkNoOpenMoney } from "../../../domain/people/erasure-blockers.ts";
+import { type CommandId, type PaymentId, rowId, type UserId, userAccount } from "../../../domain/ids.ts";
+import {
+  closedUserRetentionDays,
+  daysAfter,
+  defaultRetention,
+} from "../../../domain/people/personal-data-retention.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { User } from "../../../domain/people/user.ts";
+import { type Key, keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { bookDueGrants } from "../money/grant-booking.ts";
+import type { EarlierRows } from "../repeated-commands.ts";
+import { forgetPushedUser } from "./scim.ts";
+
+export interface LeaverCommands {
+  /**
+   * Removes a user who was closed long ago and has no money left. `linked` lists the ids derived for the user
+   * from directories or imported lists. If the time of closing is unknown, it is set to now and the user is
+   * not removed yet.
+   */
+  "remove-user": { input: { user: UserId; linked: readonly UserId[] }; answer: { removed: boolean } };
+}
+
+export const leaverCommands: CommandTable<LeaverCommands> = {
+  "remove-user": {
+    decide: removeUser,
+    level: 2,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof LeaverCommands> = CommandOf<LeaverCommands, N>;
+
+const removalActionId = (user: UserId): CommandId => `removed.${user}` as CommandId;
+
+/**
+ * Removes a closed user and their account once the retention period is over. Refused while money is left or a
+ * source still lists them.
+ */
+function removeUser(
+  command: Command<"remove-user">,
+  view: View,
+  { at }: Stamp,
+  past: EarlierRows,
+): { removed: boolean } | Refusal {
+  const { user: id, linked, by } = command;
+  const user = view.get(keys.user(id));
+  if (!user) return refuse("no-such-thing", { kind: "user", name: id });
+  if (!user.closed || isStillInSource(view, user))
+    return refuse("still-in-use", { kind: "user", name: user.login });
+  // Reset a missing or future closing time, since a clock that was ahead would delay the removal.
+  if (user.closedAt === undefined || user.closedAt > at) {
+    view.put(keys.user(id), { ...user, closedAt: at });
+    return { removed: false };
+  }
+  const days = closedUserRetentionDays({ ...defaultRetention, ...view.get(keys.retention) });
+  // Keep erased users, so that they are recognised if a restored backup brings their data back.
+  if (at < daysAfter(user.closedAt, days) || view.get(keys.erased(id))) return { removed: false };
+  const open = checkLeaverSettled(view, user);
+  if (open) return open;
+  const userKeys: readonly Key[] = [
+    keys.user(id),
+    keys.account(userAccount(id)),
+    keys.quota("user", id),
+    keys.payer(id),
+    keys.budgetMember(id),
+    keys.quotaUsage({ kind: "user", name: id }),
+    keys.secondFactor(id),
+    keys.messages(id),
+    keys.pushAddresses(id),
+    keys.taxedCredit(id),
+  ];
+  for (const key of userKeys) if (view.get(key) !== undefined) view.delete(key);
+  forgetPushedUser(view, user);
+  for (const source of linked) if (view.get(keys.linked(source)) === id) view.delete(keys.linked(source));
+  // This ledger row identifies the user by id only, since the user's name has already expired from the job
+  // history.
+  if (!wasRemoved(view, id, past))
+    view.append(removalActionId(id), { kind: "audit", act: "user removed", subject: id, by });
+  return { removed: true };
+}
+
+/**
+ * Expires a closed user's remaining grants. Refuses if any other money of that user is unsettled. The caller
+ * supplies the user's `payments`.
+ */
+export function checkLeaverSettled(
+  view: View,
+  user: User,
+  payments: readonly PaymentId[] = [],
+): Refusal | undefined {
+  const stored = view.get(keys.account(userAccount(user.id)));
+  if (!stored) return undefined;
+  const account = bookDueGrants(view, user, stored);
+  const open = {
+    own: ownBalance(account),
+    reserved: account.reserved,
+    lent: account.allowances,
+    payments: payments.flatMap((id) => view.get(keys.payment(id)) ?? []),
+  };
+  return checkNoOpenMoney(user.name || user.login || user.id, open, view.at);
+}
+
+/**
+ * Whether a user who was closed in Quoin is still in a directory or imported list. If such a user were
+ * removed, the next sync run would create them again.
+ */
+const isStillInSource = (view: View, { leavingSince, sources = [] }: User): boolean =>
+  leavingSince === undefined && sources.some(({ name }) => view.get(keys.source(name)) !== undefined);
+
+/** Whether this user id was removed earlier. Its account must never be reopened. */
+export const wasRemoved = (view: View, user: UserId, past: EarlierRows): boolean =>
+  view.get(keys.row(rowId(removalActionId(user), 0))) !== undefined || past(removalActionId(user)).length > 0;

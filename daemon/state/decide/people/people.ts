@@ -1,0 +1,389 @@
+// Adds, changes and closes users.
+import { availableCredit, openAccount } from "../../../domain/money/account.ts";
+import { defined } from "../../../domain/defined.ts";
+import { fitOwnGroups } from "../../../domain/people/group-nesting.ts";
+import { type JobId, type UserId, userAccount } from "../../../domain/ids.ts";
+import { isHeld } from "../../../domain/jobs/job.ts";
+import { isLogin, normalizeLogin } from "../../../domain/people/login.ts";
+import { money } from "../../../domain/money/money.ts";
+import {
+  ownFields,
+  type PersonProfile,
+  personFieldNames,
+  pickFields,
+  requiredLevel,
+} from "../../../domain/people/person-fields.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { checkFieldsNotSynced } from "../../../domain/people/synced-fields.ts";
+import type { RoleScope, User } from "../../../domain/people/user.ts";
+import { featureLevelOf, listKeysFrom, userProfilesFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { SeenVersion } from "../../seen-version.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable, PermissionRule } from "../command-table.ts";
+import { withoutEmpty } from "../empty-fields.ts";
+import { endGrantsOf } from "../money/grant-booking.ts";
+import { endJob } from "../jobs/job-ending.ts";
+import { isStale, nextVersion } from "../optimistic-locking.ts";
+
+export interface PeopleCommands {
+  /** Creates the first administrator. Refused once there is one. */
+  "claim-box": {
+    input: { user: UserId; login: string; displayName: string; password: string; language?: string };
+    answer: User;
+  };
+  "add-user": {
+    input: {
+      user: UserId;
+      login: string;
+      displayName: string;
+      limited: boolean;
+    } & PersonProfile &
+      Pick<User, "kind" | "endsAt" | "listKeys">;
+    answer: User;
+  };
+  "change-user": {
+    input: {
+      user: UserId;
+      /**
+       * The fields to change. An empty string or list removes a field. Set `enteredEmail` too when an
+       * administrator enters the `email`.
+       */
+      change: PersonProfile & Partial<Pick<User, ChangeableField>>;
+    } & SeenVersion;
+    answer: User;
+  };
+  /**
+   * Closes a user: disables the cards, cancels the held `jobs` that the caller lists, and keeps the money.
+   * Refused while a release is in progress.
+   */
+  "close-user": { input: { user: UserId; jobs: readonly JobId[]; reason: string }; answer: User };
+}
+
+/** The user fields that `change-user` can change in addition to the profile fields. */
+type ChangeableField =
+  | "name"
+  | "limited"
+  | "overdraft"
+  | "enteredEmail"
+  | "logins"
+  | "listKeys"
+  | "password"
+  | "pin"
+  | "roles"
+  | "scope"
+  | "kind"
+  | "endsAt"
+  | "language"
+  | "release"
+  | "titlesHidden"
+  | "moreTime";
+
+export const peopleCommands: CommandTable<PeopleCommands> = {
+  "claim-box": {
+    decide: claimBox,
+    level: 1,
+    observer: "voter",
+    permission: "none",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "add-user": {
+    decide: addUser,
+    level: 1,
+    observer: "administrator",
+    permission: "people.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "change-user": {
+    decide: changeUser,
+    level: 1,
+    observer: ({ change }) =>
+      Object.keys(change).every((field) => selfServiceFields.has(field)) ? "person" : "administrator",
+    permission: permissionForChange,
+    offline: "never",
+    repeat: "by-id",
+  },
+  "close-user": {
+    decide: closeUser,
+    level: 1,
+    observer: "administrator",
+    permission: "people.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof PeopleCommands> = CommandOf<PeopleCommands, N>;
+
+const maxNameLength = 200;
+
+/** Creates the first administrator of a box. This works only once, even if that user is later removed. */
+function claimBox(command: Command<"claim-box">, view: View, stamp: Stamp): User | Refusal {
+  if (view.get(keys.claim)) return refuse("already-claimed");
+  const { password, language } = command;
+  const user = createUser(command, view, {
+    limited: false,
+    password,
+    roles: ["administrator"],
+    ...defined({ language }),
+  });
+  if ("refused" in user) return user;
+  view.put(keys.claim, { user: user.id, at: stamp.at });
+  appendAuditRow(view, command, "box claimed", user.login);
+  return user;
+}
+
+/** Adds a user by hand or from a list, with their profile. */
+function addUser(command: Command<"add-user">, view: View): User | Refusal {
+  const { limited, department, groups, email, kind, endsAt, listKeys } = command;
+  const fields = {
+    // These two are stored even when they are empty.
+    ...defined({ department, groups }),
+    ...(email ? { email, enteredEmail: email } : {}),
+    ...withoutEmpty<Partial<User>>({ ...pickFields(command, personFieldNames), kind, endsAt, listKeys }),
+  };
+  if (needsUpgrade(view, fields)) return refuse("upgrade-under-way");
+  const tooMany = checkGroupCount(groups);
+  if (tooMany) return tooMany;
+  const user = createUser(command, view, { limited, ...fields });
+  if (!("refused" in user)) appendAuditRow(view, command, "user added", user.login);
+  return user;
+}
+
+function createUser(
+  command: Command<"add-user" | "claim-box">,
+  view: View,
+  extraFields: Pick<User, "limited"> & Partial<User>,
+): User | Refusal {
+  const login = normalizeLogin(command.login);
+  if (!isLogin(login)) return refuse("bad-input", { field: "login", detail: "login" });
+  if (command.displayName.length > maxNameLength)
+    return refuse("bad-input", { field: "name", detail: "too-long", n: maxNameLength });
+  if (view.get(keys.login("local", login))) return refuse("already-exists", { kind: "user", name: login });
+  const user: User = {
+    id: command.user,
+    realm: "local",
+    login,
+    name: command.displayName,
+    release: "default",
+    cards: [],
+    closed: false,
+    ...extraFields,
+  };
+  view.put(keys.user(user.id), user);
+  view.put(keys.login("local", login), user.id);
+  view.put(keys.account(userAccount(user.id)), openAccount(userAccount(user.id), user.limited));
+  view.put(keys.userCount, (view.get(keys.userCount) ?? 0) + 1);
+  return user;
+}
+
+/** Fields that users may change about themselves; the rest needs an administrator. */
+const selfServiceFields: ReadonlySet<string> = new Set([
+  ...ownFields,
+  "release",
+  "titlesHidden",
+  "moreTime",
+  "password",
+  "pin",
+  "language",
+]);
+
+/** The permission that an operator needs depends on the fields that change. */
+function permissionForChange({ change }: Command<"change-user">): PermissionRule {
+  const fields = Object.keys(change);
+  if (fields.some((field) => field === "roles" || field === "scope")) return "roles.give";
+  if (fields.includes("overdraft")) return fields.length === 1 ? "money.correct" : "roles.give";
+  return fields.every((field) => field === "pin") ? "cards.change" : "people.change";
+}
+
+/**
+ * User fields that can be set only once the cluster has reached the feature level `userProfilesFrom`. The
+ * table of profile fields needs the same level, but does not list these fields.
+ */
+const profileFields = ["logins", "scope", "kind", "endsAt", "overdraft"] as const;
+
+/** Tells whether one of these fields needs a feature level that the cluster has not reached yet. */
+export function needsUpgrade(view: View, fields: Partial<User>): boolean {
+  const level = featureLevelOf(view.get(keys.meta));
+  if (level < userProfilesFrom && profileFields.some((field) => fields[field] !== undefined)) return true;
+  if (level < listKeysFrom && fields.listKeys !== undefined) return true;
+  return level < requiredLevel(fields);
+}
+
+/** User fields that are stored even when empty, because the empty value has a meaning. */
+export const alwaysStoredFields = ["limited", "closed", "cards", "name", "release", "roles", "groups"];
+/** How many additional logins one user may have. */
+export const maxLogins = 10;
+
+/**
+ * Changes fields of a user. Making the first administrator also records that the box has one, so that nobody
+ * else can claim it.
+ */
+function changeUser(command: Command<"change-user">, view: View, stamp: Stamp): User | Refusal {
+  const before = view.get(keys.user(command.user));
+  if (!before) return refuse("no-such-thing", { kind: "user", name: command.user });
+  if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "user", name: before.login });
+  const refused = checkGroupCount(command.change.groups) ?? validateChange(view, before, command.change);
+  if (refused) return refused;
+  const changed = withoutEmpty<User>(
+    {
+      ...before,
+      ...command.change,
+      ...keepAliases(view, before, command.change),
+      version: nextVersion(before),
+    },
+    alwaysStoredFields,
+  );
+  const user = setLogins(view, before, withoutEmptyScope(changed));
+  const inDebt = applyCreditLimit(view, before, user);
+  if (inDebt) return inDebt;
+  view.put(keys.user(user.id), user);
+  // The box now has an administrator, so from now on nobody can use a code to become its first one.
+  if (command.change.roles?.includes("administrator") && !view.get(keys.claim))
+    view.put(keys.claim, { user: user.id, at: stamp.at });
+  const fields = Object.keys(command.change).filter((field) => field !== "enteredEmail");
+  appendAuditRow(view, command, "user changed", user.login, fields.join(", "));
+  return user;
+}
+
+/** Like a field that a source supplies, an alias ends only there. Otherwise it could be given to somebody else. */
+function keepAliases(
+  view: View,
+  { sources = [], logins: held = [] }: User,
+  { logins }: Command<"change-user">["change"],
+): Pick<User, "logins"> {
+  const aliases = sources.flatMap(({ name, aliases = [] }) => (view.get(keys.source(name)) ? aliases : []));
+  if (logins === undefined || aliases.length === 0) return {};
+  return {
+    logins: [...new Set([...logins.map(normalizeLogin), ...held.filter((each) => aliases.includes(each))])],
+  };
+}
+
+/**
+ * Copies a changed `limited` flag or overdraft to the user's account. Refuses if the user owes more than the
+ * new overdraft.
+ */
+function applyCreditLimit(
+  view: View,
+  before: User,
+  { id, limited, overdraft = money(0) }: User,
+): Refusal | undefined {
+  if (limited === before.limited && overdraft === (before.overdraft ?? 0)) return undefined;
+  const account = view.get(keys.account(userAccount(id)));
+  if (!account) return undefined;
+  const after = { ...account, limited, overdraft };
+  const missing = -availableCredit(after);
+  if (limited && missing > 0) return refuse("account-limit-reached", { missing, account: account.id });
+  view.put(keys.account(account.id), after);
+  return undefined;
+}
+
+/** Removes a user's scope if it names no site or department. The user's roles then apply everywhere. */
+function withoutEmptyScope({ scope, ...user }: User): User {
+  const units = withoutEmpty<RoleScope>(scope ?? {});
+  return Object.keys(units).length === 0 ? user : { ...user, scope: units };
+}
+
+function checkGroupCount(groups: readonly string[] = []): Refusal | undefined {
+  const n = fitOwnGroups(groups).length;
+  return n < groups.length ? refuse("bad-input", { field: "groups", detail: "too-many", n }) : undefined;
+}
+
+function validateChange(
+  view: View,
+  before: User,
+  change: Command<"change-user">["change"],
+): Refusal | undefined {
+  if ((change.overdraft ?? 0) < 0)
+    return refuse("bad-input", { field: "overdraft", detail: "too-small", n: 0 });
+  if (needsUpgrade(view, change)) return refuse("upgrade-under-way");
+  const locked = checkFieldsNotSynced(before, change, (name) => view.get(keys.source(name)) !== undefined);
+  if (locked) return locked;
+  for (const typed of change.logins ?? []) {
+    const login = normalizeLogin(typed);
+    if (!isLogin(login)) return refuse("bad-input", { field: "logins", detail: "login" });
+    const holder = view.get(keys.login("local", login));
+    if (holder !== undefined && holder !== before.id)
+      return refuse("already-exists", { kind: "user", name: login });
+  }
+  const isAlias = (login: string) => before.sources?.some(({ aliases }) => aliases?.includes(login));
+  const hasTooManyLogins = (change.logins ?? []).filter((login) => !isAlias(login)).length > maxLogins;
+  return hasTooManyLogins
+    ? refuse("bad-input", { field: "logins", detail: "too-many", n: maxLogins })
+    : undefined;
+}
+
+/**
+ * Updates the login index: points each of the user's logins at them, and deletes the logins they no longer
+ * have.
+ */
+export function setLogins(view: View, before: User | undefined, after: User): User {
+  if (after.closed) return after;
+  const isFree = (login: string): boolean =>
+    [undefined, after.id].includes(view.get(keys.login("local", login)));
+  const logins = after.logins?.map(normalizeLogin).filter((login) => login !== after.login && isFree(login));
+  const currentLogins = [after.login, ...(logins ?? [])];
+  const former = before === undefined || before.closed ? [] : [before.login, ...(before.logins ?? [])];
+  for (const login of former) if (!currentLogins.includes(login)) view.delete(keys.login("local", login));
+  for (const login of currentLogins)
+    if (!former.includes(login)) view.put(keys.login("local", login), after.id);
+  return logins === undefined ? after : withoutEmpty<User>({ ...after, logins }, alwaysStoredFields);
+}
+
+/**
+ * Closes a user: removes their cards, code and held jobs. Their balance stays on the account, where it is
+ * still listed. The login may be reused by a new user, who starts at 0.
+ */
+function closeUser(command: Command<"close-user">, view: View, { at }: Stamp): User | Refusal {
+  const before = view.get(keys.user(command.user));
+  if (!before || before.closed) return refuse("no-such-thing", { kind: "user", name: command.user });
+  for (const id of command.jobs) {
+    const job = view.get(keys.job(id));
+    if (!job || job.sender.user !== before.id) continue;
+    if (!isHeld(job)) return refuse("still-in-use", { kind: "user", name: before.login });
+    endJob(view, { job, ended: "canceled", by: command.by, reason: command.reason });
+  }
+  endGrantsOf(view, before);
+  for (const index of before.cards) view.delete(keys.card(index));
+  if (before.code !== undefined) view.delete(keys.code(before.code));
+  const { code: _code, pin: _pin, password: _password, roles: _roles, ...rest } = before;
+  const user: User = { ...rest, cards: [], closed: true, closedAt: at };
+  view.put(keys.user(user.id), user);
+  for (const login of [user.login, ...(user.logins ?? [])]) view.delete(keys.login(user.realm, login));
+  if (user.sources) removeNamesake(view, user);
+  if (view.get(keys.messages(user.id))) view.delete(keys.messages(user.id));
+  if (view.get(keys.pushAddresses(user.id))) view.delete(keys.pushAddresses(user.id));
+  if (view.get(keys.secondFactor(user.id))) view.delete(keys.secondFactor(user.id));
+  if (view.get(keys.scanPreferences(user.id))) view.delete(keys.scanPreferences(user.id));
+  if (view.get(keys.clouds(user.id))) view.delete(keys.clouds(user.id));
+  const count = user.visit === undefined ? keys.userCount : keys.visitCount;
+  view.put(count, Math.max(0, (view.get(count) ?? 0) - 1));
+  if (user.visit === undefined)
+    appendAuditRow(view, command, "user closed", user.login, undefined, command.reason);
+  else view.delete(keys.session(user.visit));
+  return user;
+}
+
+/**
+ * Removes a user from the list of people who share a login. If only one person remains, that person gets the
+ * login back.
+ */
+export function removeNamesake(view: View, { id, login }: User): void {
+  const bare = login.replace(/@[^@]*$/, "");
+  for (const shared of new Set([login, bare])) {
+    const others = view.get(keys.namesakes(shared))?.filter((other) => other !== id);
+    if (!others) continue;
+    if (others.length > 1) return view.put(keys.namesakes(shared), others);
+    view.delete(keys.namesakes(shared));
+    const alone = others[0] === undefined ? undefined : view.get(keys.user(others[0]));
+    if (!alone || alone.closed || alone.login === shared) return;
+    view.put(
+      keys.user(alone.id),
+      setLogins(view, alone, { ...alone, logins: [...(alone.logins ?? []), shared] }),
+    );
+    return;
+  }
+}

@@ -1,0 +1,143 @@
+// Decides data retention periods and the erasure of users.
+import type { IdentifierHashes } from "../../../domain/people/erasure.ts";
+import type { PaymentId, UserId } from "../../../domain/ids.ts";
+import {
+  defaultRetention,
+  maxRetentionDays,
+  type Retention,
+  retentionKinds,
+} from "../../../domain/people/personal-data-retention.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { User } from "../../../domain/people/user.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { checkLeaverSettled, wasRemoved } from "./leavers.ts";
+import type { EarlierRows } from "../repeated-commands.ts";
+import { forgetPushedUser } from "./scim.ts";
+
+export interface PrivacyCommands {
+  /** Sets how many days personal data is kept. Omitted kinds stay unchanged. */
+  "set-retention": { input: { retention: Partial<Retention> }; answer: Retention };
+  /**
+   * Erases the name, mail address and devices of a closed user who has no credit. The caller lists the user's
+   * `tokens` and `sessions`. `marks` are hashes of the user's names, used to find ledger rows that lack the
+   * user's id.
+   */
+  "erase-user": {
+    input: {
+      user: UserId;
+      marks: IdentifierHashes;
+      tokens: readonly string[];
+      sessions: readonly string[];
+      signIns?: readonly string[];
+      /** Reservation ids of the user's refund requests. */
+      refunds?: readonly string[];
+      /** The user's online payments. An open one prevents the erasure. */
+      payments?: readonly PaymentId[];
+    };
+    answer: { done: true };
+  };
+}
+
+export const privacyCommands: CommandTable<PrivacyCommands> = {
+  "set-retention": {
+    decide: setRetention,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "erase-user": {
+    decide: eraseUser,
+    level: 2,
+    observer: "administrator",
+    permission: "people.change",
+    offline: "never-recall-credit",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof PrivacyCommands> = CommandOf<PrivacyCommands, N>;
+
+const done = { done: true } as const;
+
+/** Changes for how many days each kind of personal data is kept. */
+function setRetention(command: Command<"set-retention">, view: View): Retention | Refusal {
+  const wrong = retentionKinds.find((kind) => {
+    const days = command.retention[kind];
+    return days !== undefined && !(Number.isInteger(days) && days >= 1 && days <= maxRetentionDays);
+  });
+  if (wrong !== undefined)
+    return refuse("bad-input", { field: wrong, detail: "too-big", n: maxRetentionDays });
+  const before: Retention = { ...defaultRetention, ...view.get(keys.retention) };
+  const after: Retention = { ...before, ...command.retention };
+  const changed = retentionKinds.filter((kind) => before[kind] !== after[kind]);
+  if (changed.length === 0) return before;
+  view.put(keys.retention, after);
+  appendAuditRow(
+    view,
+    command,
+    "retention changed",
+    "retention",
+    changed.map((kind) => `${kind}: ${after[kind]}`).join(", "),
+  );
+  return after;
+}
+
+/**
+ * Erases a closed user's personal data from the replicated state. The user's id and account stay, so all sums
+ * are preserved. Each box then deletes the data from its own ledger. It finds the ledger rows by the user's
+ * id and by `marks`, the hashes of the user's names.
+ */
+function eraseUser(
+  command: Command<"erase-user">,
+  view: View,
+  stamp: Stamp,
+  past: EarlierRows,
+): { done: true } | Refusal {
+  const { user: id, marks, tokens, sessions, signIns = [], refunds = [] } = command;
+  const before = view.get(keys.user(id));
+  if (!before && wasRemoved(view, id, past)) {
+    view.put(keys.erased(id), { user: id, at: stamp.at, marks });
+    appendAuditRow(view, command, "user erased", id);
+    return done;
+  }
+  if (!before) return refuse("no-such-thing", { kind: "user", name: id });
+  if (!before.closed) return refuse("still-in-use", { kind: "user", name: before.login });
+  const open = checkLeaverSettled(view, before, command.payments);
+  if (open) return open;
+  for (const token of tokens) if (view.get(keys.token(token))?.user === id) view.delete(keys.token(token));
+  for (const session of sessions)
+    if (view.get(keys.session(session))?.user === id) view.delete(keys.session(session));
+  for (const signIn of signIns)
+    if (view.get(keys.signIn(signIn))?.user === id) view.delete(keys.signIn(signIn));
+  for (const refund of refunds)
+    if (view.get(keys.refundRequest(refund))?.user === id) view.delete(keys.refundRequest(refund));
+  if (view.get(keys.secondFactor(id))) view.delete(keys.secondFactor(id));
+  if (view.get(keys.payer(id))) view.delete(keys.payer(id));
+  if (view.get(keys.budgetMember(id))) view.delete(keys.budgetMember(id));
+  if (view.get(keys.scanPreferences(id))) view.delete(keys.scanPreferences(id));
+  if (view.get(keys.clouds(id))) view.delete(keys.clouds(id));
+  if (view.get(keys.messages(id))) view.delete(keys.messages(id));
+  if (view.get(keys.pushAddresses(id))) view.delete(keys.pushAddresses(id));
+  forgetPushedUser(view, before);
+  const anonymized: User = {
+    id,
+    realm: before.realm,
+    login: "",
+    name: "",
+    limited: before.limited,
+    release: "default",
+    cards: [],
+    closed: true,
+    closedAt: before.closedAt ?? stamp.at,
+    erasedAt: stamp.at,
+  };
+  view.put(keys.user(id), anonymized);
+  view.put(keys.erased(id), { user: id, at: stamp.at, marks });
+  appendAuditRow(view, command, "user erased", id);
+  return done;
+}

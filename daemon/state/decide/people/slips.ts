@@ -1,0 +1,146 @@
+// Gives slips, spends their links, and ends a slip that no longer fits its person (`daemon/domain/people/slip.ts`).
+import { defined } from "../../../domain/defined.ts";
+import type { UserId } from "../../../domain/ids.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { newCodeDigits } from "../../../domain/access/sign-in-code-length.ts";
+import {
+  findSlipObstacle,
+  firstPasswordPrefix,
+  hasFirstPassword,
+  hasValidSlip,
+  type SlipReplaces,
+  slipValidityMs,
+  takesSlipCode,
+} from "../../../domain/people/slip.ts";
+import type { PrintCode, User } from "../../../domain/people/user.ts";
+import { keepsPasswords } from "../../../domain/people/user-source.ts";
+import { slipsFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import { listChanges } from "../changed-records.ts";
+import type { CommandHeader, CommandOf, CommandTable } from "../command-table.ts";
+import { findOpenUser } from "../access/credentials.ts";
+
+export interface SlipCommands {
+  /**
+   * Gives a user a slip that is valid for 30 days. `password` and `link` are keyed hashes. `code` is ignored for
+   * a user who has a code of their own. `mailTo` is the address to which the link goes.
+   */
+  "give-slip": {
+    input: {
+      user: UserId;
+      password: string;
+      link: string;
+      replaces: SlipReplaces;
+      code?: PrintCode;
+      mailTo?: string;
+    };
+    answer: User;
+  };
+  /** Records that a slip's link has signed in, which it does once. */
+  "spend-slip-link": { input: { user: UserId; link: string }; answer: { done: true } };
+}
+
+export const slipCommands: CommandTable<SlipCommands> = {
+  "give-slip": {
+    decide: giveSlip,
+    level: slipsFrom,
+    observer: "administrator",
+    permission: "people.change",
+    offline: "never",
+    repeat: "idempotent",
+  },
+  "spend-slip-link": {
+    decide: spendSlipLink,
+    level: slipsFrom,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof SlipCommands> = CommandOf<SlipCommands, N>;
+
+const hasDirectory = (view: View, { sources = [] }: User): boolean =>
+  sources.some(({ name }) => keepsPasswords(view.get(keys.source(name))));
+
+function giveSlip(command: Command<"give-slip">, view: View, { at }: Stamp): User | Refusal {
+  const before = findOpenUser(view, command.user);
+  if (isRefusal(before)) return before;
+  const { link, replaces, mailTo } = command;
+  const password = `${firstPasswordPrefix}${command.password}`;
+  if (before.password === password) return before;
+  const why = findSlipObstacle(before, {
+    hasDirectory: hasDirectory(view, before),
+    byMail: mailTo !== undefined,
+    replaces,
+    now: at,
+  });
+  if (why || (mailTo !== undefined && mailTo !== before.email))
+    return refuse("changed-meanwhile", { kind: "user", name: before.login });
+  const code = takesSlipCode(before) ? command.code : undefined;
+  const digits = newCodeDigits(view.get(keys.userCount) ?? 0);
+  if (code && (code.digits < digits || view.get(keys.code(code.index))))
+    return refuse("code-refused", { digits });
+  const user: User = {
+    ...withoutSlipCode(view, before),
+    password,
+    slip: {
+      endsAt: at + slipValidityMs,
+      link,
+      ...defined({ code: code?.index }),
+      ...(mailTo === undefined ? {} : { mailed: true }),
+    },
+    ...defined({ code: code?.index }),
+    ...(before.password === undefined ? {} : signedOut(before)),
+  };
+  view.put(keys.user(user.id), user);
+  if (code) view.put(keys.code(code.index), { user: user.id, digits: code.digits });
+  const isReset = before.password !== undefined && !before.slip;
+  const act = mailTo === undefined ? "slip given" : "link mailed";
+  if (isReset) appendAuditRow(view, command, "password reset", user.login);
+  appendAuditRow(view, command, act, user.login);
+  return user;
+}
+
+function spendSlipLink(
+  command: Command<"spend-slip-link">,
+  view: View,
+  { at }: Stamp,
+): { done: true } | Refusal {
+  const user = view.get(keys.user(command.user));
+  if (!user?.slip || user.slip.link !== command.link || !hasValidSlip(user, at)) return refuse("slip-ended");
+  const { link: _spent, ...slip } = user.slip;
+  view.put(keys.user(user.id), { ...user, slip });
+  return { done: true };
+}
+
+const signedOut = ({ returns = 0 }: User): Pick<User, "returns"> => ({ returns: returns + 1 });
+
+/** Takes away the code that came on a user's slip. */
+function withoutSlipCode(view: View, user: User): User {
+  const { code, ...rest } = user;
+  if (code === undefined || code !== user.slip?.code) return user;
+  view.delete(keys.code(code));
+  return rest;
+}
+
+/**
+ * Runs after every decision, so no command can leave a slip with somebody who must not have one. A slip ends with
+ * a new password, a role, a directory, or a change of the address that it was mailed to. Its code and its browser
+ * stay only if the person has chosen the password.
+ */
+export function endUnfitSlips(view: View, { by }: CommandHeader): void {
+  for (const { before, after } of listChanges(view, "/q/user/")) {
+    if (!after?.slip) continue;
+    const isReplaced = !hasFirstPassword(after);
+    const isMisdirected = after.slip.mailed && after.email !== before?.email;
+    if (!isReplaced && !isMisdirected && !after.roles?.length && !hasDirectory(view, after)) continue;
+    const isChosen = isReplaced && by.kind === "user";
+    const ended = isChosen ? after : { ...withoutSlipCode(view, after), ...signedOut(after) };
+    const { slip: _ended, password, ...rest } = ended;
+    view.put(keys.user(after.id), { ...rest, ...(isReplaced ? defined({ password }) : {}) });
+  }
+}

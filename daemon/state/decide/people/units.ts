@@ -1,0 +1,86 @@
+// Decides the commands that add, change and remove units: sites, groups, departments and activities.
+
+import type { Unit, UnitKind } from "../../../domain/people/organisational-unit.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { keys } from "../../keys.ts";
+import type { SeenVersion } from "../../seen-version.ts";
+import type { View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import { adoptUnitName } from "../limits/budget-booking.ts";
+import { removeBudget } from "../limits/budgets.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { withoutEmpty } from "../empty-fields.ts";
+import { findChildGroup, relinkGroup } from "./group-links.ts";
+import { isStale, nextVersion } from "../optimistic-locking.ts";
+
+export interface UnitCommands {
+  /** Adds or changes a site, group, department or activity. An empty string removes a field. */
+  "set-unit": {
+    input: {
+      unit: Pick<Unit, "kind" | "name"> & Partial<Omit<Unit, "closed">> & { closed?: boolean };
+    } & SeenVersion;
+    answer: Unit;
+  };
+  /** Removes a unit's settings. Users keep its name in their records. */
+  "remove-unit": { input: { kind: UnitKind; unit: string }; answer: { done: true } };
+}
+
+export const unitCommands: CommandTable<UnitCommands> = {
+  "set-unit": {
+    decide: setUnit,
+    level: 2,
+    observer: "administrator",
+    // A list or directory closes and reopens its own units, in the name of whoever had it read.
+    permission: ({ unit: { kind: _kind, name: _name, source, closed: _closed, ...rest } }) =>
+      source !== undefined && Object.keys(rest).length === 0 ? "people.import" : "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-unit": {
+    decide: removeUnit,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof UnitCommands> = CommandOf<UnitCommands, N>;
+
+/**
+ * Adds or changes a site, a group, a department or an activity. Its manager must be a user who is not closed.
+ */
+function setUnit(command: Command<"set-unit">, view: View): Unit | Refusal {
+  const { kind, name } = command.unit;
+  const before = view.get(keys.unit(kind, name));
+  if (isStale(command, before)) return refuse("changed-meanwhile", { kind, name });
+  const { manager } = command.unit;
+  if (manager !== undefined && manager !== "" && view.get(keys.user(manager))?.closed !== false)
+    return refuse("no-such-thing", { kind: "user", name: manager });
+  const unit = withoutEmpty<Unit>({ ...before, ...command.unit, version: nextVersion(before) });
+  const refused = kind === "group" ? relinkGroup(view, name, before ?? {}, unit) : undefined;
+  if (refused) return refused;
+  view.put(keys.unit(kind, name), unit);
+  if (kind === "department" || kind === "activity") adoptUnitName(view, { kind, name });
+  appendAuditRow(view, command, `${kind} changed`, name, Object.keys(command.unit).slice(2).join(", "));
+  return unit;
+}
+
+/** Deletes the record of a unit, and its budget, which must be empty. Users who belong to it are not changed. A group that holds groups stays. */
+function removeUnit(
+  { kind, unit: name, ...command }: Command<"remove-unit">,
+  view: View,
+): { done: true } | Refusal {
+  if (kind === "group" && findChildGroup(view, name) !== undefined)
+    return refuse("still-in-use", { kind, name });
+  const inUse = (kind === "department" || kind === "activity") && removeBudget(view, command, { kind, name });
+  if (inUse) return inUse;
+  const before = view.get(keys.unit(kind, name));
+  if (!before) return { done: true };
+  const refused = kind === "group" ? relinkGroup(view, name, before, {}) : undefined;
+  if (refused) return refused;
+  view.delete(keys.unit(kind, name));
+  appendAuditRow(view, command, `${kind} removed`, name);
+  return { done: true };
+}

@@ -1,0 +1,146 @@
+// Decides the commands for visits (printing without an account). A visit creates a temporary user with a
+// print code, and ends in the same way as any user account that expires.
+import { openAccount } from "../../../domain/money/account.ts";
+import { defined } from "../../../domain/defined.ts";
+import { type UserId, userAccount } from "../../../domain/ids.ts";
+import { isLogin, normalizeLogin } from "../../../domain/people/login.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { isCardValid, type User } from "../../../domain/people/user.ts";
+import { maxVisits, visitDigits, visitMs } from "../../../domain/people/visit.ts";
+import { featureLevelOf, offeredPagesFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { addCard } from "../access/credentials.ts";
+
+export interface VisitCommands {
+  /**
+   * Starts a visit (printing without an account). `index` is the keyed hash of the visitor's print code, and
+   * `digits` is the code's length. `session` opens the visitor's browser session, as in `open-session`.
+   */
+  "begin-visit": {
+    input: {
+      user: UserId;
+      login: string;
+      displayName: string;
+      language: string;
+      group?: string;
+      /** Gives the visit the offered pages and the payer of its group. */
+      offered?: boolean;
+      index: string;
+      digits: number;
+      session: { hash: string; address: string; agent: string };
+    };
+    answer: User;
+  };
+  /**
+   * Turns a visitor's temporary user into a permanent one when the visitor buys a card. The balance is kept,
+   * and the card signs that user in. Repeating the command with the same card changes nothing.
+   */
+  "sell-card": {
+    input: { user: UserId; login: string; displayName: string; index: string; ends?: string };
+    answer: User;
+  };
+}
+
+export const visitCommands: CommandTable<VisitCommands> = {
+  "begin-visit": {
+    decide: beginVisit,
+    level: 2,
+    // Anyone can start a visit (printing as a guest, without an account) at any box, since it gives access to
+    // nothing else.
+    observer: "nothing",
+    permission: "none",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "sell-card": {
+    decide: sellCard,
+    level: 2,
+    observer: "voter",
+    permission: "none",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof VisitCommands> = CommandOf<VisitCommands, N>;
+
+/** Makes a visitor's user, account, code and browser session. Refused when there are too many visits. */
+function beginVisit(command: Command<"begin-visit">, view: View, { at }: Stamp): User | Refusal {
+  const { user: id, login, displayName: name, language, group, index, digits, session } = command;
+  const visits = view.get(keys.visitCount) ?? 0;
+  if (visits >= maxVisits) return refuse("visits-full");
+  if (!isLogin(login)) return refuse("bad-input", { field: "login", detail: "login" });
+  if (view.get(keys.user(id)) || view.get(keys.login("local", login)))
+    return refuse("already-exists", { kind: "user", name: login });
+  const minDigits = visitDigits(visits + 1);
+  if (view.get(keys.code(index)) || digits < minDigits) return refuse("code-refused", { digits: minDigits });
+  const user: User = {
+    id,
+    realm: "local",
+    login,
+    name,
+    language,
+    limited: true,
+    release: "manual",
+    cards: [],
+    closed: false,
+    code: index,
+    visit: session.hash,
+    endsAt: at + visitMs,
+    ...defined({ groups: group === undefined ? undefined : [group] }),
+    ...(command.offered && featureLevelOf(view.get(keys.meta)) >= offeredPagesFrom
+      ? { visitOffered: true }
+      : {}),
+  };
+  view.put(keys.user(id), user);
+  view.put(keys.login("local", login), id);
+  view.put(keys.code(index), { user: id, digits });
+  view.put(keys.account(userAccount(id)), openAccount(userAccount(id), true));
+  view.put(keys.session(session.hash), {
+    id: session.hash,
+    user: id,
+    createdAt: at,
+    seenAt: at,
+    address: session.address,
+    agent: session.agent,
+  });
+  view.put(keys.visitCount, visits + 1);
+  return user;
+}
+
+/**
+ * Turns a visitor who bought a card into a permanent user: the balance stays, the code and browser session
+ * are deleted.
+ */
+function sellCard(command: Command<"sell-card">, view: View, stamp: Stamp): User | Refusal {
+  const { user: id, displayName: name, index } = command;
+  const login = normalizeLogin(command.login);
+  const before = view.get(keys.user(id));
+  if (!before || before.closed) return refuse("no-such-thing", { kind: "user", name: id });
+  if (before.visit === undefined) return before.cards.includes(index) ? before : refuse("command-conflict");
+  const holder = view.get(keys.card(index));
+  if (holder && isCardValid(holder, stamp.at)) return refuse("card-taken");
+  if (!isLogin(login)) return refuse("bad-input", { field: "login", detail: "login" });
+  if (view.get(keys.login("local", login))) return refuse("already-exists", { kind: "user", name: login });
+  const {
+    visit,
+    visitOffered: _offered,
+    code,
+    endsAt: _end,
+    groups: _groups,
+    language: _language,
+    ...retainedFields
+  } = before;
+  view.delete(keys.session(visit));
+  view.delete(keys.login("local", before.login));
+  if (code !== undefined) view.delete(keys.code(code));
+  view.put(keys.visitCount, Math.max(0, (view.get(keys.visitCount) ?? 0) - 1));
+  view.put(keys.userCount, (view.get(keys.userCount) ?? 0) + 1);
+  view.put(keys.login("local", login), id);
+  view.put(keys.user(id), { ...retainedFields, login, name, release: "default" });
+  appendAuditRow(view, command, "card sold", login);
+  return addCard({ ...command, name: "add-card" }, view, stamp);
+}

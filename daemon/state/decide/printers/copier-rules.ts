@@ -1,0 +1,130 @@
+// Applies print rules and opening hours at a copier, to decide whether a user may copy and for which
+// activity. Rules about a queue, source, label, format, title or duplex apply only to documents.
+import type { Copier } from "../../../domain/printers/copier.ts";
+import { defined } from "../../../domain/defined.ts";
+import { plainTicket, type Tally } from "../../../domain/jobs/document.ts";
+import type { PrinterName, QueueName } from "../../../domain/ids.ts";
+import { isWithinHours, toLocalTime } from "../../../domain/limits/opening-hours.ts";
+import { quoteCopies, type UserPrices } from "../../../domain/jobs/price.ts";
+import { type Rule, type RuleCondition, runRules, testsQuota } from "../../../domain/limits/print-rule.ts";
+import type { User } from "../../../domain/people/user.ts";
+import { activityOf } from "../../activities.ts";
+import { groupsOf } from "../../groups.ts";
+import { keys } from "../../keys.ts";
+import { createQuotaLeftReader } from "../../remaining-quota.ts";
+import { readRuleBook } from "../../rule-books.ts";
+import type { View } from "../../transaction-view.ts";
+
+export interface CopyCheck {
+  readonly copier: Copier;
+  readonly user: User;
+  readonly own: UserPrices;
+  /** The sides copied in one session. */
+  readonly sides: Tally;
+  /** When they are copied, in ms since 1970. */
+  readonly at: number;
+  /** The activity that the user chose. */
+  readonly activity?: string | undefined;
+}
+
+export interface CopyVerdict {
+  readonly allowed: boolean;
+  /** Whether colour copies are allowed too. */
+  readonly allowsColor: boolean;
+  /** The activity (an organisational unit) that a print rule charges the copies to. */
+  readonly activity?: string;
+}
+
+/** Which rule conditions can be evaluated for copies. */
+const appliesToCopies: Readonly<Record<keyof RuleCondition, boolean>> = {
+  groups: true,
+  departments: true,
+  logins: true,
+  printers: true,
+  hours: true,
+  pagesOver: true,
+  colorPagesOver: true,
+  costOver: true,
+  color: true,
+  size: true,
+  pagesLeftUnder: true,
+  colorPagesLeftUnder: true,
+  amountLeftUnder: true,
+  sources: false,
+  label: false,
+  queues: false,
+  format: false,
+  title: false,
+  twoSided: false,
+};
+
+/** Whether a rule can be evaluated for copies and has an effect on them. */
+const isForCopies = ({ when, action }: Rule): boolean =>
+  (Object.keys(appliesToCopies) as (keyof RuleCondition)[]).every(
+    (condition) => appliesToCopies[condition] || when[condition] === undefined,
+  ) && ["refuse", "approve", "black", "activity"].includes(action.do);
+
+/**
+ * Whether a print rule depends on the time, page count, cost or quota left of a single copier session. Those details are
+ * unknown for a copier that manages user codes itself, because it reports only totals.
+ */
+const needsSessionDetails = ({ when }: Rule): boolean =>
+  testsQuota(when) ||
+  (["hours", "pagesOver", "colorPagesOver", "costOver"] as const).some(
+    (condition) => when[condition] !== undefined,
+  );
+
+/**
+ * Checks copies against the print rules. If the copier is also set up as a printer, also checks that
+ * printer's opening hours.
+ */
+export function judgeCopies(
+  view: Pick<View, "get">,
+  { copier, user, own, sides, at, activity: chosen }: CopyCheck,
+): CopyVerdict {
+  const isOpen = isCopierOpenAt(view, copier, at);
+  const book = readRuleBook(view);
+  const rules =
+    book?.rules.filter(
+      (rule) => isForCopies(rule) && !(copier.interface === "codes" && needsSessionDetails(rule)),
+    ) ?? [];
+  if (!book || rules.length === 0) return { allowed: isOpen, allowsColor: isOpen };
+  const quote = quoteCopies("copy", sides, own);
+  const copied = {
+    title: "",
+    queue: "" as QueueName,
+    printer: copier.printer ?? (copier.name as string as PrinterName),
+    login: user.login,
+    groups: groupsOf(view, user),
+    facts: { copiesInside: 1, pages: "", engine: "" },
+    ticket: plainTicket,
+    quotaLeft: createQuotaLeftReader(view, at, user, () => activityOf(view, user, chosen)),
+    ...defined({ department: user.department }),
+  };
+  const { refused, approvers, ticket, activity } = runRules(rules, copied, toLocalTime(at, book.zone), {
+    priced: () => quote,
+    can: () => true,
+  });
+  // A copier cannot be forced to copy in black, so a rule that forces black refuses colour copies.
+  // Nor can it wait for an answer, so copies that would need approval are refused.
+  const allowed = isOpen && !refused && !approvers;
+  return { allowed, allowsColor: allowed && ticket.color !== "monochrome", ...defined({ activity }) };
+}
+
+/**
+ * Whether a copier is open at this time, by the opening hours of the printer that is the same machine.
+ * Opening hours do not apply to a copier that manages user codes itself.
+ */
+export function isCopierOpenAt(
+  view: Pick<View, "get">,
+  { printer, interface: copierInterface }: Copier,
+  at: number,
+): boolean {
+  const open =
+    printer === undefined || copierInterface === "codes" ? undefined : view.get(keys.printer(printer))?.open;
+  return (
+    !open ||
+    open.hours.length === 0 ||
+    open.hours.some((hours) => isWithinHours(hours, toLocalTime(at, open.zone)))
+  );
+}

@@ -1,0 +1,182 @@
+// Decides the commands that set up copiers.
+import type { Copier, FoundCounters } from "../../../domain/printers/copier.ts";
+import type { PanelSetup } from "../../../domain/printers/copier-panel.ts";
+import { defined } from "../../../domain/defined.ts";
+import { type CopierName, isName, type UserId } from "../../../domain/ids.ts";
+import { copierMeterName } from "../../../domain/printers/meter-reading.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { featureLevelOf, fullCopierTrialFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { SeenVersion } from "../../seen-version.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { withoutEmpty } from "../empty-fields.ts";
+import { isStale, nextVersion } from "../optimistic-locking.ts";
+
+export interface CopierCommands {
+  /** Adds or changes a copier. Omitted fields stay unchanged; an empty string removes a field. */
+  "set-copier": {
+    input: {
+      copier: Pick<Copier, "name"> & Partial<Omit<Copier, "version" | "movedAt" | "found" | "panel">>;
+    } & SeenVersion;
+    answer: Copier;
+  };
+  "remove-copier": { input: { copier: CopierName }; answer: { done: true } };
+  /**
+   * Records the counters that a box found in a copier. `version` is the version of the copier's settings that
+   * the box used; the command is ignored if the settings have changed since.
+   */
+  "report-copier": {
+    input: { copier: CopierName; version: number; found: FoundCounters };
+    answer: { done: true };
+  };
+  /**
+   * Gives a copier code to each listed user who has none. `indexes` holds the hashes of several candidate
+   * codes for the user. The first candidate that no other user has is chosen.
+   */
+  "give-copier-codes": {
+    input: { people: readonly { readonly user: UserId; readonly indexes: readonly string[] }[] };
+    answer: { done: true };
+  };
+}
+
+export const copierCommands: CommandTable<CopierCommands> = {
+  "set-copier": {
+    decide: setCopier,
+    level: 2,
+    observer: "administrator",
+    permission: "queues.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-copier": {
+    decide: removeCopier,
+    level: 2,
+    observer: "administrator",
+    permission: "queues.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "report-copier": {
+    decide: reportCopier,
+    level: 3,
+    observer: "nothing",
+    permission: "none",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "give-copier-codes": {
+    decide: giveCopierCodes,
+    level: 2,
+    observer: "administrator",
+    permission: "cards.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof CopierCommands> = CommandOf<CopierCommands, N>;
+
+const refuseUnknown = (kind: string, name: string): Refusal => refuse("no-such-thing", { kind, name });
+
+const usesFullTrial = ({ ignoreScans, trial }: Partial<Copier>): boolean =>
+  ignoreScans === true || (trial?.color ?? trial?.scan ?? trial?.a3) !== undefined;
+
+/** The trial of a panel holds for one machine, and for the box that this machine asked. */
+function carryPanelOver(
+  panel: PanelSetup | undefined,
+  isSameMachine: boolean,
+  movedAt: number | undefined,
+): PanelSetup | undefined {
+  if (!panel || (isSameMachine && movedAt === undefined)) return panel;
+  const { trial: _discarded, ...untried } = panel;
+  return untried;
+}
+
+/**
+ * Adds or changes a copier. A new copier's counters are read by the box that saves the copier, unless the
+ * command names another box.
+ */
+function setCopier(command: Command<"set-copier">, view: View, { box }: Stamp): Copier | Refusal {
+  const { name } = command.copier;
+  if (!isName(name)) return refuse("bad-input", { field: "copier", detail: "name" });
+  if (usesFullTrial(command.copier) && featureLevelOf(view.get(keys.meta)) < fullCopierTrialFrom)
+    return refuse("upgrade-under-way");
+  const before = view.get(keys.copier(name));
+  if (isStale(command, before))
+    return refuse(command.version === 0 ? "already-exists" : "changed-meanwhile", { kind: "copier", name });
+  const { trial, found, ...previousSettings } = before ?? {};
+  const copier = withoutEmpty<Copier>({
+    interface: "none",
+    box,
+    ...previousSettings,
+    ...command.copier,
+    version: nextVersion(before),
+  });
+  if (copier.address === undefined) return refuse("bad-input", { field: "address", detail: "host" });
+  if (copier.panel && copier.interface !== "counters") return refuse("panel-needs-counters");
+  const { terminal, printer, price } = copier;
+  if (!view.get(keys.box(copier.box ?? box))) return refuseUnknown("box", copier.box ?? box);
+  if (terminal !== undefined && !view.get(keys.terminal(terminal)))
+    return refuseUnknown("terminal", terminal);
+  if (printer !== undefined && !view.get(keys.printer(printer))) return refuseUnknown("printer", printer);
+  if (price !== undefined && !view.get(keys.price(price))) return refuseUnknown("price", price);
+  // Keep the results of the copier's setup test only if the machine and the way of counting are unchanged.
+  const isSame = (["address", "interface", "profile", "module", "ignoreScans"] as const).every(
+    (field) => before?.[field] === copier[field],
+  );
+  const movedAt = before && before.box !== copier.box ? view.at : undefined;
+  const saved = {
+    ...copier,
+    ...defined({
+      movedAt,
+      trial: command.copier.trial ?? (isSame ? trial : undefined),
+      found: isSame ? found : undefined,
+      panel: carryPanelOver(before?.panel, isSame, movedAt),
+    }),
+  };
+  view.put(keys.copier(name), saved);
+  view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
+  appendAuditRow(view, command, "copier set", name, saved.interface);
+  return saved;
+}
+
+/**
+ * Records the counters that a box found. The copier's version is not increased, so an open edit form can
+ * still be saved.
+ */
+function reportCopier(
+  { copier: name, version, found }: Command<"report-copier">,
+  view: View,
+): { done: true } | Refusal {
+  const copier = view.get(keys.copier(name));
+  if (!copier) return refuseUnknown("copier", name);
+  if (copier.version !== version) return { done: true };
+  view.put(keys.copier(name), { ...copier, found });
+  view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
+  return { done: true };
+}
+
+/** Removes a copier from the state; refuses an unknown one. */
+function removeCopier(command: Command<"remove-copier">, view: View): { done: true } | Refusal {
+  if (!view.get(keys.copier(command.copier))) return refuseUnknown("copier", command.copier);
+  view.delete(keys.copier(command.copier));
+  view.delete(keys.meter(copierMeterName(command.copier)));
+  view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
+  appendAuditRow(view, command, "copier removed", command.copier);
+  return { done: true };
+}
+
+/** Gives each user the first of their candidate codes that no other user has. */
+function giveCopierCodes({ people, by }: Command<"give-copier-codes">, view: View): { done: true } {
+  let given = 0;
+  for (const { user, indexes } of people) {
+    const key = indexes.map(keys.copierCode).find((each) => (view.get(each)?.user ?? user) === user);
+    if (key === undefined || view.get(key)) continue;
+    view.put(key, { user });
+    given += 1;
+  }
+  if (given > 0 && by.kind === "operator") appendAuditRow(view, { by }, "copier codes given", `${given}`);
+  return { done: true };
+}

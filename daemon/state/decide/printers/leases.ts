@@ -1,0 +1,157 @@
+// Saves and removes leases, and the figures of their invoices.
+import { daysBetween } from "../../../domain/calendar.ts";
+import {
+  billsClicks,
+  clickKinds,
+  type Invoice,
+  invoiceIdOf,
+  type Lease,
+  type LeaseTerms,
+  maxInvoiceDays,
+  maxKeptInvoices,
+  maxRevisions,
+} from "../../../domain/printers/lease.ts";
+import { pickLeasePrices, revisePrices } from "../../../domain/printers/lease-revisions.ts";
+import { zero } from "../../../domain/money/money.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { keys } from "../../keys.ts";
+import { findLeasedDevice } from "../../leased-device.ts";
+import type { SeenVersion } from "../../seen-version.ts";
+import type { View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { isStale, nextVersion } from "../optimistic-locking.ts";
+import { notFound, versionConflict } from "./setup-changes.ts";
+
+export interface LeaseCommands {
+  /**
+   * Adds or changes a device's lease. Omitted terms keep their value; a new lease needs its two dates. The given
+   * prices apply from `pricesFrom`; without it, they correct the latest ones.
+   */
+  "set-lease": {
+    input: { device: string; terms: Partial<LeaseTerms>; pricesFrom?: string } & SeenVersion;
+    answer: { done: true };
+  };
+  "remove-lease": { input: { device: string }; answer: { done: true } };
+  "set-lease-invoice": { input: { device: string; invoice: Invoice }; answer: { done: true } };
+  "remove-lease-invoice": { input: { device: string; invoice: string }; answer: { done: true } };
+}
+
+const rules = {
+  level: 3,
+  observer: "administrator",
+  permission: "prices.change",
+  offline: "never",
+  repeat: "by-id",
+} as const;
+
+export const leaseCommands: CommandTable<LeaseCommands> = {
+  "set-lease": { decide: setLease, ...rules },
+  "remove-lease": { decide: removeLease, ...rules },
+  "set-lease-invoice": { decide: setInvoice, ...rules },
+  "remove-lease-invoice": { decide: removeInvoice, ...rules },
+};
+
+type Command<N extends keyof LeaseCommands> = CommandOf<LeaseCommands, N>;
+
+const done = { done: true } as const;
+
+const newLease = {
+  lessor: "",
+  reference: "",
+  machine: "",
+  noticeMonths: 3,
+  rent: zero,
+  rentPeriod: "quarter",
+  blackIncluded: 0,
+  colorIncluded: 0,
+  blackPerThousand: zero,
+  colorPerThousand: zero,
+  a3: "unstated",
+  ream: zero,
+  vat: 0,
+  invoices: [],
+} as const satisfies Partial<Lease>;
+
+function setLease(command: Command<"set-lease">, view: View): { done: true } | Refusal {
+  const { device, terms, pricesFrom } = command;
+  const before = view.get(keys.lease(device));
+  // A lease outlives its device, because the last invoice comes after the device has left.
+  if (!before && !findLeasedDevice(view, device)) return notFound("printer", device);
+  if (isStale(command, before)) return versionConflict(command, "lease", device);
+  const merged = { ...newLease, ...before, ...terms };
+  const { starts, ends, includedPeriod = merged.rentPeriod } = merged;
+  if (!starts || !ends) return refuse("bad-input", { field: starts ? "ends" : "starts", detail: "missing" });
+  if (ends < starts) return refuse("bad-input", { field: "ends", detail: "period" });
+  const endSettled = terms.endSettled ?? (before?.ends === ends && before.endSettled);
+  const lastDays = merged.earlierPrices?.map(({ until }) => until) ?? [];
+  if (lastDays.some((day, at) => day < starts || day <= (lastDays[at - 1] ?? "")))
+    return refuse("bad-input", { field: "revision", detail: "revision-order" });
+  if (pricesFrom !== undefined && (pricesFrom < starts || pricesFrom > ends))
+    return refuse("bad-input", { field: "revision", detail: "revision-outside" });
+  const lease: Lease = {
+    ...merged,
+    printer: device,
+    starts,
+    ends,
+    includedPeriod,
+    endSettled,
+    version: nextVersion(before),
+  };
+  const revised =
+    pricesFrom === undefined
+      ? lease
+      : {
+          ...lease,
+          ...revisePrices({ ...lease, ...pickLeasePrices(before ?? newLease) }, pricesFrom, terms),
+        };
+  if ((revised.earlierPrices?.length ?? 0) > maxRevisions)
+    return refuse("bad-input", { field: "revision", detail: "revision-count" });
+  view.put(keys.lease(device), revised);
+  appendAuditRow(view, command, "lease set", device);
+  return done;
+}
+
+function removeLease(command: Command<"remove-lease">, view: View): { done: true } | Refusal {
+  if (!view.get(keys.lease(command.device))) return notFound("lease", command.device);
+  view.delete(keys.lease(command.device));
+  appendAuditRow(view, command, "lease removed", command.device);
+  return done;
+}
+
+function setInvoice(command: Command<"set-lease-invoice">, view: View): { done: true } | Refusal {
+  const { device, invoice } = command;
+  const lease = view.get(keys.lease(device));
+  if (!lease) return notFound("lease", device);
+  const detail = findInvoiceMistake(invoice);
+  if (detail) return refuse("bad-input", { field: "invoice", detail });
+  const others = lease.invoices.filter((each) => invoiceIdOf(each) !== invoiceIdOf(invoice));
+  const invoices = [invoice, ...others.slice(0, maxKeptInvoices - 1)].sort((a, b) => daysBetween(a.to, b.to));
+  view.put(keys.lease(device), { ...lease, invoices });
+  appendAuditRow(view, command, "invoice checked", device, `${invoice.from} – ${invoice.to}`);
+  return done;
+}
+
+function findInvoiceMistake(invoice: Invoice): string | undefined {
+  const { rent, rentFrom, rentTo } = invoice;
+  if ((rentFrom || rentTo) && (!rentFrom || !rentTo || rent === undefined)) return "invoice-rent-days";
+  for (const { from, to } of [invoice, { from: rentFrom ?? invoice.from, to: rentTo ?? invoice.to }]) {
+    if (to < from) return "period";
+    if (daysBetween(from, to) >= maxInvoiceDays) return "invoice-too-long";
+  }
+  if (clickKinds.some((kind) => invoice[`${kind}PerThousand`] !== undefined && !invoice[kind]))
+    return "invoice-price-alone";
+  return billsClicks(invoice) || rent !== undefined ? undefined : "invoice-empty";
+}
+
+function removeInvoice(command: Command<"remove-lease-invoice">, view: View): { done: true } | Refusal {
+  const lease = view.get(keys.lease(command.device));
+  const invoice = lease?.invoices.find((each) => invoiceIdOf(each) === command.invoice);
+  if (!lease || !invoice) return notFound("invoice", command.invoice);
+  view.put(keys.lease(command.device), {
+    ...lease,
+    invoices: lease.invoices.filter((each) => each !== invoice),
+  });
+  appendAuditRow(view, command, "invoice removed", command.device, `${invoice.from} – ${invoice.to}`);
+  return done;
+}

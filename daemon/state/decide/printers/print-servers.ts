@@ -1,0 +1,125 @@
+// Records prints that bypassed Quoin. Each gets a ledger row with its price, but nobody is charged.
+import {
+  type CountedPrint,
+  maxCountedPerCommand,
+  maxEarlierLines,
+} from "../../../domain/jobs/counted-print.ts";
+import { defined } from "../../../domain/defined.ts";
+import { type PackedFacts, packCounts, plainTicket } from "../../../domain/jobs/document.ts";
+import type { PrinterName, QueueName } from "../../../domain/ids.ts";
+import type { Job } from "../../../domain/jobs/job.ts";
+import { money } from "../../../domain/money/money.ts";
+import { type PriceProfile, pricesFor, quoteDocument } from "../../../domain/jobs/price.ts";
+import type { Printer } from "../../../domain/printers/printing.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { groupsOf } from "../../groups.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import type { CommandHeader, CommandOf, CommandTable } from "../command-table.ts";
+import { endJob, findJobEndRow, hasJobEnded } from "../jobs/job-ending.ts";
+import type { EarlierRows } from "../repeated-commands.ts";
+
+export interface PrintServerCommands {
+  /** Counts prints that bypassed Quoin, from the log of a print server or a computer. */
+  "count-prints": {
+    input: { printer: PrinterName; prints: readonly CountedPrint[] };
+    answer: { counted: number; impressions: number };
+  };
+}
+
+export const printServerCommands: CommandTable<PrintServerCommands> = {
+  "count-prints": {
+    decide: countPrints,
+    level: 2,
+    observer: "nothing",
+    permission: "prints.count",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof PrintServerCommands> = CommandOf<PrintServerCommands, N>;
+
+export interface CountingAnswer {
+  readonly counted: number;
+  readonly impressions: number;
+}
+
+function countPrints(
+  command: Command<"count-prints">,
+  view: View,
+  _stamp: Stamp,
+  past: EarlierRows,
+): CountingAnswer | Refusal {
+  const printer = view.get(keys.printer(command.printer));
+  if (!printer) return refuse("no-such-thing", { kind: "printer", name: command.printer });
+  if (command.prints.length > maxCountedPerCommand)
+    return refuse("bad-input", { field: "prints", detail: "too-many", n: maxCountedPerCommand });
+  const profile = view.get(keys.price(printer.price));
+  // Remove duplicates, which occur when overlapping exports are sent as one file.
+  const fresh = [...new Map(command.prints.map((print) => [print.job, print])).values()]
+    .filter(({ job }) => !hasJobEnded(view, job, past))
+    .map((print) => ({ ...print, impressions: print.impressions - countedEarlier(view, print, past) }))
+    .filter(({ impressions }) => impressions > 0);
+  for (const print of fresh)
+    view.part(print.at, (part) => recordPrint(command, part, { printer, profile, print }));
+  return { counted: fresh.length, impressions: fresh.reduce((sum, { impressions }) => sum + impressions, 0) };
+}
+
+const countedEarlier = (view: View, { earlier = [] }: CountedPrint, past: EarlierRows): number =>
+  earlier
+    .slice(-maxEarlierLines)
+    .reduce((sum, job) => sum + (findJobEndRow(view, job, past)?.impressions ?? 0), 0);
+
+interface PrintRecord {
+  readonly printer: Printer;
+  readonly profile: PriceProfile | undefined;
+  readonly print: CountedPrint;
+}
+
+/** Records one print. Logs give neither colour nor paper size, so each side is priced as black A4. */
+function recordPrint({ by }: CommandHeader, view: View, { printer, profile, print }: PrintRecord): void {
+  const { impressions, twoSided } = print;
+  const facts: PackedFacts = {
+    pages: packCounts([{ color: false, size: "a4", count: impressions }]),
+    copiesInside: 1,
+    estimated: true,
+    engine: "print-log",
+  };
+  const ticket = twoSided ? { ...plainTicket, sides: "two-sided-long-edge" as const } : plainTicket;
+  const owner = print.user === undefined ? undefined : view.get(keys.user(print.user));
+  const priced = profile && quoteDocument(facts, ticket, pricesFor(profile, view.at, groupsOf(view, owner)));
+  const job: Job = {
+    id: print.job,
+    number: print.number,
+    title: print.title,
+    ticket,
+    queue: printer.name as string as QueueName,
+    sender: { strength: "named", named: print.named, address: "", ...(owner ? { user: owner.id } : {}) },
+    state: "completed",
+    reasons: [],
+    spoolBox: view.box,
+    attempt: 0,
+    resolved: [],
+    createdAt: print.at,
+    heldByClient: false,
+  };
+  endJob(view, {
+    job,
+    by,
+    ended: "completed",
+    isSilent: true,
+    // A print server's log names no activity, and the prints in it count against no quota.
+    attribution: defined({ department: owner?.department }),
+    ...(priced ? { lines: priced.lines } : {}),
+    printed: {
+      printer: printer.name,
+      impressions,
+      impressionsColor: 0,
+      sheets: twoSided ? Math.ceil(impressions / 2) : impressions,
+      charged: money(0),
+      ...(priced ? { price: priced.total } : {}),
+      verified: false,
+    },
+  });
+}

@@ -1,0 +1,216 @@
+// Adds, changes and removes printers, and records what they report.
+import type { PrinterAccounting } from "../../../domain/printers/accounting-code.ts";
+import { defined } from "../../../domain/defined.ts";
+import { isName, type PriceName, type PrinterName, type QueueName } from "../../../domain/ids.ts";
+import type { Capabilities } from "../../../domain/printers/printer-capabilities.ts";
+import {
+  isSameModel,
+  type OpeningHours,
+  type Printer,
+  type SnmpReader,
+} from "../../../domain/printers/printing.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { accountingCodesFrom, featureLevelOf, userProfilesFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { SeenVersion } from "../../seen-version.ts";
+import type { View } from "../../transaction-view.ts";
+import { endAlerts } from "../reports/alerts.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { withoutEmpty } from "../empty-fields.ts";
+import { isStale, nextVersion } from "../optimistic-locking.ts";
+import { defaultPrice } from "../jobs/price-profiles.ts";
+import { auditChange, invalidName, notFound, versionConflict } from "./setup-changes.ts";
+import {
+  isSamePrinterHost,
+  maySendAccountingCode,
+  refuseWithoutSecret,
+} from "../../../domain/access/secret-destination.ts";
+
+export interface PrinterCommands {
+  /**
+   * Adds or changes a printer; omitted fields keep their value. With `snmp: "none"`, the printer uses the
+   * box's SNMP settings. When a removed printer is added again, the caller passes the `PageEvidence` that was
+   * measured for it earlier.
+   */
+  "set-printer": {
+    input: {
+      printer: PrinterName;
+      uri: string;
+      price?: PriceName;
+      title?: string;
+      comment?: string;
+      snmp?: SnmpReader | "none";
+      /** Opening hours. If none are listed, the printer is always open. */
+      open?: OpeningHours;
+      cleared?: boolean;
+      /** An empty string means no site. */
+      site?: string;
+      groups?: readonly string[];
+      pinNeeded?: boolean;
+      accounting?: PrinterAccounting | "none";
+    } & PageEvidence &
+      SeenVersion;
+    answer: { done: true };
+  };
+  "report-printer": {
+    input: { printer: PrinterName; capabilities?: Capabilities } & PageEvidence;
+    answer: { done: true };
+  };
+  "remove-printer": { input: { printer: PrinterName; usedBy: readonly QueueName[] }; answer: { done: true } };
+}
+
+/**
+ * The result of a printer's calibration: how it counts pages, or that it reports none. At most one of the two
+ * fields is set.
+ */
+type PageEvidence = Pick<Printer, "evidence" | "countsNothing">;
+
+export const printerCommands: CommandTable<PrinterCommands> = {
+  "set-printer": {
+    decide: setPrinter,
+    level: 1,
+    observer: "administrator",
+    permission: "printers.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "report-printer": {
+    decide: reportPrinter,
+    level: 1,
+    // Any box may send this, because it observes its own printers' counters.
+    observer: "nothing",
+    permission: "printers.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-printer": {
+    decide: removePrinter,
+    level: 1,
+    observer: "administrator",
+    permission: "printers.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof PrinterCommands> = CommandOf<PrinterCommands, N>;
+
+const done = { done: true } as const;
+
+/** Adds or changes a printer. A new address discards its capabilities and counting profile. */
+function setPrinter(command: Command<"set-printer">, view: View): { done: true } | Refusal {
+  if (!isName(command.printer)) return invalidName("printer");
+  if (
+    [command.open, command.cleared, command.site, command.groups, command.pinNeeded].some(
+      (value) => value !== undefined,
+    ) &&
+    featureLevelOf(view.get(keys.meta)) < userProfilesFrom
+  )
+    return refuse("upgrade-under-way");
+  if (typeof command.accounting === "object" && featureLevelOf(view.get(keys.meta)) < accountingCodesFrom)
+    return refuse("upgrade-under-way");
+  const before = view.get(keys.printer(command.printer));
+  if (isStale(command, before)) return versionConflict(command, "printer", command.printer);
+  const price = command.price ?? before?.price ?? defaultPrice;
+  if (price !== defaultPrice && !view.get(keys.price(price))) return notFound("price", price);
+  // A new address means a different device, so the old capabilities and calibration do not apply.
+  const {
+    snmp: reader,
+    capabilities,
+    evidence: _1,
+    countsNothing: _2,
+    open: openBefore,
+    accounting: previousAccounting,
+    ...rest
+  }: Partial<Printer> = before ?? {};
+  for (const field of optionalFields) delete (rest as Partial<Record<OptionalField, unknown>>)[field];
+  const formerUri = before?.uri ?? command.uri;
+  if (reader && command.snmp === undefined && !isSamePrinterHost(formerUri, command.uri))
+    return refuseWithoutSecret("snmp.password");
+  if (
+    previousAccounting &&
+    command.accounting === undefined &&
+    !maySendAccountingCode(formerUri, command.uri)
+  )
+    return refuseWithoutSecret("accounting.code");
+  const isSameAddress = before?.uri === command.uri;
+  const measured = {
+    ...(isSameAddress && capabilities ? { capabilities } : {}),
+    ...pickCountingFields(isSameAddress ? before : command),
+  };
+  const settings = mergeOptionalSettings(command, before);
+  const snmp = command.snmp ?? reader ?? "none";
+  const accounting = command.accounting === "none" ? undefined : (command.accounting ?? previousAccounting);
+  const hours = command.open ?? openBefore;
+  const open = hours?.hours.length === 0 ? undefined : hours;
+  // Keep the version if no setting changed, as when only the capabilities are refreshed.
+  const isSame =
+    before?.uri === command.uri &&
+    before.price === price &&
+    JSON.stringify([openBefore, previousAccounting, mergeOptionalSettings(before)]) ===
+      JSON.stringify([open, accounting, settings]) &&
+    snmp === (reader ?? "none");
+  view.put(keys.printer(command.printer), {
+    ...rest,
+    ...measured,
+    name: command.printer,
+    uri: command.uri,
+    price,
+    version: isSame ? (before?.version ?? 1) : nextVersion(before),
+    ...settings,
+    ...(snmp === "none" ? {} : { snmp }),
+    ...defined({ open, accounting }),
+  });
+  return auditChange(view, command, "printer set", command.printer, command.uri);
+}
+
+/** Printer settings that are omitted from the record when empty. */
+const optionalFields = ["comment", "title", "cleared", "site", "groups", "pinNeeded"] as const;
+type OptionalField = (typeof optionalFields)[number];
+type OptionalSettings = Pick<Printer, OptionalField>;
+
+const mergeOptionalSettings = (changed: OptionalSettings, before: OptionalSettings = {}): OptionalSettings =>
+  withoutEmpty(Object.fromEntries(optionalFields.map((field) => [field, changed[field] ?? before[field]])));
+
+const pickCountingFields = ({
+  evidence,
+  countsNothing,
+}: Pick<Printer, "evidence" | "countsNothing">): Partial<Printer> =>
+  evidence ? { evidence } : countsNothing ? { countsNothing } : {};
+
+/** Whether a different model now answers at the printer's address. */
+const isAnotherModel = ({ capabilities: before }: Printer, now: Capabilities | undefined): boolean =>
+  !isSameModel(before?.makeModel ?? "", now?.makeModel ?? "");
+
+/**
+ * Records a printer's capabilities and how its pages are counted. If the printer reports a different model
+ * than before, its earlier calibration is discarded.
+ */
+function reportPrinter(command: Command<"report-printer">, view: View): { done: true } | Refusal {
+  const before = view.get(keys.printer(command.printer));
+  if (!before) return notFound("printer", command.printer);
+  const { capabilities } = command;
+  const { evidence: _1, countsNothing: _2, ...rest } = before;
+  const isMeasured = command.evidence !== undefined || command.countsNothing !== undefined;
+  const measured = pickCountingFields(isMeasured || isAnotherModel(before, capabilities) ? command : before);
+  view.put(keys.printer(command.printer), {
+    ...rest,
+    ...(capabilities ? { capabilities } : {}),
+    ...measured,
+  });
+  view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
+  return done;
+}
+
+/** Removes a printer and ends its alerts. Refused while one of the queues in `usedBy` still uses it. */
+function removePrinter(command: Command<"remove-printer">, view: View): { done: true } | Refusal {
+  if (!view.get(keys.printer(command.printer))) return notFound("printer", command.printer);
+  for (const name of command.usedBy) {
+    if (view.get(keys.queue(name))?.printers.includes(command.printer))
+      return refuse("still-in-use", { kind: "queue", name });
+  }
+  view.delete(keys.printer(command.printer));
+  view.delete(keys.meter(command.printer));
+  endAlerts(view, { kind: "printer", name: command.printer });
+  return auditChange(view, command, "printer removed", command.printer);
+}

@@ -1,0 +1,98 @@
+// Adds, changes and removes queues.
+import { isName, type QueueName } from "../../../domain/ids.ts";
+import { isPool } from "../../../domain/printers/pool.ts";
+import type { Queue } from "../../../domain/printers/printing.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { featureLevelOf, poolsFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { SeenVersion } from "../../seen-version.ts";
+import type { View } from "../../transaction-view.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { checkOriginals, originalsNote, withPrinterModels } from "../jobs/driver-passthrough.ts";
+import { isStale, nextVersion } from "../optimistic-locking.ts";
+import { checkQueueDefaults } from "../jobs/print-options.ts";
+import { auditChange, invalidName, notFound, versionConflict } from "./setup-changes.ts";
+
+export interface QueueCommands {
+  /**
+   * Adds or changes a queue; omitted fields keep their value. By default, a new queue accepts senders who
+   * only state their name, and adapts its description of itself to each client that asks.
+   */
+  "set-queue": {
+    input: {
+      queue: Pick<Queue, "name" | "mode" | "printers"> & Partial<Queue>;
+      makeDefault: boolean;
+    } & SeenVersion;
+    answer: Queue;
+  };
+  "remove-queue": { input: { queue: QueueName }; answer: { done: true } };
+}
+
+export const queueCommands: CommandTable<QueueCommands> = {
+  "set-queue": {
+    decide: setQueue,
+    level: 1,
+    observer: "administrator",
+    permission: "queues.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-queue": {
+    decide: removeQueue,
+    level: 1,
+    observer: "administrator",
+    permission: "queues.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof QueueCommands> = CommandOf<QueueCommands, N>;
+
+/** The audit row names this many printers, and counts the others. */
+const maxPrintersInRow = 100;
+
+function listSomePrinters({ printers }: Queue): string {
+  const more = printers.length - maxPrintersInRow;
+  return [...printers.slice(0, maxPrintersInRow), ...(more > 0 ? [`+${more}`] : [])].join(" ");
+}
+
+/** Adds or changes a queue. It becomes the default queue if there is none. */
+function setQueue(command: Command<"set-queue">, view: View): Queue | Refusal {
+  const before = view.get(keys.queue(command.queue.name));
+  if (isStale(command, before)) return versionConflict(command, "queue", command.queue.name);
+  const version = nextVersion(before);
+  const driver = command.queue.driver ? { driver: withPrinterModels(view, command.queue.driver) } : {};
+  const queue: Queue = {
+    leastStrength: "named",
+    tell: "auto",
+    ...before,
+    ...command.queue,
+    ...driver,
+    version,
+  };
+  if (!isName(queue.name)) return invalidName("queue");
+  if (queue.printers.length === 0) return refuse("bad-input", { field: "printers", detail: "too-few", n: 1 });
+  if (isPool(queue) && featureLevelOf(view.get(keys.meta)) < poolsFrom) return refuse("upgrade-under-way");
+  for (const name of queue.printers) if (!view.get(keys.printer(name))) return notFound("printer", name);
+  const problem = checkQueueDefaults(view, queue, before) ?? checkOriginals(view, queue, command.queue);
+  if (problem) return problem;
+  view.put(keys.queue(queue.name), queue);
+  if (command.makeDefault || !view.get(keys.defaultQueue)) view.put(keys.defaultQueue, queue.name);
+  auditChange(
+    view,
+    command,
+    "queue set",
+    queue.name,
+    `${queue.mode} ${listSomePrinters(queue)}${originalsNote(queue)}`,
+  );
+  return queue;
+}
+
+/** Removes a queue. If it was the default one, there is none afterwards. */
+function removeQueue(command: Command<"remove-queue">, view: View): { done: true } | Refusal {
+  if (!view.get(keys.queue(command.queue))) return notFound("queue", command.queue);
+  view.delete(keys.queue(command.queue));
+  if (view.get(keys.defaultQueue) === command.queue) view.delete(keys.defaultQueue);
+  return auditChange(view, command, "queue removed", command.queue);
+}

@@ -1,0 +1,136 @@
+// Sets up terminals, their screens and the profiles of their card readers.
+import { isName, type TerminalName } from "../../../domain/ids.ts";
+import type { Terminal } from "../../../domain/printers/printing.ts";
+import {
+  type CardForm,
+  maxReaderProfiles,
+  type ReaderProfiles,
+} from "../../../domain/printers/reader-profile.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { keys } from "../../keys.ts";
+import type { SeenVersion } from "../../seen-version.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { appendAuditRow } from "../reports/audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { isStale, nextVersion } from "../optimistic-locking.ts";
+import { auditChange, invalidName, notFound, versionConflict } from "./setup-changes.ts";
+
+export interface TerminalCommands {
+  "add-screen": { input: { terminal: TerminalName; hash: string }; answer: { done: true } };
+  "remove-screen": { input: { hash: string }; answer: { done: true } };
+  "set-terminal": {
+    input: { terminal: Pick<Terminal, "name" | "printers"> } & SeenVersion;
+    answer: Terminal;
+  };
+  /** Removes a terminal and its screens. `screens` lists those that the caller saw bound to it. */
+  "remove-terminal": {
+    input: { terminal: TerminalName; screens: readonly string[] };
+    answer: { done: true };
+  };
+  /** Sets a reader profile, or removes it if `form` is absent. */
+  "set-reader-profile": { input: { profile: string; form?: CardForm }; answer: ReaderProfiles };
+}
+
+export const terminalCommands: CommandTable<TerminalCommands> = {
+  "add-screen": {
+    decide: addScreen,
+    level: 1,
+    observer: "administrator",
+    permission: "queues.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-screen": {
+    decide: removeScreen,
+    level: 1,
+    observer: "administrator",
+    permission: "queues.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "set-terminal": {
+    decide: setTerminal,
+    level: 1,
+    // Any box can send this command, because a box declares its terminals in its own settings.
+    observer: "nothing",
+    permission: "queues.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-terminal": {
+    decide: removeTerminal,
+    level: 1,
+    observer: "administrator",
+    permission: "queues.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "set-reader-profile": {
+    decide: setReaderProfile,
+    level: 2,
+    observer: "administrator",
+    permission: "queues.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof TerminalCommands> = CommandOf<TerminalCommands, N>;
+
+const done = { done: true } as const;
+
+/** Adds a terminal, or changes the printers beside it. */
+function setTerminal(command: Command<"set-terminal">, view: View): Terminal | Refusal {
+  const { name, printers } = command.terminal;
+  if (!isName(name)) return invalidName("terminal");
+  for (const printer of printers) if (!view.get(keys.printer(printer))) return notFound("printer", printer);
+  const before = view.get(keys.terminal(name));
+  if (isStale(command, before)) return versionConflict(command, "terminal", name);
+  if (before && JSON.stringify(before.printers) === JSON.stringify(printers)) return before;
+  const terminal = { ...before, name, printers, version: nextVersion(before) };
+  view.put(keys.terminal(name), terminal);
+  auditChange(view, command, "terminal set", name, printers.join(" "));
+  return terminal;
+}
+
+/** Sets a reader profile, or removes it if the command has no `form`. */
+function setReaderProfile(command: Command<"set-reader-profile">, view: View): ReaderProfiles | Refusal {
+  const { profile: name, form } = command;
+  if (!isName(name)) return invalidName("profile");
+  const { [name]: before, ...others } = view.get(keys.readerProfiles) ?? {};
+  if (!form && !before) return notFound("reader-profile", name);
+  if (form && Object.keys(others).length >= maxReaderProfiles)
+    return refuse("bad-input", { field: "profile", detail: "too-many", n: maxReaderProfiles });
+  const profiles = form ? { ...others, [name]: { ...before, name, form } } : others;
+  view.put(keys.readerProfiles, profiles);
+  auditChange(view, command, form ? "reader profile set" : "reader profile removed", name);
+  return profiles;
+}
+
+/** Removes a terminal, and unbinds its screens. */
+function removeTerminal(command: Command<"remove-terminal">, view: View): { done: true } | Refusal {
+  if (!view.get(keys.terminal(command.terminal))) return notFound("terminal", command.terminal);
+  for (const id of command.screens)
+    if (view.get(keys.screen(id))?.terminal === command.terminal) view.delete(keys.screen(id));
+  view.delete(keys.terminal(command.terminal));
+  return auditChange(view, command, "terminal removed", command.terminal);
+}
+
+/** Binds a screen to a terminal, by the hash of its token. */
+function addScreen(command: Command<"add-screen">, view: View, stamp: Stamp): { done: true } | Refusal {
+  const { hash: id, terminal } = command;
+  if (!view.get(keys.terminal(terminal)))
+    return refuse("no-such-thing", { kind: "terminal", name: terminal });
+  view.put(keys.screen(id), { id, terminal, createdAt: stamp.at });
+  appendAuditRow(view, command, "screen added", terminal);
+  return done;
+}
+
+/** Revokes the token of a screen. */
+function removeScreen(command: Command<"remove-screen">, view: View): { done: true } {
+  const screen = view.get(keys.screen(command.hash));
+  if (!screen) return done;
+  view.delete(keys.screen(command.hash));
+  appendAuditRow(view, command, "screen removed", screen.terminal);
+  return done;
+}

@@ -1,0 +1,67 @@
+// The audit log: one row in the ledger for each change that an operator makes.
+import type { AuditAct } from "../../../domain/reports/audit-acts.ts";
+import { defined } from "../../../domain/defined.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { auditChangesFrom, featureLevelOf } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { View } from "../../transaction-view.ts";
+import { findAuditChanges } from "./audit-comparison.ts";
+import type { CommandHeader, CommandOf, CommandTable } from "../command-table.ts";
+
+/** An act that changes nothing in the replicated state, such as a new setting of one box or an export. */
+export interface OutsideAct {
+  readonly act: AuditAct;
+  readonly subject: string;
+  readonly detail?: string;
+}
+
+export interface AuditCommands {
+  /** Writes an audit row for each act. The route at which they were done has checked the permission. */
+  "record-acts": { input: { acts: readonly OutsideAct[] }; answer: { done: true } };
+}
+
+export const auditCommands: CommandTable<AuditCommands> = {
+  "record-acts": {
+    decide: recordActs,
+    level: 3,
+    observer: "administrator",
+    permission: "none",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+/** More than there are settings, which one request can change together. */
+const maxActsAtOnce = 200;
+
+function recordActs(command: CommandOf<AuditCommands>, view: View): { done: true } | Refusal {
+  if (command.acts.length > maxActsAtOnce)
+    return refuse("bad-input", { field: "acts", detail: "too-many", n: maxActsAtOnce });
+  for (const { act, subject, detail } of command.acts) appendAuditRow(view, command, act, subject, detail);
+  return { done: true };
+}
+
+/**
+ * Appends an audit row for an operator's action, with the values before and after it. Call it after the
+ * command has written its records. A cluster-wide counter gives the row its id.
+ */
+export function appendAuditRow(
+  view: View,
+  command: Pick<CommandHeader, "by">,
+  act: AuditAct,
+  subject: string,
+  detail?: string,
+  reason?: string,
+): void {
+  const serial = (view.get(keys.auditCount) ?? 0) + 1;
+  view.put(keys.auditCount, serial);
+  const mayCompare = featureLevelOf(view.get(keys.meta)) >= auditChangesFrom;
+  const changes = mayCompare ? findAuditChanges(view, act, subject) : [];
+  view.append(`audit.${serial}`, {
+    kind: "audit",
+    act,
+    subject,
+    by: command.by,
+    ...defined({ detail, reason, changes: changes.length > 0 ? changes : undefined }),
+  });
+}

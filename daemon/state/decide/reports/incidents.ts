@@ -1,0 +1,99 @@
+// Decides reports of incidents. Several boxes can report the same incident at once, and it is mailed once.
+import type { BoxId } from "../../../domain/ids.ts";
+import {
+  type Incident,
+  type IncidentTexts,
+  isIncidentMailDue,
+  mailPauseMs,
+  maxIncidents,
+} from "../../../domain/reports/mail-queue.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { keys } from "../../keys.ts";
+import { readTable, setTableEntry } from "../../tables.ts";
+import type { View } from "../../transaction-view.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { enqueueMail } from "./mail-queue.ts";
+
+export interface IncidentCommands {
+  /** Reports a problem at a box, or its end if `texts` is absent. */
+  "report-incident": {
+    input: { box: BoxId; incident: string; texts?: IncidentTexts };
+    answer: { done: true };
+  };
+}
+
+export const incidentCommands: CommandTable<IncidentCommands> = {
+  "report-incident": {
+    decide: reportIncident,
+    level: 2,
+    observer: "itself",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+const done = { done: true } as const;
+
+/** One report removes this many ended incidents at most. Later reports remove the others. */
+const removedPerReport = 20;
+
+/**
+ * Queues one mail when an incident begins, however many boxes report it, and one when the last box clears it.
+ */
+function reportIncident(
+  { box, incident: id, texts }: CommandOf<IncidentCommands>,
+  view: View,
+): { done: true } | Refusal {
+  const all = readTable(view, "incidents");
+  const before = all.get(id);
+  if (!before && texts === undefined) return done;
+  if (!before && all.entries().length >= maxIncidents)
+    return refuse("bad-input", { field: "incidents", detail: "too-many", n: maxIncidents });
+  const others = (before?.boxes ?? []).filter((each) => each !== box && !view.get(keys.box(each))?.removed);
+  const boxes = texts === undefined ? others : [...others, box];
+  const wasOver = (before?.boxes ?? []).length === 0;
+  const incident: Incident = {
+    ...before,
+    boxes,
+    texts: texts ?? before?.texts ?? {},
+    since: wasOver ? view.at : (before?.since ?? view.at),
+    isMailed: !wasOver && (before?.isMailed ?? false),
+  };
+  const { since } = incident;
+  if (boxes.length === 0) {
+    if (incident.isMailed)
+      enqueueMail(view, {
+        id: `${id} ${since} over`,
+        kind: "incident",
+        texts: incident.texts,
+        since,
+        isOver: true,
+      });
+    saveIncident(view, id, { ...incident, isMailed: false });
+  } else if (isIncidentMailDue(incident, view.at)) {
+    enqueueMail(view, {
+      id: `${id} ${since}`,
+      kind: "incident",
+      texts: incident.texts,
+      since,
+      isOver: false,
+    });
+    saveIncident(view, id, { ...incident, isMailed: true, mailedAt: view.at });
+  } else saveIncident(view, id, incident);
+  return done;
+}
+
+/**
+ * Stores an incident (a problem reported by boxes). An ended one is kept until `mailPauseMs` after its last
+ * mail, so that it is not mailed again at once if it returns.
+ */
+function saveIncident(view: View, id: string, incident: Incident): void {
+  const isOld = ({ boxes, mailedAt = 0 }: Incident): boolean =>
+    boxes?.length === 0 && view.at - mailedAt >= mailPauseMs;
+  setTableEntry(view, "incidents", id, incident);
+  const old = readTable(view, "incidents")
+    .entries()
+    .filter(([, each]) => isOld(each));
+  for (const [name] of old.slice(0, removedPerReport)) setTableEntry(view, "incidents", name, undefined);
+}

@@ -1,0 +1,201 @@
+// Decides commands for the cluster's shared queue of outgoing mail. A box that has a mail server claims mails
+// from that queue and sends them. Also decides which box takes an incoming mail.
+import { entryOf } from "../../../domain/people/group-nesting.ts";
+import type { UserId } from "../../../domain/ids.ts";
+import {
+  isMailClaimable,
+  type MailOrder,
+  isMailOrderOld,
+  mailWays,
+  receivedMailRetentionMs,
+} from "../../../domain/reports/mail-queue.ts";
+import { maxPushAddresses, type PushAddress } from "../../../domain/reports/push-address.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { User } from "../../../domain/people/user.ts";
+import type { Message, NoticeEvent } from "../../../domain/reports/user-notification.ts";
+import { keys } from "../../keys.ts";
+import { hasTables } from "../../tables.ts";
+import type { View } from "../../transaction-view.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+
+export interface MailOrderCommands {
+  /**
+   * A box claims these queued mails in order to send them. With `isOver`, the box confirms that it has stored
+   * the mails on its own disk.
+   */
+  "claim-mail-orders": {
+    input: { ids: readonly string[]; isOver?: true };
+    answer: { mine: readonly string[] };
+  };
+  /** Subscribes a user's browser to push notifications. */
+  "add-push": { input: { user: UserId; push: PushAddress }; answer: { done: true } };
+  "remove-push": { input: { user: UserId; endpoint: string }; answer: { done: true } };
+  /**
+   * A box claims an incoming mail with documents, or with `isOver` marks the mail as processed. The answer
+   * says who holds the claim.
+   */
+  "claim-received-mail": {
+    input: { mail: string; isOver?: true };
+    answer: { state: "mine" | "taken" | "over" };
+  };
+}
+
+export const mailOrderCommands: CommandTable<MailOrderCommands> = {
+  "claim-mail-orders": {
+    decide: claimMailOrders,
+    level: 2,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "add-push": {
+    decide: addPush,
+    level: 2,
+    observer: "person",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-push": {
+    decide: removePush,
+    level: 2,
+    observer: "person",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "claim-received-mail": {
+    decide: claimReceivedMail,
+    level: 2,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof MailOrderCommands> = CommandOf<MailOrderCommands, N>;
+
+const done = { done: true } as const;
+
+/**
+ * Older boxes keep all queued mails in one record, which holds the newest that fit this length. Encrypting
+ * the document titles in it makes them up to four times longer.
+ */
+const maxSingleRecordLength = 36_000;
+
+type OrderContent = MailOrder extends infer Order
+  ? Order extends MailOrder
+    ? Omit<Order, "at">
+    : never
+  : never;
+
+export function enqueueMail(view: View, mail: OrderContent): void {
+  const order = { ...mail, at: view.at } as MailOrder;
+  if (hasTables(view)) {
+    view.put(keys.mailOrder(order.kind === "push" ? "push" : "mail", order.id), order);
+    return;
+  }
+  const waiting = (view.get(keys.mailOrders) ?? []).filter(
+    (each) => each.id !== mail.id && !isMailOrderOld(each, view.at),
+  );
+  let length = 0;
+  const newest = [order, ...waiting.toReversed()];
+  const fitting = newest.filter((each) => (length += JSON.stringify(each).length) <= maxSingleRecordLength);
+  view.put(keys.mailOrders, fitting.toReversed());
+}
+
+/** Queues a push message for a user's browsers, and a mail if they chose that for this event. */
+export function enqueueNotification(
+  view: View,
+  user: User,
+  event: NoticeEvent,
+  message: Message,
+  isShown: boolean,
+): void {
+  if (isShown && (view.get(keys.pushAddresses(user.id))?.length ?? 0) > 0)
+    enqueueMail(view, { id: `push ${user.id} ${message.id}`, kind: "push", user: user.id, message });
+  if (user.email !== undefined && user.mailed?.includes(event))
+    enqueueMail(view, { id: `${user.id} ${message.id}`, kind: "message", user: user.id, message });
+}
+
+/** Adds a browser's push subscription to a user, dropping the oldest beyond the limit. */
+function addPush({ user, push }: Command<"add-push">, view: View): { done: true } | Refusal {
+  if (!view.get(keys.user(user))) return refuse("no-such-thing", { kind: "user", name: user });
+  const others = (view.get(keys.pushAddresses(user)) ?? []).filter(
+    ({ endpoint }) => endpoint !== push.endpoint,
+  );
+  view.put(keys.pushAddresses(user), [...others, push].slice(-maxPushAddresses));
+  return done;
+}
+
+/** Removes one of a user's push subscriptions. */
+function removePush({ user, endpoint: removedEndpoint }: Command<"remove-push">, view: View): { done: true } {
+  const before = view.get(keys.pushAddresses(user)) ?? [];
+  const after = before.filter(({ endpoint }) => endpoint !== removedEndpoint);
+  if (after.length === 0 && before.length > 0) view.delete(keys.pushAddresses(user));
+  else if (after.length < before.length) view.put(keys.pushAddresses(user), after);
+  return done;
+}
+
+/**
+ * Claims the listed mails that are still unclaimed, and returns their ids. They stay queued until the box
+ * confirms them with `isOver`.
+ */
+function claimMailOrders(
+  { ids, isOver }: Command<"claim-mail-orders">,
+  view: View,
+): { mine: readonly string[] } {
+  const mayTake = (order: MailOrder): boolean => isOver ?? isMailClaimable(order, view.at);
+  const waiting = view.get(keys.mailOrders) ?? [];
+  const mine = waiting.filter((each) => ids.includes(each.id) && mayTake(each));
+  const left = isOver
+    ? waiting.filter((each) => !mine.includes(each))
+    : waiting.map((each) => (mine.includes(each) ? { ...each, takenAt: view.at } : each));
+  if (mine.length > 0) view.put(keys.mailOrders, left);
+  for (const key of ids.flatMap((id) => mailWays.map((way) => keys.mailOrder(way, id)))) {
+    const order = view.get(key);
+    if (!order || !mayTake(order)) continue;
+    mine.push(order);
+    if (isOver) view.delete(key);
+    else view.put(key, { ...order, takenAt: view.at });
+  }
+  return { mine: mine.map(({ id }) => id) };
+}
+
+/**
+ * How long a box has to process an incoming mail that it claimed. After that, another box can take the mail
+ * over.
+ */
+const receivedMailLeaseMs = 10 * 60_000;
+/** Older boxes remember all incoming mails in one record, which takes this many. */
+const maxInSingleRecord = 1_000;
+
+/**
+ * Lets one box claim an incoming mail, or marks it as done, so that a mail delivered twice is processed once.
+ */
+function claimReceivedMail(
+  { mail, isOver: ended }: Command<"claim-received-mail">,
+  view: View,
+): MailOrderCommands["claim-received-mail"]["answer"] {
+  const isOver = ended === true;
+  const all = view.get(keys.receivedMails) ?? {};
+  const before = view.get(keys.receivedMail(mail)) ?? entryOf(all, mail);
+  if (before?.isOver) return { state: "over" };
+  if (before && !isOver && view.at - before.at < receivedMailLeaseMs) return { state: "taken" };
+  const answer = { state: isOver ? "over" : "mine" } as const;
+  if (hasTables(view)) {
+    view.put(keys.receivedMail(mail), { ...before, at: view.at, isOver });
+    return answer;
+  }
+  const unexpired = Object.entries(all).filter(
+    ([id, { at }]) => id !== mail && !(view.at - at >= receivedMailRetentionMs),
+  );
+  const forgotten = new Set(
+    unexpired.length < maxInSingleRecord ? [] : [unexpired.find(([, { at }]) => at > 0)?.[0]],
+  );
+  const others = unexpired.filter(([id]) => !forgotten.has(id));
+  view.put(keys.receivedMails, Object.fromEntries([...others, [mail, { ...before, at: view.at, isOver }]]));
+  return answer;
+}

@@ -1,0 +1,230 @@
+// Writes users' notifications in the same transaction as the event, so that none is lost or duplicated.
+import type { JobId, UserId } from "../../../domain/ids.ts";
+import { hasStrength, type IdentityStrength, isHeld } from "../../../domain/jobs/job.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { User } from "../../../domain/people/user.ts";
+import {
+  type Message,
+  type NoticeDefaults,
+  type NoticeEvent,
+  type NoticeLevel,
+  withMessage,
+  isAboutBudget,
+} from "../../../domain/reports/user-notification.ts";
+import { featureLevelOf, mailMessagesFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+import { enqueueNotification } from "./mail-queue.ts";
+import { appendRefusal } from "../jobs/refused-print-rows.ts";
+import type { EarlierRows } from "../repeated-commands.ts";
+
+export interface NotificationCommands {
+  /** Sets the default notification preferences. */
+  "set-notices": { input: { notices: NoticeDefaults }; answer: { done: true } };
+  /**
+   * Sets a user's preference for one event. Without `notice`, the default applies. Without `mail`, the mail
+   * setting stays unchanged.
+   */
+  "choose-notice": {
+    input: { user: UserId; event: NoticeEvent; notice?: NoticeLevel; mail?: boolean };
+    answer: User;
+  };
+  /**
+   * Tells the sender why a job was not accepted or not printed automatically. `job` is set if the job is
+   * held.
+   */
+  /** For a document that was not accepted, `strength` says how reliably its sender was identified. */
+  "tell-refusal": {
+    input: { user: UserId; title: string; refusal: Refusal; job?: JobId; strength?: IdentityStrength };
+    answer: { done: true };
+  };
+  "confirm-message": { input: { user: UserId; message: string }; answer: { done: true } };
+}
+
+export const notificationCommands: CommandTable<NotificationCommands> = {
+  "set-notices": {
+    decide: setNotices,
+    level: 1,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "idempotent",
+  },
+  "choose-notice": {
+    decide: chooseNotice,
+    level: 1,
+    observer: "person",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "tell-refusal": {
+    decide: tellRefusal,
+    level: 1,
+    observer: "nothing",
+    permission: "none",
+    offline: "journal",
+    repeat: "by-id",
+  },
+  "confirm-message": {
+    decide: confirmMessage,
+    level: 1,
+    observer: "nothing",
+    permission: "administrator",
+    offline: "journal",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof NotificationCommands> = CommandOf<NotificationCommands, N>;
+
+const done = { done: true } as const;
+
+/** Sets the default notification preferences. */
+function setNotices({ notices }: Command<"set-notices">, view: View): { done: true } {
+  const before = view.get(keys.notices);
+  const after = { ...before, ...notices };
+  if (JSON.stringify(before) !== JSON.stringify(after)) view.put(keys.notices, after);
+  return done;
+}
+
+/**
+ * Sets how a user is notified of one event, and whether by mail. Without `notice` the default applies again.
+ */
+function chooseNotice(
+  { user: id, event, notice, mail }: Command<"choose-notice">,
+  view: View,
+): User | Refusal {
+  const user = view.get(keys.user(id));
+  if (!user || user.closed) return refuse("no-such-thing", { kind: "user", name: id });
+  const { [event]: _before, ...others } = user.notices ?? {};
+  const mailed =
+    mail === undefined
+      ? user.mailed
+      : [...(user.mailed ?? []).filter((each) => each !== event), ...(mail ? [event] : [])];
+  const changed: User = {
+    ...user,
+    notices: notice === undefined ? others : { ...others, [event]: notice },
+    ...(mailed === undefined || featureLevelOf(view.get(keys.meta)) < mailMessagesFrom ? {} : { mailed }),
+  };
+  view.put(keys.user(id), changed);
+  return changed;
+}
+
+/** Removes a message that the user confirmed. A missing one was already confirmed on another device. */
+export function confirmMessage({ user, message }: Command<"confirm-message">, view: View): { done: true } {
+  const messages = view.get(keys.messages(user)) ?? [];
+  if (messages.some(({ id }) => id === message))
+    view.put(
+      keys.messages(user),
+      messages.filter(({ id }) => id !== message),
+    );
+  return done;
+}
+
+/**
+ * After a payment, deletes the user's messages about low or missing credit. A message about a job that is
+ * still held is kept, and marked as credited. If credit is still missing, that is shown beside the job's
+ * price.
+ */
+export function clearLowCreditMessages(view: View, user: UserId): void {
+  updateMessages(view, user, (message) => {
+    if (message.event === "credit-low") return isAboutBudget(message) ? [message] : [];
+    if (message.problem !== "account-limit-reached") return [message];
+    const job = message.job && view.get(keys.job(message.job));
+    return job && isHeld(job) ? [{ ...message, credited: true, at: view.at }] : [];
+  });
+}
+
+/** Deletes the messages about a job that is no longer held. */
+export const removeJobMessages = (view: View, user: UserId, job: JobId): void =>
+  updateMessages(view, user, (message) => (message.job === job ? [] : [message]));
+
+/** Deletes the messages that say that a job waits for approval. */
+export const removeApprovalMessages = (view: View, user: UserId, job: JobId): void =>
+  updateMessages(view, user, (message) =>
+    message.job === job && message.problem?.startsWith("rule-approval-") ? [] : [message],
+  );
+
+function updateMessages(view: View, user: UserId, update: (message: Message) => readonly Message[]): void {
+  const before = view.get(keys.messages(user)) ?? [];
+  const after = before.flatMap(update);
+  if (after.length < before.length || after.some((message, place) => message !== before[place]))
+    view.put(keys.messages(user), after);
+}
+
+/** A client that retries at once is sending the same job, so its user is notified only once a minute. */
+const repeatWindowMs = 60_000;
+
+/** Notifies a user of a refused document, at most once a minute for the same title and refusal. */
+export function tellRefusal(
+  command: Command<"tell-refusal">,
+  view: View,
+  { secrecy }: Stamp,
+  past: EarlierRows,
+): { done: true } {
+  const { user: id, title, refusal, job, strength = "none", by } = command;
+  const user = view.get(keys.user(id));
+  // Record the refused attempt only if no job exists, because refused releases of a job are recorded
+  // elsewhere. Also skip it if the sender merely stated a name, with nothing to back it up.
+  if (user && job === undefined && hasStrength(strength, "bound"))
+    appendRefusal(view, past, by, { user: id, refusal });
+  const { refused: problem, with: facts } = refusal;
+  const minute = Math.floor(view.at / repeatWindowMs);
+  const content = {
+    id: `${problem} ${minute} ${secrecy?.mark?.(title) ?? title.slice(0, 80)}`,
+    title,
+    problem,
+    ...(facts ? { facts } : {}),
+    ...(job ? { job } : {}),
+  };
+  if (user && !user.closed && !view.get(keys.messages(id))?.some((message) => message.id === content.id))
+    (problem === "rule-approval-awaited" ? notifyUserAlways : notifyUser)(view, user, "refused", content);
+  return done;
+}
+
+type MessageContent = Omit<Message, "at" | "event" | "notice">;
+
+/** Notifies a user of an event according to their preferences or the defaults. */
+export function notifyUser(view: View, user: User, event: NoticeEvent, facts: MessageContent): void {
+  const notice = noticeOf(view, user, event);
+  enqueueNotification(view, user, event, { ...facts, event, notice: "info", at: view.at }, notice !== "none");
+  if (notice !== "none") storeMessage(view, user, { ...facts, event, notice });
+}
+
+/**
+ * Notifies a user regardless of their preferences. Used, for example, when an administrator deleted their
+ * document or the box chose a printer from a pool.
+ */
+export function notifyUserAlways(view: View, user: User, event: NoticeEvent, facts: MessageContent): void {
+  const notice = noticeOf(view, user, event);
+  enqueueNotification(view, user, event, { ...facts, event, notice: "info", at: view.at }, true);
+  storeMessage(view, user, { ...facts, event, notice: notice === "none" ? "info" : notice });
+}
+
+/** Tells the head of a budget that it is running out, also by mail, regardless of their preferences. */
+export const notifyBudgetHead = (view: View, head: User, facts: MessageContent): void =>
+  notifyUserAlways(
+    view,
+    { ...head, mailed: ["credit-low"], notices: { "credit-low": "confirm" } },
+    "credit-low",
+    facts,
+  );
+
+/** Tells the owner of a job what an approver answered, also by mail, regardless of their preferences. */
+export const notifyOfAnswer = (
+  view: View,
+  owner: User,
+  notice: Message["notice"],
+  facts: MessageContent,
+): void =>
+  notifyUserAlways(view, { ...owner, mailed: ["refused"], notices: { refused: notice } }, "refused", facts);
+
+const noticeOf = (view: View, user: User, event: NoticeEvent): NoticeLevel =>
+  user.notices?.[event] ?? view.get(keys.notices)?.events[event] ?? "none";
+
+function storeMessage(view: View, user: User, facts: Omit<Message, "at">): void {
+  const message: Message = { ...facts, at: view.at };
+  view.put(keys.messages(user.id), withMessage(view.get(keys.messages(user.id)) ?? [], message, view.at));
+}

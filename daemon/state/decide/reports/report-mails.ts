@@ -1,0 +1,126 @@
+// Decides scheduled report mails: administrators set them up, and one box claims each mailing.
+import { defined } from "../../../domain/defined.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import {
+  firstDayOfLastEndedSpan,
+  isReportMailDue,
+  type ReportMail,
+} from "../../../domain/reports/report-mail.ts";
+import { costMailsFrom, featureLevelOf, meterMailsFrom } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { appendAuditRow } from "./audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+
+export interface ReportMailCommands {
+  "set-report-mail": { input: { mail: Omit<ReportMail, "sent"> }; answer: ReportMail };
+  "remove-report-mail": { input: { mail: string }; answer: { done: true } };
+  /** A box claims the mailing of the report for the period that began on `first`. */
+  "claim-report-mail": {
+    input: { mail: string; first: string; upTo?: number; isOver?: true };
+    answer: { mine: boolean };
+  };
+}
+
+export const reportMailCommands: CommandTable<ReportMailCommands> = {
+  "set-report-mail": {
+    decide: setReportMail,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-report-mail": {
+    decide: removeReportMail,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "claim-report-mail": {
+    decide: claimReportMail,
+    level: 2,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof ReportMailCommands> = CommandOf<ReportMailCommands, N>;
+
+const maxReportMails = 1_000;
+
+const listReportMails = (view: View): Readonly<Record<string, ReportMail>> =>
+  view.get(keys.reportMails) ?? {};
+const findReportMail = (mails: Readonly<Record<string, ReportMail>>, id: string): ReportMail | undefined =>
+  Object.hasOwn(mails, id) ? mails[id] : undefined;
+
+/**
+ * Adds or changes a report that is mailed periodically. If the report is new, or the length of its period has
+ * changed, it is first sent when the current period ends.
+ */
+function setReportMail(command: Command<"set-report-mail">, view: View, stamp: Stamp): ReportMail | Refusal {
+  if (command.mail.report === "costs" && featureLevelOf(view.get(keys.meta)) < costMailsFrom)
+    return refuse("upgrade-under-way");
+  if (command.mail.report === "meters" && featureLevelOf(view.get(keys.meta)) < meterMailsFrom)
+    return refuse("upgrade-under-way");
+  if (command.mail.report !== "meters" && command.mail.printer !== undefined)
+    return refuse("bad-input", { field: "printer" });
+  if (command.mail.report === "meters" && command.mail.heads) return refuse("bad-input", { field: "heads" });
+  const mails = listReportMails(view);
+  const before = findReportMail(mails, command.mail.id);
+  if (!before && Object.keys(mails).length >= maxReportMails)
+    return refuse("bad-input", { field: "mails", detail: "too-many", n: maxReportMails });
+  const { span, zone, id } = command.mail;
+  const progress = before?.span === span ? before : undefined;
+  const sent = progress?.sent ?? firstDayOfLastEndedSpan(span, stamp.at, zone);
+  const mail: ReportMail = {
+    ...command.mail,
+    sent,
+    ...defined({ upTo: progress?.upTo, sending: progress?.sending }),
+  };
+  view.put(keys.reportMails, { ...mails, [id]: mail });
+  appendAuditRow(view, command, "report mail set", mail.report, mail.to.join(", "));
+  return mail;
+}
+
+/** Stops mailing a report. */
+function removeReportMail(command: Command<"remove-report-mail">, view: View): { done: true } | Refusal {
+  const { [command.mail]: _gone, ...rest } = listReportMails(view);
+  const mail = findReportMail(listReportMails(view), command.mail);
+  if (!mail) return refuse("no-such-thing", { kind: "report", name: command.mail });
+  view.put(keys.reportMails, rest);
+  appendAuditRow(view, command, "report mail removed", mail.report);
+  return { done: true };
+}
+
+/**
+ * Lets one box claim the sending of a periodic report. If the answer has `mine` set, this box sends the
+ * report. Once the mails are queued on its disk, the box repeats the command with `isOver`.
+ */
+function claimReportMail(
+  { mail: id, first, upTo, isOver }: Command<"claim-report-mail">,
+  view: View,
+): { mine: boolean } {
+  const mails = listReportMails(view);
+  const mail = findReportMail(mails, id);
+  if (!mail) return { mine: false };
+  const { sending, upTo: last, ...unchanged } = mail;
+  const put = (updated: ReportMail): void => view.put(keys.reportMails, { ...mails, [id]: updated });
+  if (isOver) {
+    if (mail.sent === first && sending) put({ ...unchanged, ...defined({ upTo: last }) });
+    return { mine: false };
+  }
+  if (!isReportMailDue(mail, first, view.at)) return { mine: false };
+  const after = sending ? sending.after : last;
+  put({
+    ...unchanged,
+    sent: first,
+    ...defined({ upTo: upTo ?? last }),
+    sending: { at: view.at, ...defined({ after }) },
+  });
+  return { mine: true };
+}

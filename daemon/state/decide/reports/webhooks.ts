@@ -1,0 +1,126 @@
+// Decides the commands for webhooks. Administrators set them up; one box delivers each webhook and reports
+// its progress.
+import { defined } from "../../../domain/defined.ts";
+import type { BoxId } from "../../../domain/ids.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import {
+  type Delivery,
+  maxKeptDeliveries,
+  maxWebhooks,
+  type Webhook,
+  type WebhookFailure,
+  webhookLeaseMs,
+} from "../../../domain/reports/webhook.ts";
+import { keys } from "../../keys.ts";
+import type { Stamp, View } from "../../transaction-view.ts";
+import { appendAuditRow } from "./audit.ts";
+import type { CommandOf, CommandTable } from "../command-table.ts";
+
+export interface WebhookCommands {
+  /**
+   * `upTo` is a position in the ledger: a new webhook receives the ledger rows after it. An existing webhook
+   * keeps its own position.
+   */
+  "set-webhook": {
+    input: { hook: Pick<Webhook, "id" | "url" | "sealedUrl" | "topics" | "secret" | "upTo"> };
+    answer: Webhook;
+  };
+  "remove-webhook": { input: { hook: string }; answer: { done: true } };
+  /**
+   * A box claims the delivery of a webhook's events, or reports its progress. `failure` is set if the
+   * receiver accepted no event. In the answer, `mine` is false if another box is already delivering them.
+   */
+  "report-webhook": {
+    input: {
+      hook: string;
+      box: BoxId;
+      upTo?: number;
+      delivered?: readonly Delivery[];
+      failure?: WebhookFailure;
+      /** The same address with its password encrypted, for a webhook that has it in plain text. */
+      address?: Pick<Webhook, "url" | "sealedUrl">;
+    };
+    answer: { mine: boolean };
+  };
+}
+
+export const webhookCommands: CommandTable<WebhookCommands> = {
+  "set-webhook": {
+    decide: setWebhook,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-webhook": {
+    decide: removeWebhook,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "report-webhook": {
+    decide: reportWebhook,
+    level: 2,
+    observer: "voter",
+    permission: "none",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof WebhookCommands> = CommandOf<WebhookCommands, N>;
+
+const allWebhooks = (view: View): Readonly<Record<string, Webhook>> => view.get(keys.webhooks) ?? {};
+const findWebhook = (view: View, id: string): Webhook | undefined =>
+  Object.hasOwn(allWebhooks(view), id) ? allWebhooks(view)[id] : undefined;
+
+/**
+ * Adds or changes a webhook. A changed webhook keeps its position in the ledger; its last failure is cleared.
+ */
+function setWebhook(command: Command<"set-webhook">, view: View, { at }: Stamp): Webhook | Refusal {
+  const { id, upTo, ...rest } = command.hook;
+  const before = findWebhook(view, id);
+  if (!before && Object.keys(allWebhooks(view)).length >= maxWebhooks)
+    return refuse("bad-input", { field: "webhooks", detail: "too-many", n: maxWebhooks });
+  const { failure: _over, ...retainedFields } = before ?? { id, createdAt: at, upTo };
+  const hook: Webhook = { ...retainedFields, ...rest };
+  view.put(keys.webhooks, { ...allWebhooks(view), [id]: hook });
+  appendAuditRow(view, command, "webhook set", hook.url, hook.topics.join(", "));
+  return hook;
+}
+
+/** Removes a webhook, with the list of its last deliveries. */
+function removeWebhook(command: Command<"remove-webhook">, view: View): { done: true } | Refusal {
+  const hook = findWebhook(view, command.hook);
+  if (!hook) return refuse("no-such-thing", { kind: "webhook", name: command.hook });
+  const { [command.hook]: _gone, ...rest } = allWebhooks(view);
+  view.put(keys.webhooks, rest);
+  appendAuditRow(view, command, "webhook removed", hook.url);
+  return { done: true };
+}
+
+/** Claims a webhook for a box, and records its deliveries. `mine` is false while another box delivers. */
+function reportWebhook(command: Command<"report-webhook">, view: View, { at }: Stamp): { mine: boolean } {
+  const { hook: id, box, upTo, delivered = [], failure } = command;
+  const hook = findWebhook(view, id);
+  if (!hook) return { mine: false };
+  const { sender, failure: _before, ...retainedFields } = hook;
+  if (sender && sender.box !== box && Math.abs(at - sender.at) < webhookLeaseMs) return { mine: false };
+  // A box that only claims the webhook keeps the recorded failure, so the retry delay still applies.
+  const isReport = upTo !== undefined || failure !== undefined;
+  const updated: Webhook = {
+    ...retainedFields,
+    ...(hook.sealedUrl === undefined ? command.address : {}),
+    upTo: Math.max(hook.upTo, upTo ?? 0),
+    sender: { ...sender, box, at },
+    ...defined({ failure: isReport ? failure : hook.failure }),
+    ...(delivered.length === 0
+      ? {}
+      : { last: [...delivered.toReversed(), ...(hook.last ?? [])].slice(0, maxKeptDeliveries) }),
+  };
+  view.put(keys.webhooks, { ...allWebhooks(view), [id]: updated });
+  return { mine: true };
+}

@@ -1,0 +1,171 @@
+// Queries about the powers that wait because somebody with fewer rights set a credential.
+import { judgeRight, listNamedPrinters } from "../../../domain/limits/access-right.ts";
+import {
+  heading,
+  opens,
+  type Power,
+  releasingAll,
+  releasingFor,
+  rolesOf,
+} from "../../../domain/access/credential-trust.ts";
+import type { UserId } from "../../../domain/ids.ts";
+import type { Unit } from "../../../domain/people/organisational-unit.ts";
+import type { BudgetOwner } from "../../../domain/limits/purse.ts";
+import { hasPermission } from "../../../domain/access/role-permissions.ts";
+import { type CredentialKind, credentialKinds, type User } from "../../../domain/people/user.ts";
+import { budgetOf } from "../../budgets.ts";
+import { groupsOf } from "../../groups.ts";
+import { keys } from "../../keys.ts";
+import type { StateReader } from "../../reader.ts";
+import { listGroupsWithRights, readRightsOf } from "../../rights.ts";
+import {
+  actsAsHead,
+  hasOwnAdminRightAnywhere,
+  isTrustedToRelease,
+  type LimitedCredential,
+  listBrowserCredentials,
+  listReleaseCredentials,
+  toLimited,
+} from "../../trusted-credentials.ts";
+import { listOperatorDelegations } from "./operators.ts";
+import type { QueryTable } from "../query-table.ts";
+import { ifUserInScope } from "../scope-rules.ts";
+import { listUnitsManagedBy, readWholeNesting } from "../../units.ts";
+import { listTokensOf } from "./credentials.ts";
+
+export interface CredentialTrustQueries {
+  /** The kinds of a user's credentials that keep a role, a right, a delegation or a headship on hold. */
+  "untrusted-credentials": { input: { user: UserId }; answer: readonly CredentialKind[] };
+  /** The people with a power of their own on hold, and the delegates whose delegation is. */
+  "untrusted-users": {
+    input: object;
+    answer: { holders: readonly User[]; delegates: readonly { name: string; owner: string }[] };
+  };
+  /** The departments and activities that a user heads, without those that are on hold. */
+  "units-led-by": { input: { user: UserId }; answer: readonly BudgetOwner[] };
+  /** Whether a personal address was made by somebody who could not give its owner's roles. */
+  "address-on-hold": { input: { hash: string }; answer: boolean };
+}
+
+export const credentialTrustQueries: QueryTable<CredentialTrustQueries> = {
+  "untrusted-credentials": {
+    answer: (state, { user }) => listUntrusted(state, user),
+    scope: ifUserInScope([]),
+  },
+  "untrusted-users": {
+    answer: (state) => ({
+      holders: listHolders(state),
+      delegates: listOperatorDelegations(state)
+        .filter(({ owner, delegate }) => !isTrustedToRelease(state, delegate, owner))
+        .map(({ owner, delegate }) => ({ name: delegate.login, owner: owner.login })),
+    }),
+    scope: {
+      filter: ({ holders }, scope) => ({
+        holders: holders.filter(({ id }) => scope.includesUser(id)),
+        delegates: [],
+      }),
+    },
+  },
+  "units-led-by": {
+    answer: (state, { user: id }) => {
+      const user = state.get(keys.user(id));
+      return listHeadedUnits(listUnitsManagedBy(state, id)).flatMap((unit) =>
+        user && actsAsHead(state, user, unit) ? [{ kind: unit.kind, name: unit.name }] : [],
+      );
+    },
+    scope: { whole: "The scope of a head follows from it." },
+  },
+  "address-on-hold": {
+    answer: (state, { hash }) => {
+      const token = state.get(keys.token(hash));
+      const user = token?.setWith && state.get(keys.user(token.user));
+      return user !== undefined && !opens(token?.setWith, rolesOf(user));
+    },
+    scope: { whole: "Only the print server asks, for the address that it was given." },
+  },
+};
+
+type HeadedUnit = BudgetOwner & { readonly manager: UserId };
+
+const listHeadedUnits = (units: readonly Unit[]): HeadedUnit[] =>
+  units.flatMap(({ kind, name, manager }) =>
+    manager !== undefined && (kind === "department" || kind === "activity") ? [{ kind, name, manager }] : [],
+  );
+
+const listFailing = (credentials: readonly LimitedCredential[], power: Power): CredentialKind[] =>
+  credentials.flatMap(({ kind, rights }) => (power(rights) ? [] : [kind]));
+
+function listUntrusted(state: StateReader, id: UserId): CredentialKind[] {
+  const user = state.get(keys.user(id));
+  if (!user || user.closed) return [];
+  const credentials = listReleaseCredentials(state, user);
+  const owners = credentials.length === 0 ? [] : listOperatorDelegations(state);
+  const kinds = [
+    ...listAgainstOwnPowers(state, user),
+    ...owners.flatMap(({ owner, delegate }) =>
+      delegate.id === id ? listFailing(credentials, releasingFor(owner)) : [],
+    ),
+  ];
+  return credentialKinds.filter((kind) => kinds.includes(kind));
+}
+
+/** Lists the credentials that do not open the user's roles, their right "Admin", or a unit that they head. */
+function listAgainstOwnPowers(state: StateReader, user: User): CredentialKind[] {
+  const releasing = listReleaseCredentials(state, user);
+  return [
+    ...(user.roles?.length ? listFailing(listRoleCredentials(state, user), rolesOf(user)) : []),
+    ...(hasPermission(user, "jobs.release") ? listFailing(releasing, releasingFor(user)) : []),
+    ...(releasing.length > 0 && hasOwnAdminRightAnywhere(state, groupsOf(state, user))
+      ? listFailing(releasing, releasingAll)
+      : []),
+    ...listHeadedUnits(listUnitsManagedBy(state, user.id)).flatMap((unit) =>
+      listFailing(listHeadCredentials(state, user, unit), heading(unit)),
+    ),
+  ];
+}
+
+/** Leaves out an address or logins by which no sign-in service finds operators. */
+function listRoleCredentials(state: StateReader, { id, setWith = {} }: User): LimitedCredential[] {
+  const found = [...state.scan("/q/provider/")]
+    .filter(({ offered, operators }) => offered && operators !== "refused")
+    .map(({ finds }) => (finds === "email" ? "email" : "logins"));
+  return [
+    ...(["password", ...found] as const).flatMap((kind) => toLimited(kind, setWith[kind])),
+    ...listTokensOf(state, id).flatMap((token) => toLimited("addresses", token.setWith)),
+  ];
+}
+
+/** Lists the credentials through which this head gets something: a budget, a role's scope, or mailed reports. */
+function listHeadCredentials(state: StateReader, user: User, unit: HeadedUnit): LimitedCredential[] {
+  const isDepartment = unit.kind === "department";
+  const signsIn = budgetOf(state, unit) || (isDepartment && user.roles?.includes("department-head"));
+  const isMailed =
+    isDepartment && Object.values(state.get(keys.reportMails) ?? {}).some(({ heads }) => heads);
+  return [
+    ...(signsIn ? listBrowserCredentials(state, user) : []),
+    ...(isMailed ? toLimited("email", user.setWith?.email) : []),
+  ];
+}
+
+/** How many members of each group with the right "Admin" are looked at. */
+const maxMembersChecked = 1_000;
+
+function listHolders(state: StateReader): User[] {
+  const units = listHeadedUnits([...state.scan("/q/unit/")]);
+  const adminGroups = listGroupsWithRights(state).filter((group) => {
+    const rights = readRightsOf(state, [group], "every");
+    return listNamedPrinters(rights, ["admin"]).some(
+      (printer) => judgeRight(rights, [group], "admin", printer).allowed,
+    );
+  });
+  const candidates = new Set([
+    ...state.people.withRole(),
+    ...units.map(({ manager }) => manager),
+    ...adminGroups.flatMap((group) =>
+      state.people.listSomeMembers(group, readWholeNesting(state), maxMembersChecked),
+    ),
+  ]);
+  return [...candidates]
+    .flatMap((id) => state.get(keys.user(id)) ?? [])
+    .filter((user) => !user.closed && listAgainstOwnPowers(state, user).length > 0);
+}

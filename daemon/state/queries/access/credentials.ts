@@ -1,0 +1,102 @@
+// Queries about cards, print codes and personal queue tokens.
+import { ifUserInScope } from "../scope-rules.ts";
+import type { UserId } from "../../../domain/ids.ts";
+import { requiredCodeDigits } from "../../../domain/access/sign-in-code-length.ts";
+import { isCardValid, type PrintCode, type User, type UserCard } from "../../../domain/people/user.ts";
+import { keys, type QueueToken } from "../../keys.ts";
+import type { StateReader } from "../../reader.ts";
+import { findActiveUser, findFirst, userInScope, usersInScope } from "../people/people-lookup.ts";
+import type { QueryOf, QueryTable } from "../query-table.ts";
+import { hasEndedCode } from "../../../domain/people/slip.ts";
+
+export interface CredentialQueries {
+  "user-by-card": { input: { indexes: readonly string[] }; answer: User | undefined };
+  "user-by-code": { input: { indexes: readonly string[] }; answer: User | undefined };
+  "user-by-token": { input: { hash: string }; answer: User | undefined };
+  /** Finds a card, whoever holds it, even if it has expired. */
+  card: { input: { indexes: readonly string[] }; answer: UserCard | undefined };
+  /** Cards of one user, in the order they were added. */
+  cards: { input: { user: UserId }; answer: readonly UserCard[] };
+  code: { input: { user: UserId }; answer: PrintCode | undefined };
+  /** Users whose print code is now too short to sign in on its own, because the number of users has grown. */
+  "short-codes": { input: object; answer: readonly User[] };
+  /** Oldest first. */
+  "queue-tokens": { input: { user: UserId }; answer: readonly QueueToken[] };
+}
+
+export const credentialQueries: QueryTable<CredentialQueries> = {
+  "user-by-card": { answer: userByCard, scope: { filter: userInScope } },
+  "user-by-code": {
+    answer: (state, query) =>
+      findFirst(query.indexes, (index) => {
+        const user = findActiveUser(state, state.get(keys.code(index))?.user);
+        return user && hasEndedCode(user, state.at) ? undefined : user;
+      }),
+    scope: { filter: userInScope },
+  },
+  "user-by-token": {
+    answer: (state, query) => findActiveUser(state, state.get(keys.token(query.hash))?.user),
+    scope: { filter: userInScope },
+  },
+  card: {
+    answer: (state, query) => findFirst(query.indexes, (id) => findCard(state, id)),
+    scope: "unscoped",
+  },
+  cards: { answer: (state, query) => listCards(state, query.user), scope: ifUserInScope([]) },
+  code: { answer: (state, query) => findPrintCode(state, query.user), scope: ifUserInScope(undefined) },
+  "short-codes": { answer: listUsersWithShortCodes, scope: { filter: usersInScope } },
+  "queue-tokens": {
+    answer: (state, query) => listTokensOf(state, query.user).sort((a, b) => a.createdAt - b.createdAt),
+    scope: ifUserInScope([]),
+  },
+};
+
+type Query<N extends keyof CredentialQueries> = QueryOf<CredentialQueries, N>;
+
+export const listTokensOf = (state: StateReader, id: UserId): QueueToken[] =>
+  [...state.scan("/q/token/")].filter(({ user }) => user === id);
+
+/** Finds the holder of the first of these cards that is still valid. */
+function userByCard(state: StateReader, { indexes }: Query<"user-by-card">): User | undefined {
+  return findFirst(indexes, (index) => {
+    const card = state.get(keys.card(index));
+    return card && isCardValid(card, state.at) ? findActiveUser(state, card.user) : undefined;
+  });
+}
+
+/** Lists the cards of a user. */
+function listCards(state: StateReader, user: UserId): UserCard[] {
+  return (state.get(keys.user(user))?.cards ?? []).map((id) => findCard(state, id) ?? { id });
+}
+
+/**
+ * Finds a card by its index (the keyed hash of its number). The result does not name the card's holder.
+ * Returns undefined if no user has the card.
+ */
+function findCard(state: StateReader, id: string): UserCard | undefined {
+  const { user, setWith: _rights, ...known } = state.get(keys.card(id)) ?? {};
+  return user === undefined ? undefined : { id, ...known };
+}
+
+/**
+ * Returns the keyed hash (`index`) and the length of a user's print code, or undefined if the user has none.
+ */
+function findPrintCode(state: StateReader, user: UserId): PrintCode | undefined {
+  const index = state.get(keys.user(user))?.code;
+  // A stored code without a length counts as four digits, the minimum in the software versions that stored
+  // none.
+  return index === undefined ? undefined : { index, digits: state.get(keys.code(index))?.digits ?? 4 };
+}
+
+function unlessVisitor(user: User | undefined): User | undefined {
+  return user?.visit === undefined ? user : undefined;
+}
+
+function listUsersWithShortCodes(state: StateReader): User[] {
+  const digits = requiredCodeDigits(state.get(keys.userCount) ?? 0);
+  return [...state.scan("/q/code/")].flatMap((code) =>
+    code.digits === undefined || code.digits >= digits
+      ? []
+      : (unlessVisitor(findActiveUser(state, code.user)) ?? []),
+  );
+}

@@ -1,0 +1,53 @@
+// Queries about API keys, webhooks and users' access to cloud storage.
+import { listRecent } from "../../../domain/access/account-control.ts";
+import { type ApiKey, makerOf } from "../../../domain/access/api-key.ts";
+import { ifUserInScope } from "../scope-rules.ts";
+import type { CloudAccess, CloudKind } from "../../../domain/jobs/cloud.ts";
+import type { UserId } from "../../../domain/ids.ts";
+import { programActorNames } from "../../../domain/access/role-permissions.ts";
+import { isActiveAdministrator, type User } from "../../../domain/people/user.ts";
+import type { Webhook } from "../../../domain/reports/webhook.ts";
+import { keys } from "../../keys.ts";
+import { findActingKey, findActingUser, listPeopleBehind } from "../../people-behind.ts";
+import type { StateReader } from "../../reader.ts";
+import type { QueryTable } from "../query-table.ts";
+
+export interface IntegrationQueries {
+  "api-keys": { input: object; answer: readonly ApiKey[] };
+  /**
+   * The administrators of everything, and whether the `actor` works alone: no other administrator is left to
+   * approve, and the actor has not removed one in the last week.
+   */
+  approvers: { input: { actor: string }; answer: { administrators: readonly User[]; isAlone: boolean } };
+  webhooks: { input: object; answer: readonly Webhook[] };
+  clouds: { input: { user: UserId }; answer: Readonly<Partial<Record<CloudKind, CloudAccess>>> };
+}
+
+export const integrationQueries: QueryTable<IntegrationQueries> = {
+  "api-keys": {
+    answer: (state) => Object.values(state.get(keys.apiKeys) ?? {}),
+    scope: {
+      whole: "A change of a person has to find the keys that they made. Only administrators list keys.",
+    },
+  },
+  approvers: {
+    answer: (state, query) => findApprovers(state, query.actor),
+    scope: { whole: "An administrator of any site may approve. The server only counts them." },
+  },
+  webhooks: { answer: (state) => Object.values(state.get(keys.webhooks) ?? {}), scope: "unscoped" },
+  clouds: { answer: (state, query) => state.get(keys.clouds(query.user)) ?? {}, scope: ifUserInScope({}) },
+};
+
+function findApprovers(state: StateReader, actor: string): IntegrationQueries["approvers"]["answer"] {
+  const administrators = state.people
+    .withRole()
+    .flatMap((id) => state.get(keys.user(id)) ?? [])
+    .filter((user) => isActiveAdministrator(user, state.at));
+  const key = findActingKey(state, actor);
+  // The token and the socket act for a site's only administrator, whose password they could set anyway.
+  const person = programActorNames.has(actor) ? administrators[0] : findActingUser(state, actor);
+  const own = key ? makerOf(key) : person?.id;
+  const removers = listRecent(state.get(keys.administratorRemovals), state.at);
+  const hasRemoved = listPeopleBehind(state, actor).some((id) => removers.includes(id));
+  return { administrators, isAlone: !hasRemoved && administrators.every(({ id }) => id === own) };
+}

@@ -1,0 +1,109 @@
+// Queries about an operator's rights, for acts that are no command or that become one only later.
+import type { Actor } from "../../../domain/access/actor.ts";
+import type { UserId } from "../../../domain/ids.ts";
+import { normalizeEmail } from "../../../domain/people/login.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import {
+  hasPermission,
+  type Permission,
+  scopesGrantPermission,
+} from "../../../domain/access/role-permissions.ts";
+import type { User } from "../../../domain/people/user.ts";
+import { checkNotAbove } from "../../decide/access/escalation.ts";
+import { findOperator, hasPermissionFor, type RightsView } from "../../decide/access/limited-operators.ts";
+import { keys } from "../../keys.ts";
+import type { StateReader } from "../../reader.ts";
+import { peopleLookups } from "../people/people-lookup.ts";
+import type { QueryOf, QueryTable } from "../query-table.ts";
+import { isDelegationActive } from "../../../domain/jobs/delegation.ts";
+import { findActingKey, findActingUser } from "../../people-behind.ts";
+import { listUnitsManagedBy } from "../../units.ts";
+
+export interface OperatorQueries {
+  /** Why `by` may not use a permission on a user (without one: anywhere), or undefined if they may. */
+  "operator-refusal": {
+    input: { by: Actor; permission: Permission; user?: UserId };
+    answer: Refusal | undefined;
+  };
+  /** The names of the departments that name a user as their head. */
+  "departments-headed-by": { input: { user: UserId }; answer: readonly string[] };
+  /** The user whom an offered sign-in service finds by this mail address. */
+  "user-signing-in-by": { input: { email: string }; answer: User | undefined };
+  /** The people with a role who have made this user their delegate. */
+  "delegating-operators": { input: { user: UserId }; answer: readonly UserId[] };
+  /**
+   * Tells the key or user that has this name now from any other that had or will have it. Undefined for a
+   * program, and for a name that nobody has.
+   */
+  "actor-identity": { input: { actor: string }; answer: string | undefined };
+}
+
+export const operatorQueries: QueryTable<OperatorQueries> = {
+  "operator-refusal": {
+    answer: findRefusal,
+    scope: {
+      whole: "It says only whether the operator may act, and has to judge people outside the scope too.",
+    },
+  },
+  "departments-headed-by": {
+    answer: (state, { user }) => listHeadedDepartments(state, user),
+    scope: { whole: "The rights of a person are compared whole." },
+  },
+  "user-signing-in-by": {
+    answer: (state, { email }) =>
+      [...state.scan("/q/provider/")].some(({ offered, finds }) => offered && finds === "email")
+        ? peopleLookups(state).byEmail(normalizeEmail(email))
+        : undefined,
+    scope: { whole: "A sign-in service looks an address up among all sites." },
+  },
+  "delegating-operators": {
+    answer: (state, { user }) =>
+      listOperatorDelegations(state).flatMap(({ owner, delegate }) =>
+        delegate.id === user ? [owner.id] : [],
+      ),
+    scope: { whole: "The rights of a person are compared whole." },
+  },
+  "actor-identity": {
+    answer: (state, { actor }) => findActingKey(state, actor)?.hash ?? findActingUser(state, actor)?.id,
+    scope: { whole: "The box asks it about whoever left work for later." },
+  },
+};
+
+/** Lists the delegations in force whose owner has a role. */
+export const listOperatorDelegations = (state: StateReader): { owner: User; delegate: User }[] =>
+  [...state.scan("/q/delegation/")].flatMap((delegation) => {
+    const owner = isDelegationActive(delegation, state.at)
+      ? state.get(keys.user(delegation.from))
+      : undefined;
+    const delegate = owner?.roles?.length ? state.get(keys.user(delegation.to)) : undefined;
+    return owner && delegate && !delegate.closed ? [{ owner, delegate }] : [];
+  });
+
+const listHeadedDepartments = (state: StateReader, user: UserId): readonly string[] =>
+  listUnitsManagedBy(state, user).flatMap(({ kind, name }) => (kind === "department" ? [name] : []));
+
+function findRefusal(
+  state: StateReader,
+  { by, permission, user }: QueryOf<OperatorQueries, "operator-refusal">,
+): Refusal | undefined {
+  const view: RightsView = {
+    get: (key) => state.get(key),
+    at: state.at,
+    departmentsHeadedBy: (id) => listHeadedDepartments(state, id),
+  };
+  const operator = findOperator(view, by);
+  if (operator === "unlimited") return undefined;
+  const notAllowed = refuse("account-authorization-failed");
+  if (!operator) return notAllowed;
+  if (user === undefined) {
+    const isAllowed =
+      "key" in operator
+        ? scopesGrantPermission(operator.key.scopes, permission, false)
+        : hasPermission(operator.user, permission);
+    return isAllowed ? undefined : notAllowed;
+  }
+  const person = state.get(keys.user(user));
+  return person && hasPermissionFor(operator, permission, person)
+    ? checkNotAbove(view, operator, person)
+    : notAllowed;
+}

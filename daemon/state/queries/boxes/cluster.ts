@@ -1,0 +1,35 @@
+// Queries about the boxes of the cluster.
+import type { BoxRecord } from "../../../domain/boxes/box.ts";
+import type { HeldPayment } from "../../../domain/money/held-payment.ts";
+import type { JoinToken } from "../../../domain/boxes/join-token.ts";
+import type { BoxId } from "../../../domain/ids.ts";
+import { featureLevelOf } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { QueryTable } from "../query-table.ts";
+import { emptyInScope } from "../scope-rules.ts";
+
+export interface ClusterQueries {
+  /** Every box of the cluster, removed ones included. */
+  boxes: { input: object; answer: readonly BoxRecord[] };
+  box: { input: { id: BoxId }; answer: BoxRecord | undefined };
+  /** Join tokens, including expired ones that have not been deleted yet. */
+  "join-tokens": { input: object; answer: readonly JoinToken[] };
+  /** The payments of returned boxes that wait for an administrator, by box and oldest first. */
+  "held-payments": { input: object; answer: readonly HeldPayment[] };
+  /** The feature level that every box supports. */
+  level: { input: object; answer: number };
+  /**
+   * The id of the current generation of the replicated state. Each restore from a backup or cluster recovery
+   * starts a new one.
+   */
+  incarnation: { input: object; answer: string };
+}
+
+export const clusterQueries: QueryTable<ClusterQueries> = {
+  boxes: { answer: (state) => [...state.scan("/q/box/")], scope: "unscoped" },
+  box: { answer: (state, query) => state.get(keys.box(query.id)), scope: "unscoped" },
+  "join-tokens": { answer: (state) => [...state.scan("/q/join/")], scope: "unscoped" },
+  "held-payments": { answer: (state) => [...state.scan("/q/held-payment/")], scope: emptyInScope },
+  level: { answer: (state) => featureLevelOf(state.get(keys.meta)), scope: "unscoped" },
+  incarnation: { answer: (state) => state.get(keys.meta)?.incarnation ?? "", scope: "unscoped" },
+};

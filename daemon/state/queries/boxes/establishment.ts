@@ -1,0 +1,29 @@
+// Queries about the establishment's name and logo, and about the first steps that it declined.
+import { defined } from "../../../domain/defined.ts";
+import type { Establishment, Letterhead } from "../../../domain/boxes/establishment.ts";
+import type { FirstStep } from "../../../domain/boxes/first-steps.ts";
+import { keys } from "../../keys.ts";
+import type { StateReader } from "../../reader.ts";
+import type { QueryTable } from "../query-table.ts";
+
+export interface EstablishmentQueries {
+  "declined-steps": { input: object; answer: readonly FirstStep[] };
+  /** This query and `letterhead` return undefined until an administrator has named the establishment. */
+  establishment: { input: object; answer: Establishment | undefined };
+  /** The name together with the logo's picture. */
+  letterhead: { input: object; answer: Letterhead | undefined };
+}
+
+export const establishmentQueries: QueryTable<EstablishmentQueries> = {
+  establishment: { answer: (state) => state.get(keys.establishment), scope: "unscoped" },
+  "declined-steps": { answer: (state) => state.get(keys.declinedSteps) ?? [], scope: "unscoped" },
+  letterhead: { answer: readLetterhead, scope: "unscoped" },
+};
+
+function readLetterhead(state: StateReader): Letterhead | undefined {
+  const establishment = state.get(keys.establishment);
+  if (!establishment) return undefined;
+  const { name, subtitle, logo } = establishment;
+  const png = state.get(keys.logo);
+  return { name, ...defined({ subtitle, logo: logo && png ? { ...logo, png } : undefined }) };
+}

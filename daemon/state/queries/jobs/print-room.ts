@@ -1,0 +1,109 @@
+// Queries about the print room and its orders.
+import { ifUserInScope, recordsInScope } from "../scope-rules.ts";
+import type { JobId, OrderId, UserId } from "../../../domain/ids.ts";
+import type { PrintRoom, PrintRoomOrder } from "../../../domain/jobs/print-room-order.ts";
+import type { Purse } from "../../../domain/limits/purse.ts";
+import type { Refusal } from "../../../domain/refusal.ts";
+import { missingCreditOf } from "../../../domain/jobs/release-step.ts";
+import { answerOrder, placeOrder } from "../../decide/jobs/print-room.ts";
+import { keys } from "../../keys.ts";
+import type { Offer } from "../../../domain/limits/offer.ts";
+import { planOrderOffer } from "../../order-offer.ts";
+import { activityOfChoice, choosePurseLeniently, chosenPurseOf, listOwnPurses } from "../../purse-choice.ts";
+import type { StateReader } from "../../reader.ts";
+import { listPlacesToPay, Rehearsal } from "../../release-explanation.ts";
+import type { QueryOf, QueryTable } from "../query-table.ts";
+
+interface OrderRefusal {
+  readonly purse: Purse;
+  readonly refusal: Refusal;
+  /** Set if only credit is missing. */
+  readonly placesToPay?: ReturnType<typeof listPlacesToPay>;
+}
+
+export interface PrintRoomQueries {
+  "print-room": { input: object; answer: PrintRoom | undefined };
+  /** Print-room orders, newest first. Finished orders are kept for some weeks. */
+  orders: { input: { user?: UserId }; answer: readonly PrintRoomOrder[] };
+  /** What quotas would offer of a quoted order, if its owner accepted it now. */
+  "order-offer": { input: { order: OrderId }; answer: Offer | undefined };
+  /** The purses of its owner with which a quoted order would be refused. */
+  "order-refusals": { input: { order: OrderId }; answer: readonly OrderRefusal[] };
+  /** Why an order of so many copies of a job would be refused. */
+  "try-order": { input: { user: UserId; job: JobId; copies: number }; answer: Refusal | undefined };
+}
+
+export const printRoomQueries: QueryTable<PrintRoomQueries> = {
+  "print-room": { answer: (state) => state.get(keys.printRoom), scope: "unscoped" },
+  orders: {
+    answer: (state, query) =>
+      [...state.scan("/q/order/")]
+        .filter(({ user }) => query.user === undefined || user === query.user)
+        .sort((a, b) => b.at - a.at),
+    scope: recordsInScope,
+  },
+  "order-refusals": {
+    answer: listOrderRefusals,
+    scope: { whole: "Its order is found with a scoped query." },
+  },
+  "try-order": { answer: tryOrder, scope: ifUserInScope(undefined) },
+  "order-offer": {
+    answer: findOrderOffer,
+    scope: { whole: "It names nobody, and its order is found with a scoped query." },
+  },
+};
+
+function findOrderOffer(
+  state: StateReader,
+  query: QueryOf<PrintRoomQueries, "order-offer">,
+): Offer | undefined {
+  const order = state.get(keys.order(query.order));
+  const user = order?.state === "quoted" ? state.get(keys.user(order.user)) : undefined;
+  const job = order && state.get(keys.job(order.job));
+  if (!order || !user || !job) return undefined;
+  const activity = activityOfChoice(state, user, job);
+  const { purse } = choosePurseLeniently(state, user, { chosen: chosenPurseOf(state, user, job), activity });
+  return purse === "credit" ? planOrderOffer(state, order, user, activity)?.plan.offer : undefined;
+}
+
+function listOrderRefusals(
+  state: StateReader,
+  query: QueryOf<PrintRoomQueries, "order-refusals">,
+): OrderRefusal[] {
+  const order = state.get(keys.order(query.order));
+  const user = order?.state === "quoted" ? state.get(keys.user(order.user)) : undefined;
+  if (!user || order?.price === undefined) return [];
+  const accepted = {
+    name: "answer-order",
+    by: actorOf(user.id),
+    user: user.id,
+    order: order.id,
+    price: order.price,
+    recalled: true,
+  } as const;
+  const rehearsal = new Rehearsal(state, "verdict");
+  return listOwnPurses(state, user).flatMap((purse) => {
+    const refusal = rehearsal.tryCommand((view) => answerOrder({ ...accepted, purse }, view));
+    // A price that a cut has raised is a question, which the portal asks after the press.
+    if (!refusal || refusal.refused === "price-changed") return [];
+    return { purse, refusal, ...(missingCreditOf(refusal) ? { placesToPay: listPlacesToPay(state) } : {}) };
+  });
+}
+
+function tryOrder(
+  state: StateReader,
+  { user, job, copies }: QueryOf<PrintRoomQueries, "try-order">,
+): Refusal | undefined {
+  const order = {
+    name: "place-order",
+    by: actorOf(user),
+    user,
+    order: "trial" as OrderId,
+    job,
+    wish: { copies },
+  } as const;
+  return new Rehearsal(state, "verdict").tryCommand((view, stamp) => placeOrder(order, view, stamp));
+}
+
+/** Neither decision looks at who asks. */
+const actorOf = (user: UserId) => ({ kind: "user", name: user }) as const;

@@ -1,0 +1,93 @@
+// Queries that tell whether a release would be allowed, and why.
+import type { Ticket } from "../../../domain/jobs/document.ts";
+import type { JobId, PrinterName, QueueName, UserId } from "../../../domain/ids.ts";
+import { finishAtOnce, type LongWork, mapInSteps } from "../../../domain/long-work.ts";
+import { refuse } from "../../../domain/refusal.ts";
+import type { Explanation } from "../../../domain/jobs/release-step.ts";
+import { findStandIns } from "../../alike-printers.ts";
+import type { StateReader } from "../../reader.ts";
+import { type Depth, Rehearsal } from "../../release-explanation.ts";
+import { buildTrialJob, findUsualQueue, type TrialDocument } from "../../trial-job.ts";
+import type { QueryOf, QueryTable } from "../query-table.ts";
+
+interface PlannedReleases {
+  readonly jobs: readonly { job: JobId; printers: readonly PrinterName[]; ticket?: Ticket }[];
+  readonly depth: Depth;
+}
+
+export interface ReleaseQueries {
+  /**
+   * Explains the release of each job at each of its printers, as if the jobs before it had printed at the first
+   * of their printers that allows it. A job's `ticket` defaults to its own.
+   */
+  "explain-releases": {
+    input: PlannedReleases;
+    answer: readonly (readonly Explanation[])[];
+  };
+  /** Explains the releases of many jobs in steps, so that other work can run in between. */
+  "explain-many-releases": { input: PlannedReleases; answer: LongWork<readonly (readonly Explanation[])[]> };
+  /**
+   * For each printer, the first of `printers` at which these jobs of one sender are decided in the same way.
+   */
+  "stand-in-printers": {
+    input: { jobs: readonly JobId[]; printers: readonly PrinterName[] };
+    answer: readonly PrinterName[];
+  };
+  /** Explains the release of a made-up document, now or at the time `at`. */
+  "try-release": {
+    input: { user: UserId; printer: PrinterName; document: TrialDocument; queue?: QueueName; at?: number };
+    answer: (Explanation & { readonly queue?: QueueName }) | undefined;
+  };
+}
+
+export const releaseQueries: QueryTable<ReleaseQueries> = {
+  "explain-releases": {
+    answer: (state, query) => finishAtOnce(explainReleases(state, query)),
+    scope: { whole: "Its jobs are found with a scoped query." },
+  },
+  "explain-many-releases": {
+    answer: explainReleases,
+    scope: { whole: "Its jobs are found with a scoped query." },
+  },
+  "stand-in-printers": {
+    answer: (state, { jobs, printers }) =>
+      findStandIns(
+        state,
+        jobs.flatMap((id) => state.jobs.job(id) ?? []),
+        printers,
+      ),
+    scope: { whole: "Its jobs are found with a scoped query." },
+  },
+  "try-release": {
+    answer: tryRelease,
+    scope: {
+      filter: (answer, scope, { user, printer }) =>
+        scope.includesUser(user) && scope.includesPrinter(printer) ? answer : undefined,
+    },
+  },
+};
+
+type Query<N extends keyof ReleaseQueries> = QueryOf<ReleaseQueries, N>;
+
+function explainReleases(state: StateReader, { jobs, depth }: PlannedReleases): LongWork<Explanation[][]> {
+  const rehearsal = new Rehearsal(state, depth);
+  return mapInSteps(jobs, ({ job: id, printers, ticket }) => {
+    const job = state.jobs.job(id);
+    return job
+      ? rehearsal.explain(job, ticket ?? job.ticket, printers)
+      : printers.map(() => ({ refusal: refuse("job-not-found"), steps: [], ways: [] }));
+  });
+}
+
+function tryRelease(
+  state: StateReader,
+  query: Query<"try-release">,
+): ReleaseQueries["try-release"]["answer"] {
+  const { user, printer, document, at } = query;
+  const queue = query.queue ?? findUsualQueue([...state.scan("/q/queue/")], printer)?.name;
+  if (queue === undefined)
+    return { refusal: refuse("printer-not-compatible", { name: printer, noQueue: 1 }), steps: [], ways: [] };
+  const job = buildTrialJob(user, queue, document);
+  const [explanation] = new Rehearsal(state, "steps", at).explain(job, job.ticket, [printer]);
+  return explanation && { ...explanation, queue };
+}

@@ -1,0 +1,211 @@
+// Queries about budgets, and about who pays for whom.
+import type { Budget, BudgetStanding, ConvertibleQuota } from "../../../domain/limits/budget.ts";
+import type { BoxId, UserId } from "../../../domain/ids.ts";
+import { everyActivity } from "../../../domain/people/organisational-unit.ts";
+import {
+  type BudgetOwner,
+  budgetAccount,
+  isSameBudget,
+  namesBudget,
+  type OwnedPayerSetting,
+  type Purse,
+  type PurseStanding,
+  toBudgetName,
+} from "../../../domain/limits/purse.ts";
+import { type Account, spendableCredit } from "../../../domain/money/account.ts";
+import { foldForSearch, splitSearchWords } from "../../../domain/search-text.ts";
+import type { User } from "../../../domain/people/user.ts";
+import {
+  budgetOf,
+  budgetOfPurse,
+  currentBudgetAccount,
+  describeBudget,
+  isPayerRemoved,
+  storedBudgetAccount,
+  titleOfBudget,
+} from "../../budgets.ts";
+import { findConvertibleQuota } from "../../convertible-quota.ts";
+import { computeCurrentCredit } from "../../current-credit.ts";
+import { keys } from "../../keys.ts";
+import {
+  activityOfChoice,
+  findPresetPurse,
+  isBudgetMember,
+  listOwnPurses,
+  type PurseChoice,
+} from "../../purse-choice.ts";
+import type { StateReader } from "../../reader.ts";
+import { readTable } from "../../tables.ts";
+import { toRecalledAccount } from "../../usable-accounts.ts";
+import type { OperatorScope, QueryOf, QueryTable } from "../query-table.ts";
+import { ifUserInScope } from "../scope-rules.ts";
+import { type LongWork, mapInSteps } from "../../../domain/long-work.ts";
+
+export interface BudgetQueries {
+  /** The terms of every budget. The query `budget` also returns a budget's balance. */
+  budgets: { input: object; answer: readonly Budget[] };
+  budget: { input: { owner: BudgetOwner }; answer: BudgetStanding | undefined };
+  /** The members of a budget: those `among` these people, and those who were added or have it as their payer. */
+  "budget-members": { input: { owner: BudgetOwner; among: readonly UserId[] }; answer: readonly User[] };
+  /** The quota of money of a department or activity that has no budget. */
+  "convertible-quota": { input: { owner: BudgetOwner }; answer: ConvertibleQuota | undefined };
+  /** The budgets whose refill is due and not booked yet. */
+  "due-refills": { input: object; answer: LongWork<readonly BudgetOwner[]> };
+  /** Every payer that was set for a group or a person. */
+  payers: { input: object; answer: readonly OwnedPayerSetting[] };
+  /**
+   * The purse that pays by default for a user's jobs of this activity, and the purses that the user may
+   * choose. A user who may print for every activity gets only some of those budgets: `chosen`, and the first
+   * that `search` finds.
+   */
+  purses: {
+    input: { user: UserId; activity?: string; chosen?: Purse; search?: string };
+    answer:
+      | {
+          readonly preset: PurseChoice;
+          readonly choices: readonly PurseStanding[];
+          readonly hasMore: boolean;
+        }
+      | undefined;
+  };
+  /** What a purse can pay for a user's job. Without `purse`, that is the user's credit. */
+  purse: { input: { user: UserId; purse?: Purse | undefined }; answer: PurseStanding | undefined };
+}
+
+export const budgetQueries: QueryTable<BudgetQueries> = {
+  budgets: {
+    answer: (state) => [...state.scan("/q/budget/")],
+    scope: { filter: (all, scope) => all.filter(({ owner }) => isBudgetInScope(owner, scope)) },
+  },
+  budget: {
+    answer: (state, { owner }) => {
+      const budget = budgetOf(state, owner);
+      return budget && describeBudget(state, budget, state.at);
+    },
+    scope: {
+      filter: (found, scope) => (found && isBudgetInScope(found.budget.owner, scope) ? found : undefined),
+    },
+  },
+  "budget-members": {
+    answer: listMembers,
+    scope: { filter: (members, scope) => members.filter(({ id }) => scope.includesUser(id)) },
+  },
+  "convertible-quota": {
+    answer: (state, { owner }) => findConvertibleQuota(state, owner, state.at),
+    scope: { filter: () => undefined },
+  },
+  "due-refills": { answer: listDueRefills, scope: { filter: () => mapInSteps([], (owner) => owner) } },
+  payers: {
+    answer: (state) =>
+      [...readTable(state, "group-payers").values(), ...state.scan("/q/payer/")].filter(
+        (each) => !isPayerRemoved(state, each),
+      ),
+    scope: {
+      filter: (all, scope) =>
+        all.filter(({ owner }) => owner.kind === "group" || scope.includesUser(owner.name as UserId)),
+    },
+  },
+  purses: { answer: listPurses, scope: ifUserInScope(undefined) },
+  purse: {
+    answer: (state, { user, purse = "credit" }) => describePurse(state, user, purse),
+    scope: ifUserInScope(undefined),
+  },
+};
+
+export const isBudgetInScope = (owner: BudgetOwner, { reach }: OperatorScope): boolean =>
+  owner.kind === "department" && reach.departments.includes(owner.name);
+
+function listMembers(
+  state: StateReader,
+  { owner, among }: QueryOf<BudgetQueries, "budget-members">,
+): readonly User[] {
+  const added = [...state.scan("/q/budget-member/")].flatMap(({ user, joined }) =>
+    joined.some((each) => isSameBudget(each, owner)) ? [user] : [],
+  );
+  const paidFor = [...state.scan("/q/payer/")].flatMap((setting) =>
+    namesBudget(setting, owner) ? [setting.owner.name as UserId] : [],
+  );
+  return [...new Set([...among, ...added, ...paidFor])]
+    .flatMap((id) => state.get(keys.user(id)) ?? [])
+    .filter((user) => !user.closed && isBudgetMember(state, user, owner));
+}
+
+function* listDueRefills(state: StateReader): LongWork<readonly BudgetOwner[]> {
+  const isDue = (budget: Budget): boolean =>
+    currentBudgetAccount(state, budget, state.at).nextRefill !==
+    storedBudgetAccount(state, budgetAccount(budget.owner)).nextRefill;
+  const budgets = [...state.scan("/q/budget/")];
+  return (yield* mapInSteps(budgets, (budget) => (isDue(budget) ? [budget.owner] : []))).flat();
+}
+
+function listPurses(
+  state: StateReader,
+  { user: id, activity, chosen, search = "" }: QueryOf<BudgetQueries, "purses">,
+): BudgetQueries["purses"]["answer"] {
+  const user = state.get(keys.user(id));
+  if (!user) return undefined;
+  const preset = findPresetPurse(state, user, activityOfChoice(state, user, { activity }));
+  const likely = [activity, user.lastActivity].map(
+    (name) => name && budgetOf(state, { kind: "activity", name }),
+  );
+  const open = user.activities?.includes(everyActivity)
+    ? listOpenBudgets(
+        state,
+        user,
+        [budgetOfPurse(state, chosen), ...likely].flatMap((each) => each || []),
+        search,
+      )
+    : [];
+  const purses = new Set([preset.purse, ...listOwnPurses(state, user), ...open.slice(0, maxOpenBudgets)]);
+  return {
+    preset,
+    choices: [...purses].map((purse) => describePurse(state, id, purse)),
+    hasMore: open.length > maxOpenBudgets,
+  };
+}
+
+const maxOpenBudgets = 50;
+
+/**
+ * Lists the budgets of open activities, up to one more than the limit. A long list begins with the `likely`
+ * ones.
+ */
+function listOpenBudgets(state: StateReader, user: User, likely: readonly Budget[], search: string): Purse[] {
+  const words = splitSearchWords(search);
+  const isFound = ({ owner }: Budget): boolean =>
+    words.every((word) => foldForSearch(`${owner.name} ${titleOfBudget(state, owner)}`).includes(word));
+  const list = (budgets: readonly Budget[]): Purse[] =>
+    budgets
+      .values()
+      .filter(({ owner }) => isBudgetMember(state, user, owner))
+      .take(maxOpenBudgets + 1)
+      .map(({ owner }) => toBudgetName(owner))
+      .toArray();
+  const found = list([...state.scan("/q/budget/")].filter(isFound));
+  return found.length > maxOpenBudgets || words.length > 0
+    ? [...new Set([...list(likely), ...found])]
+    : found;
+}
+
+/** Money that is set aside for other boxes counts, since it is recalled when it is needed. */
+export function describePurse(
+  state: StateReader,
+  user: UserId,
+  purse: Purse,
+  silentBoxes?: readonly BoxId[],
+): PurseStanding {
+  const limitOf = (account: Account) => ({
+    spendable: spendableCredit(toRecalledAccount(state, account, silentBoxes)),
+  });
+  const budget = budgetOfPurse(state, purse);
+  if (budget) {
+    const title = titleOfBudget(state, budget.owner);
+    return {
+      purse,
+      title,
+      ...(budget.unlimited ? {} : limitOf(currentBudgetAccount(state, budget, state.at))),
+    };
+  }
+  const account = purse === "credit" ? computeCurrentCredit(state, user, state.at)?.account : undefined;
+  return { purse, ...(account?.limited ? limitOf(account) : {}) };
+}

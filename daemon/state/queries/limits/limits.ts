@@ -1,0 +1,128 @@
+// Queries about quotas, rights and print rules.
+
+import type { GroupedPrinter, Rights } from "../../../domain/limits/access-right.ts";
+import { availableCredit } from "../../../domain/money/account.ts";
+import type { AccountId, UserId } from "../../../domain/ids.ts";
+import { outstandingAllowance } from "../../../domain/boxes/offline-allowance.ts";
+import type { RuleBook } from "../../../domain/limits/print-rule.ts";
+import {
+  limitsIn,
+  type Quota,
+  type QuotaLine,
+  type QuotaOwner,
+  spanAt,
+} from "../../../domain/limits/quota.ts";
+import { measureOf } from "../../../domain/limits/quota-usage.ts";
+import { buildGroupOverview, type GroupOverview } from "../../../domain/limits/group-overview.ts";
+import type { LongWork } from "../../../domain/long-work.ts";
+import type { Reach } from "../../../domain/access/role-permissions.ts";
+import { type BlockedPeople, countBlockedPeople } from "../../blocked-people.ts";
+import { readGroupFacts } from "../../group-facts.ts";
+import { keys } from "../../keys.ts";
+import { type LimitExceptions, listLimitExceptions } from "../../limit-exceptions.ts";
+import type { StateReader } from "../../reader.ts";
+import { quotaAccountOf, quotaLimitsFor, quotaOf } from "../../remaining-quota.ts";
+import { readAllRights, readRightsOf } from "../../rights.ts";
+import { readRuleBook, joinRuleParts } from "../../rule-books.ts";
+import { readTable } from "../../tables.ts";
+import type { OperatorScope, QueryOf, QueryTable } from "../query-table.ts";
+
+export interface LimitQueries {
+  /** Every quota that was set. */
+  quotas: { input: object; answer: readonly Quota[] };
+  /**
+   * What is left of the quotas of a user, department or activity now. For a user, this includes the quotas of
+   * their department and of `activity`. Empty for a group.
+   */
+  "quota-lines": { input: { owner: QuotaOwner; activity?: string }; answer: readonly QuotaLine[] };
+  /** What is set for each group, and what that comes to for its people. */
+  "group-overview": { input: { within?: Reach }; answer: LongWork<GroupOverview> };
+  /** The people who cannot print until an administrator acts, by cause. */
+  "blocked-people": { input: { within?: Reach }; answer: LongWork<readonly BlockedPeople[]> };
+  /** The people who have a quota or a payer of their own. */
+  "limit-exceptions": { input: { search: string; limit: number; within?: Reach }; answer: LimitExceptions };
+  /** All rights, or only those that can apply to the members of `groups`, or at `printer`. */
+  rights: { input: { groups?: readonly string[]; printer?: GroupedPrinter | undefined }; answer: Rights };
+  rules: { input: object; answer: RuleBook | undefined };
+  /** Earlier versions of the rules, newest first. */
+  "former-rules": { input: object; answer: readonly RuleBook[] };
+}
+
+export const limitQueries: QueryTable<LimitQueries> = {
+  quotas: {
+    answer: (state) => [...state.scan("/q/quota/"), ...readTable(state, "group-quotas").values()],
+    scope: { filter: (all, scope) => all.filter(({ owner }) => isOwnerInScope(owner, scope)) },
+  },
+  "quota-lines": {
+    answer: listQuotaLines,
+    scope: { filter: (lines, scope, { owner }) => (isOwnerInScope(owner, scope) ? lines : []) },
+  },
+  "group-overview": {
+    *answer(state, { within = "everywhere" }) {
+      return yield* buildGroupOverview(yield* readGroupFacts(state, within));
+    },
+    scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) },
+  },
+  "blocked-people": {
+    answer: (state, { within = "everywhere" }) => countBlockedPeople(state, within),
+    scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) },
+  },
+  "limit-exceptions": {
+    answer: listLimitExceptions,
+    scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) },
+  },
+  rights: {
+    answer: (state, { groups, printer }) =>
+      groups ? readRightsOf(state, groups, printer ?? "every") : readAllRights(state, printer),
+    scope: "unscoped",
+  },
+  rules: { answer: (state) => readRuleBook(state), scope: "unscoped" },
+  "former-rules": {
+    answer: (state) =>
+      [...state.scan("/q/rules-before/")]
+        .map((book) => joinRuleParts(state, book))
+        .sort((a, b) => (b.version ?? 0) - (a.version ?? 0)),
+    scope: "unscoped",
+  },
+};
+
+type Query<N extends keyof LimitQueries> = QueryOf<LimitQueries, N>;
+
+/** Whether a quota is within a limited operator's scope. */
+function isOwnerInScope({ kind, name }: QuotaOwner, { reach, includesUser }: OperatorScope): boolean {
+  if (kind === "user") return includesUser(name as UserId);
+  return kind === "department" && reach.departments.includes(name);
+}
+
+function listQuotaLines(state: StateReader, { owner, activity }: Query<"quota-lines">): QuotaLine[] {
+  const user = owner.kind === "user" ? state.get(keys.user(owner.name as UserId)) : undefined;
+  const quota = user ? undefined : quotaOf(state, owner);
+  const limits = user
+    ? quotaLimitsFor(state, user, activity)
+    : quota && owner.kind !== "group"
+      ? limitsIn(quota).map((each) => ({ ...each, owner }))
+      : [];
+  return limits.map((each) => {
+    const account = quotaAccountOf(state, state.at, each.owner, each);
+    return {
+      owner: each.owner,
+      unit: measureOf(each.unit, account),
+      limit: account.limit,
+      used: account.limit - account.balance,
+      left: Math.max(0, availableCredit(account)),
+      ...each.quota.offered,
+      span: each.quota.span,
+      next: spanAt(each.quota, state.at).next,
+      aside: account.allowances > 0 ? listAllowances(state, account.id) : [],
+    };
+  });
+}
+
+/** Lists how much of an account is set aside for each box to use while cut off from the cluster. */
+function listAllowances(state: StateReader, account: AccountId): QuotaLine["aside"] {
+  return [...state.scan("/q/box/")].flatMap(({ id }) => {
+    const record = state.get(keys.allowance(id, account));
+    const amount = record ? outstandingAllowance(record) : 0;
+    return amount > 0 ? [{ box: id, amount }] : [];
+  });
+}

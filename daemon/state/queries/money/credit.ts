@@ -1,0 +1,112 @@
+// Queries about credit, grants, debts, refunds and VAT.
+import { readTable } from "../../tables.ts";
+import { ifUserInScope, recordsInScope } from "../scope-rules.ts";
+import { debtOf, ownMoney, spendableCredit } from "../../../domain/money/account.ts";
+import { type Grant, listRemainingGrants } from "../../../domain/money/grant.ts";
+import type { GrantPlans } from "../../../domain/money/grant-plan.ts";
+import type { UserId } from "../../../domain/ids.ts";
+import { type Money, money } from "../../../domain/money/money.ts";
+import type { RefundRequest } from "../../../domain/money/refund-request.ts";
+import { findNextGrant } from "../../../domain/money/regular-grant.ts";
+import type { User } from "../../../domain/people/user.ts";
+import type { VatRule } from "../../../domain/money/vat.ts";
+import { computeCurrentCredit } from "../../current-credit.ts";
+import type { DebtorList, DebtorQuery } from "../../debtors.ts";
+import { keys } from "../../keys.ts";
+import type { StateReader } from "../../reader.ts";
+import type { QueryOf, QueryTable } from "../query-table.ts";
+
+export interface CreditQueries {
+  "user-credit": { input: { user: UserId }; answer: PersonCredit | undefined };
+  debtors: { input: DebtorQuery; answer: DebtorList };
+  "leavers-with-credit": { input: object; answer: readonly UserId[] };
+  "grant-plans": { input: object; answer: GrantPlans };
+  /** Scans one page of users for those with a regular grant or a grant expiry that is not booked yet. */
+  "due-grants": {
+    input: { after?: UserId; limit: number };
+    answer: { readonly users: readonly UserId[]; readonly next?: UserId };
+  };
+  /** Newest first. */
+  "refund-requests": { input: object; answer: readonly RefundRequest[] };
+  /** Whether users may transfer credit to each other. */
+  transfers: { input: object; answer: boolean };
+  vat: { input: object; answer: VatRule };
+}
+
+export interface CreditView {
+  readonly balance: Money;
+  readonly reserved: Money;
+  readonly spendable: Money;
+  readonly limited: boolean;
+}
+
+/** A user's credit, broken down into own money, debt and grants. */
+export interface PersonCredit extends CreditView {
+  /** Part of the balance that belongs to the person, and is paid out when they leave. */
+  readonly own: Money;
+  /** Amount that the person owes, regardless of any granted credit. */
+  readonly debt: Money;
+  /** Unspent grants, the soonest to expire first. */
+  readonly grants: readonly Grant[];
+  /** The next regular grant, if there is one. */
+  readonly coming?: { readonly amount: Money; readonly day: string };
+}
+
+export const creditQueries: QueryTable<CreditQueries> = {
+  "user-credit": {
+    answer: (state, query) => buildUserCredit(state, query.user),
+    scope: ifUserInScope(undefined),
+  },
+  debtors: {
+    answer: (state, query) => state.people.debtors.list(query),
+    scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) },
+  },
+  "leavers-with-credit": {
+    answer: (state) => state.people.listLeaversWithCredit(),
+    scope: { filter: (ids, scope) => ids.filter((id) => scope.includesUser(id)) },
+  },
+  "grant-plans": {
+    answer: (state) => Object.fromEntries(readTable(state, "grant-plans").entries()),
+    scope: "unscoped",
+  },
+  "due-grants": { answer: listDueGrants, scope: { filter: () => ({ users: [] }) } },
+  "refund-requests": {
+    answer: (state) => [...state.scan("/q/refund/")].sort((a, b) => b.at - a.at),
+    scope: recordsInScope,
+  },
+  transfers: { answer: (state) => state.get(keys.transfers)?.open ?? false, scope: "unscoped" },
+  vat: { answer: (state) => state.get(keys.vat) ?? { due: "print", permille: 0 }, scope: "unscoped" },
+};
+
+type Query<N extends keyof CreditQueries> = QueryOf<CreditQueries, N>;
+
+function buildUserCredit(state: StateReader, id: UserId): PersonCredit | undefined {
+  const credit = computeCurrentCredit(state, id, state.at);
+  if (!credit) return undefined;
+  const { account, plan } = credit;
+  return {
+    balance: account.balance,
+    reserved: money(account.reserved),
+    spendable: spendableCredit(account),
+    limited: account.limited,
+    own: ownMoney(account),
+    debt: debtOf(account),
+    grants: listRemainingGrants(account),
+    ...(plan ? { coming: findNextGrant(account, plan, state.at) } : {}),
+  };
+}
+
+function listDueGrants(
+  state: StateReader,
+  { after, limit }: Query<"due-grants">,
+): CreditQueries["due-grants"]["answer"] {
+  const page = [
+    ...state.scan("/q/user/", { limit, ...(after === undefined ? {} : { after: keys.user(after) }) }),
+  ];
+  const isDue = ({ id }: User): boolean => computeCurrentCredit(state, id, state.at)?.isDue ?? false;
+  const last = page.at(-1);
+  return {
+    users: page.filter(isDue).map(({ id }) => id),
+    ...(page.length === limit && last ? { next: last.id } : {}),
+  };
+}

@@ -1,0 +1,58 @@
+// Queries about vouchers.
+import type { LongWork } from "../../../domain/long-work.ts";
+import { type Money, money } from "../../../domain/money/money.ts";
+import type { VoucherBatch } from "../../../domain/money/voucher.ts";
+import { keys } from "../../keys.ts";
+import type { StateReader } from "../../reader.ts";
+import type { QueryTable } from "../query-table.ts";
+
+export interface VoucherQueries {
+  /** Newest first. */
+  "voucher-batches": { input: object; answer: LongWork<readonly VoucherBatchView[]> };
+  "voucher-batch": { input: { batch: string }; answer: VoucherBatch | undefined };
+  "has-voucher-batches": { input: object; answer: boolean };
+  /** Says whether a voucher exists, redeemed or not. `voucher` is the hash of its code. */
+  "has-voucher": { input: { voucher: string }; answer: boolean };
+}
+
+export interface VoucherBatchView {
+  readonly batch: VoucherBatch;
+  readonly used: number;
+  /** Total value of the unredeemed vouchers. */
+  readonly open: Money;
+}
+
+export const voucherQueries: QueryTable<VoucherQueries> = {
+  "voucher-batches": { answer: listVoucherBatches, scope: "unscoped" },
+  "voucher-batch": { answer: (state, query) => state.get(keys.voucherBatch(query.batch)), scope: "unscoped" },
+  "has-voucher-batches": {
+    answer(state) {
+      for (const _ of state.scan("/q/voucher-batch/")) return true;
+      return false;
+    },
+    scope: "unscoped",
+  },
+  "has-voucher": {
+    answer: (state, query) => state.get(keys.voucher(query.voucher)) !== undefined,
+    scope: "unscoped",
+  },
+};
+
+function* listVoucherBatches(state: StateReader): LongWork<VoucherBatchView[]> {
+  const sums = new Map<string, { used: number; open: number }>();
+  for (const { batch, usedAt, amount } of state.scan("/q/voucher/")) {
+    const sum = sums.get(batch) ?? { used: 0, open: 0 };
+    sums.set(
+      batch,
+      usedAt === undefined ? { ...sum, open: sum.open + amount } : { ...sum, used: sum.used + 1 },
+    );
+    yield;
+  }
+  return [...state.scan("/q/voucher-batch/")]
+    .sort((a, b) => b.madeAt - a.madeAt)
+    .map((batch) => ({
+      batch,
+      used: sums.get(batch.id)?.used ?? 0,
+      open: money(sums.get(batch.id)?.open ?? 0),
+    }));
+}

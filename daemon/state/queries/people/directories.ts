@@ -1,0 +1,34 @@
+// Queries about the sources that users are synced from: directories and imported lists.
+import { userInScope } from "./people-lookup.ts";
+import type { SourceName, UserId } from "../../../domain/ids.ts";
+import type { User } from "../../../domain/people/user.ts";
+import type { Source, SourceRun } from "../../../domain/people/user-source.ts";
+import { keys } from "../../keys.ts";
+import type { QueryTable } from "../query-table.ts";
+
+export interface DirectoryQueries {
+  /** The directories that users are synced from, in their configured order. */
+  sources: { input: object; answer: readonly Source[] };
+  source: { input: { source: SourceName }; answer: Source | undefined };
+  run: { input: { source: SourceName }; answer: SourceRun | undefined };
+  /**
+   * Finds a user by the id that is derived from their directory entry. Also finds a user who has a different
+   * id because they existed before the directory listed them.
+   */
+  "person-of-source": { input: { user: UserId }; answer: User | undefined };
+}
+
+const wholeSource = { whole: "A source names only the maker of its token, who administers all sites." };
+
+export const directoryQueries: QueryTable<DirectoryQueries> = {
+  sources: {
+    answer: (state) => [...state.scan("/q/source/")].sort((a, b) => a.order - b.order),
+    scope: wholeSource,
+  },
+  source: { answer: (state, query) => state.get(keys.source(query.source)), scope: wholeSource },
+  run: { answer: (state, query) => state.get(keys.run(query.source)), scope: "unscoped" },
+  "person-of-source": {
+    answer: (state, query) => state.get(keys.user(state.get(keys.linked(query.user)) ?? query.user)),
+    scope: { filter: userInScope },
+  },
+};

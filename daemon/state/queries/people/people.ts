@@ -1,0 +1,276 @@
+// Queries about people, their units and their activities.
+import { groupsOf } from "../../groups.ts";
+import { measureNestingGifts, type NestingGifts } from "../../nesting-gifts.ts";
+import { ifUserInScope } from "../scope-rules.ts";
+import type { ApprovalRule, LargeAct } from "../../../domain/access/approval.ts";
+import type { Membership } from "../../../domain/people/group-nesting.ts";
+import type { UserId } from "../../../domain/ids.ts";
+import {
+  findPersonByLogin,
+  findPersonByName,
+  normalizeEmail,
+  normalizeLogin,
+  type PeopleByName,
+} from "../../../domain/people/login.ts";
+import type { LongWork } from "../../../domain/long-work.ts";
+import type { ActivityChoice, Unit, UnitKind, UnitView } from "../../../domain/people/organisational-unit.ts";
+import type { Reach } from "../../../domain/access/role-permissions.ts";
+import { foldForSearch, splitSearchWords } from "../../../domain/search-text.ts";
+import { isUserActive, type User } from "../../../domain/people/user.ts";
+import { listChoices, type SearchableChoice } from "../../activities.ts";
+import { keys } from "../../keys.ts";
+import type { PeopleQuery } from "../../people-index.ts";
+import type { StateReader } from "../../reader.ts";
+import type { SortPosition } from "../../sorted-index.ts";
+import {
+  findActiveUser,
+  findFirst,
+  isContestedAlias,
+  listUsersByEmail,
+  peopleLookups,
+  userInScope,
+  usersInScope,
+} from "./people-lookup.ts";
+import type { QueryOf, QueryTable } from "../query-table.ts";
+import { findUnit, listUnits, readWholeNesting } from "../../units.ts";
+import type { UnitName } from "../../unit-labels.ts";
+
+export interface PeopleQueries {
+  user: { input: { id: UserId }; answer: User | undefined };
+  "user-by-login": { input: { login: string }; answer: User | undefined };
+  /**
+   * Finds a user by a name that a client computer sends or a person types: a login, with or without domain,
+   * or a mail address (`daemon/domain/people/login.ts`). `present` excludes expired users.
+   */
+  "user-by-name": { input: { typed: string; present?: true }; answer: User | undefined };
+  /** The user with this mail address, if only one has it and it came from an administrator or a directory. */
+  "user-by-email": { input: { email: string }; answer: User | undefined };
+  /** All active users who got this address from an operator or a directory. */
+  "users-by-email": { input: { email: string }; answer: readonly User[] };
+  /** The users who share this login across directories; empty if at most one user has it. */
+  namesakes: { input: { login: string }; answer: readonly UserId[] };
+  /** All groups of a person, or of somebody with these groups and this department, nearest first. */
+  "groups-of": { input: { member: Membership | undefined }; answer: readonly string[] };
+  /** What a group would give to people with these parents or this department. */
+  "nesting-gifts": { input: { group: Pick<Unit, "name" | "parents" | "department"> }; answer: NestingGifts };
+  /** The departments that have a member of this group. */
+  "departments-of-group": { input: { group: string }; answer: readonly string[] };
+  /** A page of a list of people. With `among`, it lists only those. */
+  people: {
+    input: PeopleQuery & { among?: ReadonlySet<UserId> };
+    answer: { readonly users: readonly User[]; readonly total: number; readonly next?: SortPosition };
+  };
+  /** Ids of a unit's active members, by login. */
+  "member-ids": { input: { unit: UnitName; within?: Reach }; answer: LongWork<readonly UserId[]> };
+  "member-count": { input: { unit: UnitName; within?: Reach }; answer: number };
+  /** The users who have any role, in id order. */
+  "role-holders": { input: object; answer: readonly User[] };
+  /** Whether an operator may see what belongs to this user or, without `user`, to nobody. */
+  "is-in-scope": { input: { user?: UserId }; answer: boolean };
+  /** Ids of the people that an operator may see, closed users included. */
+  "people-within": { input: { reach: Reach }; answer: readonly UserId[] };
+  /** Users in id order, closed ones included. Paged, so that other work can run in between. */
+  "users-after": { input: { after?: UserId; limit: number }; answer: readonly User[] };
+  "user-count": { input: { within?: Reach }; answer: number };
+  /** Closed users who had this login. With `owed`, only those who still have a balance. */
+  "closed-users": { input: { login: string; owed?: boolean }; answer: readonly User[] };
+  /** Users who have left or expired but are not closed yet. */
+  "ended-users": { input: object; answer: readonly User[] };
+  /** All units of one kind that were set up or have members, sorted by name. */
+  units: { input: { kind: UnitKind }; answer: readonly UnitView[] };
+  /** One unit, or undefined if it was never set up and has no members. */
+  unit: { input: { kind: UnitKind; unit: string }; answer: UnitView | undefined };
+  /** A unit's title, or else its name. */
+  "unit-title": { input: { kind: UnitKind; unit: string }; answer: string };
+  /** Activities that a user may print for, the most recently chosen first, and their total number. */
+  "activities-of": {
+    input: { user: UserId; search?: string; from?: number; limit: number };
+    answer: { readonly activities: readonly ActivityChoice[]; readonly total: number };
+  };
+  "approval-rule": { input: object; answer: ApprovalRule };
+  /** Actions that need a second administrator's approval, newest first. */
+  "large-acts": { input: object; answer: readonly LargeAct[] };
+}
+
+export const peopleQueries: QueryTable<PeopleQueries> = {
+  user: { answer: (state, query) => state.get(keys.user(query.id)), scope: { filter: userInScope } },
+  "user-by-login": {
+    answer: (state, query) => findPersonByLogin(query.login, peopleLookups(state)),
+    scope: { filter: userInScope },
+  },
+  "user-by-name": { answer: findUserByName, scope: { filter: userInScope } },
+  "user-by-email": {
+    answer: (state, query) => peopleLookups(state).byEmail(normalizeEmail(query.email)),
+    scope: { filter: userInScope },
+  },
+  "users-by-email": {
+    answer: (state, query) => listUsersByEmail(state, normalizeEmail(query.email)),
+    scope: { filter: usersInScope },
+  },
+  namesakes: {
+    answer: (state, query) => state.get(keys.namesakes(normalizeLogin(query.login))) ?? [],
+    scope: { whole: "A login has to be unique among all sites." },
+  },
+  "groups-of": { answer: (state, query) => groupsOf(state, query.member), scope: "unscoped" },
+  "nesting-gifts": {
+    answer: (state, { group }) => {
+      const before = state.get(keys.unit("group", group.name));
+      return measureNestingGifts(state, before, { ...before, ...group });
+    },
+    scope: "unscoped",
+  },
+  "departments-of-group": {
+    answer: (state, { group }) => state.people.departmentsOfGroup(group, readWholeNesting(state)),
+    scope: { filter: (all, { reach }) => all.filter((name) => reach.departments.includes(name)) },
+  },
+  people: { answer: listPeople, scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) } },
+  "member-ids": {
+    answer: (state, { unit, within = "everywhere" }) =>
+      state.people.listMembers(unit, within, readWholeNesting(state)),
+    scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) },
+  },
+  "member-count": {
+    answer: (state, { unit, within }) => state.people.labels.count(unit, readWholeNesting(state), within),
+    scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) },
+  },
+  "role-holders": {
+    answer: (state) =>
+      state.people
+        .withRole()
+        .sort()
+        .flatMap((id) => state.get(keys.user(id)) ?? []),
+    scope: { whole: "They are the recipients of a mail, and are not shown." },
+  },
+  "is-in-scope": { answer: () => true, scope: { filter: (_, scope, { user }) => scope.includesUser(user) } },
+  "people-within": {
+    answer: (state, query) => state.people.within(query.reach),
+    scope: { filter: (ids, scope) => ids.filter(scope.includesUser) },
+  },
+  "users-after": {
+    answer: (state, query) => [
+      ...state.scan("/q/user/", {
+        limit: query.limit,
+        ...(query.after === undefined ? {} : { after: keys.user(query.after) }),
+      }),
+    ],
+    scope: { whole: "A filtered page would end the paging early. Callers look each user up again." },
+  },
+  "user-count": {
+    answer: countUsers,
+    scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) },
+  },
+  "closed-users": { answer: listClosedUsers, scope: { filter: usersInScope } },
+  "ended-users": { answer: listEndedUsers, scope: { filter: usersInScope } },
+  units: {
+    answer: (state, query) => listUnits(state, query.kind),
+    scope: {
+      filter: (all, { reach }) =>
+        all.filter(({ unit }) => unit.kind !== "site" || reach.sites.includes(unit.name)),
+    },
+  },
+  unit: {
+    answer: (state, query) => findUnit(state, query.kind, query.unit),
+    scope: { whole: "People in scope can belong to any unit. Its manager is looked up with a scoped query." },
+  },
+  "unit-title": {
+    answer: (state, { kind, unit }) => state.get(keys.unit(kind, unit))?.title ?? unit,
+    scope: "unscoped",
+  },
+  "activities-of": { answer: searchUserActivities, scope: ifUserInScope({ activities: [], total: 0 }) },
+  "approval-rule": { answer: (state) => state.get(keys.approvalRule) ?? {}, scope: "unscoped" },
+  "large-acts": {
+    answer: (state) => Object.values(state.get(keys.largeActs) ?? {}).toSorted((a, b) => b.at - a.at),
+    scope: {
+      whole:
+        "The server looks for an earlier request that waits for approval. Only administrators list them.",
+    },
+  },
+};
+
+type Query<N extends keyof PeopleQueries> = QueryOf<PeopleQueries, N>;
+
+/** Finds a user by a name that a computer sent or a person typed. */
+function findUserByName(state: StateReader, { typed, present }: Query<"user-by-name">): User | undefined {
+  const user = findPersonByName(typed, state.domains ?? "any", {
+    ...peopleLookups(state),
+    ...namesakeLookups(state),
+  });
+  return user && present && !isUserActive(user, state.at) ? undefined : user;
+}
+
+/** Look-ups for logins that several people share, where only the domain tells them apart. */
+function namesakeLookups(state: StateReader): Pick<PeopleByName<User>, "byLogin" | "byDomain"> {
+  return {
+    byLogin: (login) =>
+      state.get(keys.namesakes(login)) || isContestedAlias(state, login)
+        ? undefined
+        : findActiveUser(state, state.get(keys.login("local", login))),
+    byDomain(login, domain) {
+      const isInDomain = ({ sources = [] }: User): boolean =>
+        sources.some(({ name }) =>
+          [name, ...(state.get(keys.source(name))?.domains ?? [])].some(
+            (each) => normalizeLogin(each) === normalizeLogin(domain),
+          ),
+        );
+      return findFirst(state.get(keys.namesakes(login)) ?? [state.get(keys.login("local", login))], (id) => {
+        const user = findActiveUser(state, id);
+        return user && isInDomain(user) ? user : undefined;
+      });
+    },
+  };
+}
+
+function listPeople(
+  state: StateReader,
+  { among, ...query }: Query<"people">,
+): PeopleQueries["people"]["answer"] {
+  const { ids, ...page } = state.people.page(
+    query,
+    query.unit && readWholeNesting(state),
+    among && (({ id }) => among.has(id)),
+  );
+  return { ...page, users: ids.flatMap((id) => state.get(keys.user(id)) ?? []) };
+}
+
+function countUsers(state: StateReader, { within }: Query<"user-count">): number {
+  if (within === undefined) return state.get(keys.userCount) ?? 0;
+  return state.people.labels.countWithin(within);
+}
+
+function listClosedUsers(state: StateReader, { login, owed = false }: Query<"closed-users">): User[] {
+  return (
+    state.people
+      .closedWithLogin(login)
+      .flatMap((person) => (owed && !person.owed ? [] : (state.get(keys.user(person.id)) ?? [])))
+      // The index ignores accents in logins, but "rené" is not "rene".
+      .filter((user) => normalizeLogin(user.login) === normalizeLogin(login))
+  );
+}
+
+function listEndedUsers(state: StateReader): User[] {
+  return state.people
+    .expiringUsers()
+    .flatMap((id) => state.get(keys.user(id)) ?? [])
+    .filter((user) => !user.closed && !isUserActive(user, state.at));
+}
+
+/**
+ * Searches a user's activities. An exact match comes first, then the one chosen last, then prefix matches.
+ */
+function searchUserActivities(
+  state: StateReader,
+  { user: id, search = "", from = 0, limit }: Query<"activities-of">,
+): PeopleQueries["activities-of"]["answer"] {
+  const user = state.get(keys.user(id));
+  const words = splitSearchWords(search);
+  const searchText = foldForSearch(search.trim());
+  const rankOf = ({ choice, name, text }: SearchableChoice): number => {
+    if (name === searchText) return 0;
+    if (choice.name === user?.lastActivity) return 1;
+    return searchText !== "" && text.startsWith(searchText) ? 2 : 3;
+  };
+  const found = listChoices(state, user?.activities)
+    .filter(({ text }) => words.every((word) => text.includes(word)))
+    .sort((a, b) => rankOf(a) - rankOf(b));
+  return { activities: found.slice(from, from + limit).map(({ choice }) => choice), total: found.length };
+}

@@ -1,0 +1,214 @@
+// Queries about copiers, and what a person may do and pays there.
+import { type Purse, toPurseField } from "../../../domain/limits/purse.ts";
+import { activityOfChoice, choosePurseLeniently } from "../../purse-choice.ts";
+import { describePurse } from "../limits/budgets.ts";
+import { ifUserInScope } from "../scope-rules.ts";
+import { spendableCredit } from "../../../domain/money/account.ts";
+import {
+  type Copier,
+  type CopierFunction,
+  type CopierTerms,
+  copierFunctions,
+  countedSizes,
+} from "../../../domain/printers/copier.ts";
+import { defined } from "../../../domain/defined.ts";
+import { addToTally, type SizeClass, type Tally } from "../../../domain/jobs/document.ts";
+import type { BoxId, CopierName, UserId } from "../../../domain/ids.ts";
+import { toCopySequence } from "../../../domain/limits/offered-pages.ts";
+import type { Offer } from "../../../domain/limits/offer.ts";
+import type { QuotaUnit } from "../../../domain/limits/quota.ts";
+import { outstandingAllowance } from "../../../domain/boxes/offline-allowance.ts";
+import { type Money, money } from "../../../domain/money/money.ts";
+import { hasActivityChoice } from "../../../domain/people/organisational-unit.ts";
+import { quoteCopies, type UserPrices } from "../../../domain/jobs/price.ts";
+import { isUserActive, type User } from "../../../domain/people/user.ts";
+import {
+  copierNamed,
+  copierPricesFor,
+  mayScan,
+  mayUseCopierFunction,
+} from "../../decide/printers/copier-charges.ts";
+import { isCopierOpenAt, judgeCopies } from "../../decide/printers/copier-rules.ts";
+import { computeOfferRoom, listOfferCounters, planOffer } from "../../offering-quotas.ts";
+import { copyRecallsFrom, featureLevelOf } from "../../feature-levels.ts";
+import { keys } from "../../keys.ts";
+import type { StateReader } from "../../reader.ts";
+import { lentAccountOf, quotaAccountOf, quotaLimitsFor } from "../../remaining-quota.ts";
+import { toRecalledAccount } from "../../usable-accounts.ts";
+import type { OperatorScope, QueryOf, QueryTable } from "../query-table.ts";
+
+interface ScanPrice {
+  readonly price: Money;
+  readonly offer?: Offer;
+}
+
+export interface CopierQueries {
+  copiers: { input: object; answer: readonly Copier[] };
+  /** The user whose copier code has this hash. */
+  "copier-code-owner": { input: { index: string }; answer: UserId | undefined };
+  /** The terms on which a user may copy at a copier; undefined if the copier or the user no longer exists. */
+  "copier-terms": {
+    input: {
+      copier: CopierName;
+      user: UserId;
+      /** Activity that the person chose. */
+      activity?: string;
+      /** Who the person chose to pay. */
+      purse?: Purse;
+      /** Sides that the user has copied in this session, which rules may limit. */
+      made?: Tally;
+      /** Boxes that do not answer, and so would not give back what is set aside for them. */
+      silentBoxes?: readonly BoxId[] | undefined;
+    };
+    answer: CopierTerms | undefined;
+  };
+  /** The price of a scan. `copier` is the name of the scanner. */
+  "scan-price": { input: { copier: CopierName; user: UserId; pages: number }; answer: ScanPrice };
+}
+
+export const copierQueries: QueryTable<CopierQueries> = {
+  copiers: {
+    answer: (state) => [...state.scan("/q/copier/")],
+    scope: { filter: (all, scope) => all.filter((copier) => isCopierInScope(copier, scope)) },
+  },
+  "copier-code-owner": {
+    answer: (state, query) => state.get(keys.copierCode(query.index))?.user,
+    scope: { whole: "A code has to be unique among all sites." },
+  },
+  "copier-terms": { answer: computeCopierTerms, scope: ifUserInScope(undefined) },
+  "scan-price": {
+    answer: scanPrice,
+    scope: { whole: "It is asked at a terminal, for the user who is signed in there." },
+  },
+};
+
+type Query<N extends keyof CopierQueries> = QueryOf<CopierQueries, N>;
+
+/**
+ * Answers the query `copier-terms`: the conditions under which a user can copy at a copier. Returns undefined
+ * if the copier or the user is unknown, or if the user is closed, leaving or expired.
+ */
+export function computeCopierTerms(
+  state: StateReader,
+  { copier: name, user: id, made = [], silentBoxes, ...chosen }: Query<"copier-terms">,
+): CopierTerms | undefined {
+  const copier = state.get(keys.copier(name));
+  const user = state.get(keys.user(id));
+  if (!copier || !user || !isUserActive(user, state.at)) return undefined;
+  const prices = copierPricesFor(state, copier, user);
+  const priceOf = (service: "copy" | "scan" | "fax", color: boolean) =>
+    quoteCopies(service, [{ color, size: "a4", count: 1 }], prices).total;
+  // A copier still makes a few sheets after it is locked. Count those too, so that a page-limit rule locks
+  // the copier in time.
+  const nextCopies = 1 + (copier.trial?.runsOn ?? 0);
+  const judgeNextCopies = (color: boolean) =>
+    judgeCopies(state, {
+      copier,
+      user,
+      own: prices,
+      at: state.at,
+      activity: chosen.activity,
+      sides: addToTally(made, [{ color, size: "a4" }], nextCopies),
+    });
+  const activity = judgeNextCopies(false).activity ?? activityOfChoice(state, user, chosen);
+  const { purse } = choosePurseLeniently(state, user, { chosen: chosen.purse, activity });
+  const accountOf = state.isAlone ? lentAccountOf : quotaAccountOf;
+  const leftIn = (unit: QuotaUnit): number | undefined => {
+    const remainders = quotaLimitsFor(state, user, activity).flatMap((each) =>
+      each.unit === unit && !each.quota.offered
+        ? [
+            spendableCredit(
+              toRecalledAccount(state, accountOf(state, state.at, each.owner, each), silentBoxes),
+            ),
+          ]
+        : [],
+    );
+    return remainders.length === 0 ? undefined : Math.min(...remainders);
+  };
+  const isAllowed = (each: CopierFunction): boolean =>
+    (each === "scan" ? mayScan(state, copier, user) : mayUseCopierFunction(state, copier, user, each)) &&
+    (each === "scan" ||
+      each === "fax" ||
+      (each === "copy" ? judgeNextCopies(false).allowed : judgeNextCopies(true).allowsColor));
+  return {
+    functions: isCopierOpenAt(state, copier, state.at) ? copierFunctions.filter(isAllowed) : [],
+    prices: {
+      copy: priceOf("copy", false),
+      "copy-color": priceOf("copy", true),
+      scan: priceOf("scan", false),
+      fax: priceOf("fax", false),
+    },
+    ...(copier.interface === "counters" ? { sizePrices: sizePricesOf(prices) } : {}),
+    ...toPurseField(purse),
+    ...defined({
+      credit: describePurse(state, id, purse, listBoxesKeepingCredit(state, silentBoxes)).spendable,
+    }),
+    ...defined({ offer: purse === "credit" ? describeOffer(state, user, activity) : undefined }),
+    ...defined({ pages: leftIn("pages"), colorPages: leftIn("color"), amount: leftIn("amount") }),
+    ...(user.asksActivity && hasActivityChoice(user) && activity === undefined ? { asksActivity: true } : {}),
+  };
+}
+
+/** Lists the boxes whose allowances cannot pay for copies: all of them, until bookings recall credit. */
+const listBoxesKeepingCredit = (state: StateReader, silentBoxes: readonly BoxId[] = []): readonly BoxId[] =>
+  featureLevelOf(state.get(keys.meta)) < copyRecallsFrom
+    ? [...state.scan("/q/box/")].map(({ id }) => id)
+    : silentBoxes;
+
+/**
+ * Returns what a person is offered at a copier. Nobody can be asked there whether to pay because of a cut, so
+ * the pages at hand are the limit while this box is cut off, or another has not answered a recall.
+ */
+function describeOffer(state: StateReader, user: User, activity: string | undefined): CopierTerms["offer"] {
+  const counters = listOfferCounters(state, user, activity);
+  if (counters.length === 0) return undefined;
+  const isWithheld = counters.some(
+    ({ account, unused, atHand }) =>
+      atHand < unused &&
+      [...state.scan("/q/box/")].some(({ id }) => {
+        const lent = state.get(keys.allowance(id, account.id));
+        return lent?.recalled && outstandingAllowance(lent) > 0;
+      }),
+  );
+  if (state.isAlone || isWithheld) {
+    const left = computeOfferRoom(counters, "atHand");
+    return { left, binding: left };
+  }
+  const refusing = counters.filter(({ limit }) => limit.quota.offered?.beyond === "refuse");
+  return { left: computeOfferRoom(counters, "unused"), binding: computeOfferRoom(refusing, "unused") };
+}
+
+/** Returns what a user is charged for a scan of this many pages, and what is offered of it. */
+function scanPrice(state: StateReader, { copier, user: id, pages }: Query<"scan-price">): ScanPrice {
+  const user = state.get(keys.user(id));
+  const prices = copierPricesFor(state, copierNamed(state, copier), user);
+  const priceOf = (some: Tally): Money => quoteCopies("scan", some, prices).total;
+  const sides: Tally = [{ color: false, size: "a4", count: pages }];
+  const activity = user && activityOfChoice(state, user, {});
+  const paysThemselves = user && choosePurseLeniently(state, user, { activity }).purse === "credit";
+  const counters = paysThemselves ? listOfferCounters(state, user, activity) : [];
+  if (counters.length === 0) return { price: priceOf(sides) };
+  const { offer } = planOffer(counters, toCopySequence("scan", sides, priceOf), false);
+  // A scan is made already, so it is paid for where a print would be refused.
+  return {
+    price: money(priceOf(sides) - offer.use.amount),
+    offer: offer.beyond ? { ...offer, beyond: "credit" } : offer,
+  };
+}
+
+function sizePricesOf(prices: UserPrices): NonNullable<CopierTerms["sizePrices"]> {
+  const priceOf = (size: SizeClass, color: boolean): Money =>
+    quoteCopies("copy", [{ color, size, count: 1 }], prices).total;
+  return Object.fromEntries(
+    countedSizes.map((size) => [size, { mono: priceOf(size, false), color: priceOf(size, true) }]),
+  );
+}
+
+/** A copier is at the site of its printer, of its terminal and of its box. */
+export function isCopierInScope({ printer, terminal, box }: Copier, scope: OperatorScope): boolean {
+  return (
+    (printer === undefined || scope.includesPrinter(printer)) &&
+    (terminal === undefined || scope.includesTerminal(terminal)) &&
+    (box === undefined || scope.includesBox(box))
+  );
+}

@@ -1,0 +1,84 @@
+// Queries about printers, queues and prices.
+import { withPrintersInScope } from "../scope-rules.ts";
+import type { AlertDevice, OpenAlert } from "../../../domain/reports/alert.ts";
+import type { BoxId, PriceName, PrinterName, QueueName } from "../../../domain/ids.ts";
+import type { PriceProfile } from "../../../domain/jobs/price.ts";
+import type { Printer, Queue } from "../../../domain/printers/printing.ts";
+import { mayChangePrinter, maySeePrinter } from "../../../domain/access/role-permissions.ts";
+import { keys } from "../../keys.ts";
+import type { StateReader } from "../../reader.ts";
+import { findFirst } from "../people/people-lookup.ts";
+import type { OperatorScope, QueryTable } from "../query-table.ts";
+
+export interface PrinterQueries {
+  printer: { input: { printer: PrinterName }; answer: Printer | undefined };
+  printers: { input: object; answer: readonly Printer[] };
+  "open-alerts": { input: { device: AlertDevice }; answer: readonly OpenAlert[] };
+  queue: { input: { queue: QueueName }; answer: Queue | undefined };
+  /**
+   * Finds a queue by a typed name: an exact match first, else a case-insensitive match if there is only one.
+   */
+  "queue-by-name": { input: { typed: string }; answer: Queue | undefined };
+  queues: { input: object; answer: readonly Queue[] };
+  "default-queue": { input: object; answer: Queue | undefined };
+  price: { input: { price: PriceName }; answer: PriceProfile | undefined };
+  prices: { input: object; answer: readonly PriceProfile[] };
+}
+
+export const printerQueries: QueryTable<PrinterQueries> = {
+  printer: {
+    answer: (state, query) => state.get(keys.printer(query.printer)),
+    scope: {
+      filter: (printer, scope) => (printer && isPrinterInScope(printer, scope) ? printer : undefined),
+    },
+  },
+  printers: {
+    answer: (state) => [...state.scan("/q/printer/")],
+    scope: { filter: (printers, scope) => printers.filter((printer) => isPrinterInScope(printer, scope)) },
+  },
+  "open-alerts": {
+    answer: (state, query) => state.get(keys.alerts(query.device)) ?? [],
+    scope: { filter: (alerts, scope, { device }) => (isDeviceInScope(device, scope) ? alerts : []) },
+  },
+  queue: { answer: (state, query) => state.get(keys.queue(query.queue)), scope: { filter: queueInScope } },
+  "queue-by-name": {
+    answer: (state, query) =>
+      state.get(keys.queue(query.typed as QueueName)) ?? findQueueIgnoringCase(state, query.typed),
+    scope: { filter: queueInScope },
+  },
+  queues: {
+    answer: (state) => [...state.scan("/q/queue/")],
+    scope: { filter: (all, scope) => all.flatMap((queue) => withPrintersInScope(queue, scope) ?? []) },
+  },
+  "default-queue": {
+    answer: (state) =>
+      findFirst([state.get(keys.defaultQueue)], (name) => name && state.get(keys.queue(name))),
+    scope: { filter: queueInScope },
+  },
+  price: { answer: (state, query) => state.get(keys.price(query.price)), scope: "unscoped" },
+  prices: { answer: (state) => [...state.scan("/q/price/")], scope: "unscoped" },
+};
+
+/**
+ * Says whether a printer is within an operator's scope. Every operator can see a printer that has no site,
+ * but only operators of all sites can change it.
+ */
+function isPrinterInScope(printer: Printer, { reach, permission }: OperatorScope): boolean {
+  return permission === "printers.change" ? mayChangePrinter(reach, printer) : maySeePrinter(reach, printer);
+}
+
+function findQueueIgnoringCase(state: StateReader, typed: string): Queue | undefined {
+  const [queue, another] = [...state.scan("/q/queue/")].filter(
+    ({ name }) => name.toLowerCase() === typed.toLowerCase(),
+  );
+  return another === undefined ? queue : undefined;
+}
+
+/** Leaves out the printers of other sites. The queue stays, because a person in scope may have sent a job to it. */
+function queueInScope(queue: Queue | undefined, scope: OperatorScope): Queue | undefined {
+  return queue && { ...queue, printers: queue.printers.filter(scope.includesPrinter) };
+}
+
+function isDeviceInScope({ kind, name }: AlertDevice, scope: OperatorScope): boolean {
+  return kind === "box" ? scope.includesBox(name as BoxId) : scope.includesPrinter(name as PrinterName);
+}

@@ -1,0 +1,26 @@
+// Queries about reports.
+import { previousMonth } from "../../../domain/money/closed-month.ts";
+import type { ReportMail } from "../../../domain/reports/report-mail.ts";
+import { keys } from "../../keys.ts";
+import type { StateReader } from "../../reader.ts";
+import type { QueryTable } from "../query-table.ts";
+
+export interface ReportQueries {
+  /** Reports that go out by mail. */
+  "report-mails": { input: object; answer: readonly ReportMail[] };
+  /** Every closed month, the latest first. */
+  "closed-months": { input: object; answer: readonly string[] };
+}
+
+export const reportQueries: QueryTable<ReportQueries> = {
+  "report-mails": { answer: (state) => Object.values(state.get(keys.reportMails) ?? {}), scope: "unscoped" },
+  "closed-months": { answer: listClosedMonths, scope: "unscoped" },
+};
+
+function listClosedMonths(state: StateReader): readonly string[] {
+  const closed = state.get(keys.closedMonths);
+  if (!closed) return [];
+  const months: string[] = [];
+  for (let month = closed.last; month >= closed.first; month = previousMonth(month)) months.push(month);
+  return months;
+}

@@ -1,0 +1,31 @@
+// Judges the box's clock for the code that decides commands and deletes old data.
+import type { Books } from "../books/index.ts";
+import { mayJudgeAge } from "../domain/boxes/clock-trust.ts";
+import type { Clock } from "../runtime/clock.ts";
+import type { ClockWatch } from "../runtime/clock-watch.ts";
+
+/** Holds the clock watcher, which starts only after the first commands have run. */
+export interface WatchedClock {
+  time?: Pick<ClockWatch, "trust" | "up">;
+}
+
+/**
+ * Returns how far off the box's clock is, if it is not trusted. This keeps a wrong clock from starting a new
+ * day, month or year.
+ */
+export function skewOf({ time }: WatchedClock): { readonly skew?: number } {
+  const trust = time?.trust();
+  return trust && !trust.trusted && trust.byMs !== undefined ? { skew: trust.byMs } : {};
+}
+
+/**
+ * Returns a function that says whether the clock is reliable enough to tell how old data is. It compares the
+ * clock with the last ledger row from before this start, whose time the current clock cannot have affected.
+ */
+export function createClockCheck(watched: WatchedClock, books: Books, clock: Clock): () => boolean {
+  const last = books.lastActivityAt();
+  return () => {
+    const { time } = watched;
+    return time !== undefined && mayJudgeAge(time.trust(), { now: clock.now(), up: time.up() }, last);
+  };
+}

@@ -1,0 +1,100 @@
+// Tests when the box trusts its clock enough to close an accounting period, after the clock has jumped
+// because of a dead battery, a person or a time server.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  type ClockAnchor,
+  clockToleranceMs,
+  judgeClock,
+  mayJudgeAge,
+  requireTrustedClock,
+  resolveCurrentPeriod,
+} from "../../../../daemon/domain/boxes/clock-trust.ts";
+import { fc } from "../../../runner/properties.ts";
+
+const day = 24 * 60 * 60_000;
+const noon = Date.UTC(2026, 10, 26, 12);
+const reading = { now: noon, up: 1_000_000 };
+const anchor: ClockAnchor = { ...reading, by: "network" };
+const facts = { reading, synchronised: false, chip: false };
+const readingAfter = (ms: number, stepMs = 0) => ({ now: noon + ms + stepMs, up: reading.up + ms });
+
+test("after boot the clock is untrusted until a time server or a person confirms it", () => {
+  assert.deepEqual(judgeClock(facts), { trusted: false, why: "unset" });
+  assert.deepEqual(judgeClock({ ...facts, synchronised: true }), { trusted: true, by: "network", anchor });
+  assert.deepEqual(judgeClock({ ...facts, anchor: { ...reading, by: "person" } }), {
+    trusted: true,
+    by: "person",
+    anchor: { ...reading, by: "person" },
+  });
+});
+
+test("a trusted clock stays trusted for months without a time server, unless it jumps", () => {
+  for (const ms of [0, 1, day, 200 * day])
+    assert.equal(judgeClock({ ...facts, anchor, reading: readingAfter(ms) }).trusted, true);
+  assert.equal(judgeClock({ ...facts, anchor, reading: readingAfter(day, clockToleranceMs) }).trusted, true);
+});
+
+test("a clock jump of a day is detected and measured, and a time server restores trust", () => {
+  for (const step of [day, -day, clockToleranceMs + 1, -clockToleranceMs - 1]) {
+    const stepped = { ...facts, anchor, reading: readingAfter(60_000, step) };
+    assert.deepEqual(judgeClock(stepped), { trusted: false, why: "stepped", byMs: step });
+    assert.equal(judgeClock({ ...stepped, synchronised: true }).trusted, true);
+  }
+});
+
+test("a hardware clock that was right before is trusted unless it jumps back or years ahead", () => {
+  const dark = { ...facts, chip: true, last: noon - 3 * day };
+  assert.equal(judgeClock(dark).trusted, true);
+  assert.deepEqual(judgeClock({ ...dark, last: undefined } as never), { trusted: false, why: "unset" });
+  assert.deepEqual(judgeClock({ ...dark, chip: false }), { trusted: false, why: "unset" });
+  assert.deepEqual(judgeClock({ ...dark, last: noon + day }), { trusted: false, why: "back", byMs: -day });
+  assert.equal(judgeClock({ ...dark, last: noon - 500 * day }).trusted, false);
+});
+
+test("an accounting period never goes back, and advances only with a trusted clock", () => {
+  const steps = fc.array(
+    fc.record({
+      ms: fc.nat(3 * day),
+      step: fc.integer({ min: -400 * day, max: 400 * day }),
+      ntp: fc.boolean(),
+    }),
+  );
+  fc.assert(
+    fc.property(steps, (moves) => {
+      let now = noon;
+      let up = 0;
+      let period = 10;
+      let anchored: ClockAnchor = { now, up, by: "network" };
+      for (const { ms, step, ntp } of moves) {
+        now = now + ms + step;
+        up = up + ms;
+        const trust = judgeClock({ reading: { now, up }, synchronised: ntp, chip: false, anchor: anchored });
+        if (trust.trusted) anchored = trust.anchor;
+        const due = Math.floor(now / day);
+        const after = resolveCurrentPeriod(period, due, trust);
+        assert.ok(after >= period);
+        assert.ok(after === period || (trust.trusted && after === due));
+        assert.equal(requireTrustedClock(trust) === undefined, trust.trusted);
+        period = after;
+      }
+    }),
+  );
+});
+
+test("old data is not deleted after the clock was changed or jumped by over a year", () => {
+  const day = 24 * 60 * 60_000;
+  const last = 1_750_000_000_000;
+  const unset = { trusted: false, why: "unset" } as const;
+  assert.equal(mayJudgeAge(unset, { now: last + 90 * day, up: 0 }, last), true, "after the holidays");
+  assert.equal(mayJudgeAge(unset, { now: last + 900 * day, up: 0 }, last), false);
+  assert.equal(
+    mayJudgeAge(unset, { now: last + 900 * day, up: 890 * day }, last),
+    true,
+    "it ran all the time",
+  );
+  assert.equal(
+    mayJudgeAge({ trusted: false, why: "stepped", byMs: 900 * day }, { now: last, up: 0 }, last),
+    false,
+  );
+});

@@ -1,0 +1,50 @@
+// Tests VAT rounding, on one receipt and over a month of receipts.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { money, parseMoney } from "../../../../daemon/domain/money/money.ts";
+import { addVat, type VatTotal, vatIn } from "../../../../daemon/domain/money/vat.ts";
+import { fc } from "../../../runner/properties.ts";
+
+test("at 20 % VAT, 1.20 includes 0.20 of VAT and 0.05 includes 0.0083", () => {
+  assert.deepEqual(vatIn(money(12_000), 200), {
+    permille: 200,
+    net: parseMoney("1.00"),
+    amount: parseMoney("0.20"),
+  });
+  assert.deepEqual(vatIn(money(500), 200), { permille: 200, net: 417, amount: 83 });
+  assert.deepEqual(vatIn(money(10_550), 55), { permille: 55, net: 10_000, amount: 550 });
+});
+
+const receipt = fc.tuple(fc.integer({ min: 1, max: 1e11 }), fc.constantFrom(21, 55, 85, 100, 200, 1000));
+
+test("net plus rounded VAT equals the amount paid, and monthly totals match the receipts", () => {
+  fc.assert(
+    fc.property(fc.array(receipt, { maxLength: 60 }), (paid) => {
+      const receipts = paid.map(([amount, permille]) => vatIn(money(amount), permille));
+      for (const [i, { net, amount, permille }] of receipts.entries()) {
+        assert.equal(net + amount, paid[i]?.[0]);
+        // Computes the rounding error times 2 × (1000 + rate), which avoids fractions. The error must be at
+        // most half of the smallest money unit (0.0001).
+        const beside =
+          2n * (BigInt(amount) * BigInt(1000 + permille) - BigInt(net + amount) * BigInt(permille));
+        assert.ok(beside <= BigInt(1000 + permille) && beside > -BigInt(1000 + permille));
+      }
+      const byRate = new Map<number, VatTotal>();
+      for (const one of receipts) addVat(byRate, one);
+      const totals = [...byRate.values()];
+      for (const total of totals) {
+        const these = receipts.filter(({ permille }) => permille === total.permille);
+        const sum = (of: "net" | "amount"): number => these.reduce((all, one) => all + one[of], 0);
+        assert.deepEqual(
+          [total.receipts, total.net, total.amount],
+          [these.length, sum("net"), sum("amount")],
+        );
+      }
+      assert.equal(
+        totals.reduce((all, { net, amount }) => all + net + amount, 0),
+        paid.reduce((all, [amount]) => all + amount, 0),
+      );
+    }),
+    { numRuns: 500 },
+  );
+});

@@ -1,0 +1,66 @@
+// Tests that the box reports damage that would otherwise be noticed only when users are refused: damaged
+// encryption keys, damaged documents, and boxes whose replica of the store is outdated.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Halt } from "../../../../daemon/domain/boxes/offline-status.ts";
+import type { FindingView } from "../../../../daemon/features/diagnosis/routes/status.ts";
+import type { BoxStatus } from "../../../../daemon/features/diagnosis/status.ts";
+import { requestApi, startTestApi } from "../../http/api-fixture.ts";
+
+interface Damage {
+  readonly status?: Partial<BoxStatus>;
+  readonly own?: Halt;
+  readonly others?: readonly { readonly name: string; readonly halt: Halt }[];
+}
+
+async function fetchFindings(
+  { status = {}, own, others = [] }: Damage,
+  language = "en",
+): Promise<readonly string[]> {
+  await using it = await startTestApi((box) => {
+    box.status = status;
+    Object.assign(box.deps, {
+      cutOff: { ...box.deps.cutOff, halt: () => own },
+      cluster: { ...box.deps.cluster, halted: () => others },
+    });
+  });
+  const { json } = await requestApi(it.socket, "GET", "/api/v1/findings", {
+    headers: { "accept-language": language },
+  });
+  const damage = (json.findings as FindingView[]).filter(({ code }) => /damaged|unreadable|^box-/.test(code));
+  for (const { level } of damage) assert.equal(level, "needs");
+  return damage.map(({ sentence, remedy }) => `${sentence} ${remedy}`);
+}
+
+test("a healthy box reports no damage", async () => assert.deepEqual(await fetchFindings({}), []));
+
+test("a damaged encryption key is reported with recovery instructions", async () => {
+  const status = { damagedKeys: ["secrets/pepper.key"] };
+  assert.match(
+    (await fetchFindings({ status })).join(),
+    /^Cards, .* don't work: .*\(secrets\/pepper\.key\)\. Put the file back/,
+  );
+  assert.match(
+    (await fetchFindings({ status }, "fr")).join(),
+    /fichier de clés abîmé \(secrets\/pepper\.key\)\. Remettez/,
+  );
+});
+
+test("documents that cannot be decrypted are counted", async () => {
+  assert.match(
+    (await fetchFindings({ status: { unreadable: 3 } })).join(),
+    /^3 waiting documents can't be read/,
+  );
+});
+
+test("a box with an outdated replica is reported both locally and on the other boxes", async () => {
+  assert.match(
+    (await fetchFindings({ own: "copy" })).join(),
+    /has stopped printing: its data is an old copy\. .* resume printing in the console of /,
+  );
+  const others = [{ name: "attic", halt: "damaged" }] as const;
+  assert.match(
+    (await fetchFindings({ others })).join(),
+    /^attic has stopped printing: its offline log .* Resume printing in the console of attic/,
+  );
+});

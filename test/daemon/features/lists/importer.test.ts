@@ -1,0 +1,297 @@
+// Tests that an import can be undone completely, including cards and codes, even if the box was killed during
+// it.
+import assert from "node:assert/strict";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import type { Accounting } from "../../../../daemon/accounting.ts";
+import type { CommandId } from "../../../../daemon/domain/ids.ts";
+import type { Actor } from "../../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import { PeopleImporter } from "../../../../daemon/features/lists/importer.ts";
+import { ImportRecords } from "../../../../daemon/features/lists/undo-records.ts";
+import { ImportedPins } from "../../../../daemon/features/lists/imported-pins.ts";
+import { systemClock as clock } from "../../../../daemon/runtime/clock.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
+import { systemRandom as random } from "../../../../daemon/runtime/random.ts";
+import { ann, openBooksFixture } from "../../books/books-fixture.ts";
+
+const by: Actor = { kind: "operator", name: "cli" };
+const list = (text: string) =>
+  (async function* () {
+    yield Buffer.from(text);
+  })();
+const indexes = (number: string): readonly string[] => [`1.${number}`];
+const index = (number: string): string => `1.${number}`;
+const secrets = {
+  cardIndex: index,
+  cardIndexes: indexes,
+  codeIndex: index,
+  codeIndexes: indexes,
+  mac: index,
+};
+
+const sealing = {
+  seal: (text: string) => `sealed ${text}`,
+  unseal: (text: string) => text.slice(7),
+  hashSecret: async (text: string) => `hash ${text}`,
+};
+
+async function setUp(t: TestContext) {
+  const data = await mkdtemp(join(tmpdir(), "quoin-import-"));
+  const { accounting, close } = await openBooksFixture(data);
+  const booked = {
+    isBooked: (id: string) =>
+      accounting.rows(Number.POSITIVE_INFINITY).some(({ row }) => row.id === `${id}/0`),
+    hasPrintedSince: () => false,
+    caughtUp: async () => undefined,
+  };
+  t.after(async () => {
+    await stop();
+    await close();
+    await rm(data, { recursive: true, force: true });
+  });
+  const pins = new ImportedPins({
+    accounting,
+    secrets: sealing,
+    clock,
+    log: createLog({ level: "error" }),
+    box: "box",
+    data,
+  });
+  const stop = pins.start();
+  const importer = (over: Partial<Pick<Accounting, "execute">> = {}): PeopleImporter => {
+    const door = {
+      query: accounting.query.bind(accounting),
+      execute: accounting.execute.bind(accounting),
+      ...over,
+    };
+    return new PeopleImporter({
+      currency: "EUR",
+      zone: "UTC",
+      accounting: door,
+      secrets,
+      clock,
+      random,
+      pins,
+      records: new ImportRecords(join(data, "imports")),
+      ...booked,
+    });
+  };
+  return { accounting, importer, pins };
+}
+
+const choices = { from: "list", reason: "Opening credit" };
+const people = "login;name;department;card;code\nann;Ann B;3eA;C0FFEE;87654321\nbob;Bob;3eA;BEEF01;\n";
+/** Number of commands in the import: Ann's name, card and code, and Bob and his card. */
+const commands = 5;
+
+test("undoing an import restores people's previous names, cards and codes", async (t) => {
+  const { accounting, importer } = await setUp(t);
+  await accounting.execute({ name: "set-code", by, user: ann, index: index("12345678"), digits: 8 });
+  const one = importer();
+  const done = await one.run(list(people), by, choices);
+  assert.ok("id" in done, JSON.stringify(done));
+  assert.deepEqual([done.added, done.changed, done.refused], [1, 1, []]);
+  const { code, cards, name } = accounting.query({ name: "user", id: ann }) ?? {};
+  assert.deepEqual([code, cards, name], [index("87654321"), [index("C0FFEE")], "Ann B"]);
+  assert.deepEqual(
+    (await one.past()).map(({ id, added, changed, partial }) => [id, added, changed, partial]),
+    [[done.id, 1, 1, false]],
+  );
+  assert.deepEqual(await one.undo(done.id, by), { undone: 2, kept: 0 });
+  const after = accounting.query({ name: "user", id: ann });
+  assert.deepEqual(
+    [after?.code, after?.cards, after?.name, after?.department],
+    [index("12345678"), [], "Ann\u2028", undefined],
+  );
+  assert.equal(accounting.query({ name: "user-by-login", login: "bob" }), undefined);
+  assert.deepEqual(await one.past(), []);
+});
+
+test("undoing an import removes a code that it added, unless the code has changed since", async (t) => {
+  const { accounting, importer } = await setUp(t);
+  const one = importer();
+  for (const [later, left, kept] of [
+    [undefined, undefined, 0],
+    ["99999999", "99999999", 1],
+  ] as const) {
+    const done = await one.run(list("login;code\nann;87654321\n"), by, choices);
+    assert.ok("id" in done, JSON.stringify(done));
+    if (later) await accounting.execute({ name: "set-code", by, user: ann, index: index(later), digits: 8 });
+    assert.deepEqual(await one.undo(done.id, by), { undone: 1 - kept, kept });
+    assert.equal(accounting.query({ name: "user", id: ann })?.code, left && index(left));
+    assert.equal(accounting.query({ name: "user-by-code", indexes: [index("87654321")] }), undefined);
+  }
+});
+
+test("an import interrupted by a crash is listed after the restart and can be undone", async (t) => {
+  const { accounting, importer } = await setUp(t);
+  await accounting.execute({ name: "set-code", by, user: ann, index: index("12345678"), digits: 8 });
+  for (let steps = 0; steps < commands; steps++) {
+    let left = steps;
+    const propose = (command: never): Promise<never> =>
+      left-- > 0 ? (accounting.execute(command) as Promise<never>) : new Promise(() => undefined);
+    void importer({ execute: propose as never }).run(list(people), by, choices);
+    const next = importer();
+    const started = async (): Promise<string> => {
+      for (;;) {
+        const [broken] = await next.past();
+        if (broken && left < 0) return broken.id;
+        await clock.sleep(5);
+      }
+    };
+    const id = await started();
+    assert.equal((await next.past())[0]?.partial, true);
+    await next.undo(id, by);
+    const { code, cards, name } = accounting.query({ name: "user", id: ann }) ?? {};
+    assert.deepEqual([code, cards, name], [index("12345678"), [], "Ann\u2028"], `after ${steps} steps`);
+    assert.equal(
+      accounting.query({ name: "user-by-login", login: "bob" }),
+      undefined,
+      `after ${steps} steps`,
+    );
+    assert.deepEqual(await next.past(), []);
+  }
+});
+
+test("imported credit is granted once and removed by undo, except for users who have paid since", async (t) => {
+  const { accounting, importer } = await setUp(t);
+  const balance = (login: string): number => {
+    const user = accounting.query({ name: "user-by-login", login });
+    return (user && accounting.query({ name: "user-credit", user: user.id })?.balance) ?? 0;
+  };
+  const export1 = "Nom;Nom affich\u00e9;Cr\u00e9dit\nann;Ann;12,50 EUR\nbob;Bob;1 000,00\neve;Eve;0,00\n";
+  const one = importer();
+  const gespage = { from: "gespage", reason: "Gespage" };
+  const preview = await one.preview(list(export1), gespage);
+  assert.ok("plan" in preview, JSON.stringify(preview));
+  assert.deepEqual(preview.credit, { listed: 10_125_000, before: 0, after: 10_125_000 });
+  const done = await one.run(list(export1), by, gespage);
+  assert.ok("id" in done);
+  assert.deepEqual([done.credit, done.refused], [preview.credit, []]);
+  assert.deepEqual([balance("ann"), balance("bob")], [125_000, 10_000_000]);
+
+  const again = await one.run(list(export1), by, gespage);
+  assert.ok("id" in again);
+  assert.deepEqual(again.credit, { listed: 10_125_000, before: 10_125_000, after: 10_125_000 });
+
+  const bob = accounting.query({ name: "user-by-login", login: "bob" });
+  assert.ok(bob);
+  await accounting.execute({
+    name: "top-up",
+    by,
+    id: "c-bob" as CommandId,
+    user: bob.id,
+    amount: money(100),
+    reason: "cash",
+  });
+  assert.deepEqual(await one.undo(done.id, by), { undone: 2, kept: 1 });
+  assert.deepEqual([balance("ann"), balance("bob")], [0, 10_000_100]);
+  const third = await one.run(list(export1), by, gespage);
+  assert.ok("id" in third);
+  assert.deepEqual(
+    [balance("ann"), balance("bob")],
+    [125_000, 10_000_100],
+    "what was taken back may be given again",
+  );
+});
+
+test("PaperCut's user export has no headers and is read by column order", async (t) => {
+  const { importer } = await setUp(t);
+  const preview = await importer().preview(
+    list("bob\t4.50\tY\tBob Lee\tbob@school.example\t3eA\neve\t-1.00\tN\tEve\t\t\n"),
+    choices,
+  );
+  assert.ok("plan" in preview, JSON.stringify(preview));
+  assert.deepEqual(
+    preview.columns.map(({ field }) => field),
+    ["login", "credit", "limited", "name", "email", "department"],
+  );
+  assert.equal(preview.credit?.after, 35_000);
+});
+
+test("Gespage's export is read by its headers, including aliases and release mode", async (t) => {
+  const { accounting, importer } = await setUp(t);
+  const heads = [
+    "Nom",
+    "Commentaire",
+    "Limit\u00e9 ?",
+    "Cr\u00e9dit",
+    "D\u00e9partement",
+    "Login associ\u00e9",
+    "Email",
+    "R\u00e9pertoire personnel",
+
+    "Code d'impression",
+    "Nom affich\u00e9",
+    "Num\u00e9ro carte 1",
+    "Num\u00e9ro carte 2",
+    "Avec gestion d'activit\u00e9s",
+    "Lib\u00e9ration des impressions",
+  ];
+  const row = [
+    "hugo",
+    "1er \u00e9tage",
+    "Oui",
+    "2,00",
+    "3eA",
+    "hugo.petit",
+    "hugo@school.example",
+    "\\\\nas\\hugo",
+    "73915520",
+    "Hugo Petit",
+    "C0FFEE",
+    "BEEF01",
+    "Oui",
+    "Manuelle",
+  ];
+  const done = await importer().run(list(`${heads.join(";")}\n${row.join(";")}\n`), by, {
+    from: "gespage",
+    reason: "Gespage",
+  });
+  assert.ok("id" in done, JSON.stringify(done));
+  assert.deepEqual([done.added, done.refused], [1, []]);
+  const user = accounting.query({ name: "user-by-login", login: "hugo.petit" });
+  const { login, name, limited, comment, homeFolder, asksActivity, release, cards } = user ?? {};
+  assert.deepEqual(
+    { login, name, limited, comment, homeFolder, asksActivity, release, cards: cards?.length },
+    {
+      login: "hugo",
+      name: "Hugo Petit",
+      limited: true,
+      comment: "1er \u00e9tage",
+      homeFolder: "\\\\nas\\hugo",
+      asksActivity: true,
+      release: "manual",
+      cards: 2,
+    },
+  );
+});
+
+test("initial PINs are set in the background, and undo removes only the unchanged ones", async (t) => {
+  const { accounting, importer, pins } = await setUp(t);
+  const pinOf = (login: string): string | undefined =>
+    accounting.query({ name: "user-by-login", login })?.pin;
+  const arrived = async (): Promise<void> => {
+    while (pins.waiting > 0) await clock.sleep(5);
+  };
+  const one = importer();
+  const list_ = "login;Code PIN de la carte\nann;0420\nbob;4711\ncid;12\n";
+  const done = await one.run(list(list_), by, choices);
+  assert.ok("id" in done, JSON.stringify(done));
+  assert.deepEqual([done.pins, done.refused.map(({ why }) => why)], [2, ["bad-pin"]]);
+  await arrived();
+  assert.deepEqual([pinOf("ann"), pinOf("bob")], ["hash 0420", "hash 4711"]);
+  const again = await one.preview(list(list_.replace("0420", "9999")), { from: "list" });
+  assert.ok("plan" in again && again.plan.changed.length === 0, "whoever has a PIN keeps it");
+  assert.deepEqual(await one.undo(done.id, by), { undone: 2, kept: 0 });
+  assert.equal(pinOf("ann"), undefined);
+  const second = await one.run(list("login;pin\nann;0420\n"), by, choices);
+  assert.ok("id" in second);
+  await arrived();
+  await accounting.execute({ name: "change-user", by, user: ann, change: { pin: "their own" } });
+  assert.deepEqual(await one.undo(second.id, by), { undone: 0, kept: 1 });
+  assert.equal(pinOf("ann"), "their own");
+});

@@ -1,0 +1,75 @@
+// Tests that the credit in a list is booked as what it is (taken, offered or carried over), and undone likewise.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import { choiceToStore, chooseCreditTerms } from "../../../../daemon/features/lists/credit-choice.ts";
+import { toWebhookEvent } from "../../../../daemon/features/integrations/webhooks/events.ts";
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import { type ServedBox, startTestApi } from "../../http/api-fixture.ts";
+import { ask, must } from "../../http/safeguards-fixture.ts";
+
+const list = "login;credit\nlina;12,50";
+
+/** Describes each money row by its webhook event, its contra account and its amount. */
+const describeRows = ({ box }: ServedBox): string[] =>
+  box.world.rows.filter(isMoneyRow).map((row) => {
+    const { type, data } = toWebhookEvent(row) as { type: string; data: Record<string, unknown> };
+    return [type, data["movement"], row.legs[1]?.account, data["amount"]].join(" ");
+  });
+
+for (const [query, booking, own] of [
+  ["", "money.corrected correction adjustments", 125_000],
+  ["?creditAs=carried-over", "money.corrected carry-over carried-over", 125_000],
+  ["?creditAs=taken", "money.added top-up cash", 125_000],
+  ["?creditAs=offered", "money.corrected grant grants", 0],
+] as const)
+  test(`an import${query} books ${booking} once, and its undo uses the same account`, async () => {
+    await using it = await startTestApi();
+    const { id } = await must(it.web, `POST /imports${query}`, list);
+    await must(it.web, "POST /imports?creditAs=taken", list);
+    const lina = await must(it.web, "GET /users/lina");
+    assert.deepEqual([lina.own, lina.balance], [own, 125_000]);
+    assert.deepEqual(await must(it.web, `DELETE /imports/${id}`), { undone: 1, kept: 0 });
+    assert.deepEqual(describeRows(it), [`${booking} 125000`, `${booking} -125000`]);
+  });
+
+test("a carried-over balance is paid out to a user who leaves, but free credit is not", async () => {
+  await using it = await startTestApi();
+  await must(it.web, "POST /imports?creditAs=carried-over", list);
+  await must(it.web, "POST /imports?creditAs=offered", "login;credit\nnoe;3");
+  assert.equal((await must(it.web, "GET /ledger/statements/lina")).rows[0].means, "carried-over");
+  for (const login of ["lina", "noe"]) await must(it.web, `DELETE /users/${login}`);
+  assert.equal((await must(it.web, "GET /pay-outs")).total, 125_000);
+});
+
+test("debts can only be imported as carried over, and only free credit takes a future expiry date", async () => {
+  await using it = await startTestApi();
+  const debts = "login;credit;limited\nlina;-2;no\nnoe;3;yes";
+  const offered = await must(it.web, "POST /imports/preview?creditAs=offered", debts);
+  assert.deepEqual([offered.added, offered.credit.after], [2, 30_000]);
+  assert.match(offered.refused[0].why, /debt of lina is left out/);
+  for (const query of ["creditAs=taken&creditUntil=2099-01-01", "creditAs=offered&creditUntil=2001-01-01"])
+    assert.equal((await ask(it.web, `POST /imports?${query}`, debts)).json.code, "bad-input");
+  const carried = await must(it.web, "POST /imports?creditAs=carried-over", debts);
+  assert.deepEqual([carried.added, carried.credit.after], [2, 10_000]);
+});
+
+test("at feature level 2 imports carry balances over, and refuse options that older boxes lack", () => {
+  const deps = { accounting: { query: () => 2 as never }, clock: systemClock, zone: "UTC" };
+  const refused = { refused: "upgrade-under-way" };
+  assert.deepEqual(chooseCreditTerms(deps, { creditAs: "carried-over" }), {});
+  assert.partialDeepStrictEqual(chooseCreditTerms(deps, { creditAs: "offered" }), { origin: "offered" });
+  assert.partialDeepStrictEqual(chooseCreditTerms(deps, { creditAs: "taken" }), refused);
+  assert.deepEqual(choiceToStore(deps, "carried-over"), {});
+  assert.partialDeepStrictEqual(choiceToStore(deps, "offered"), refused);
+});
+
+test("a synchronised list keeps its credit type when a later upload omits it", async () => {
+  await using it = await startTestApi();
+  await must(it.web, "PUT /sources/pupils", { list: { file: "pupils.csv", creditAs: "taken" } });
+  assert.equal((await must(it.web, "POST /sources/pupils/file", list)).list.creditAs, "taken");
+  assert.equal(
+    (await must(it.web, "POST /sources/new/file?creditAs=offered", list)).list.creditAs,
+    "offered",
+  );
+});

@@ -1,0 +1,91 @@
+// Tests the establishment's name and logo: what the box accepts, and that mails carry them.
+import assert from "node:assert/strict";
+import { randomBytes } from "node:crypto";
+import { test } from "node:test";
+import { maxLogoBytes } from "../../../../daemon/domain/boxes/establishment.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { buildLogo } from "../../../../daemon/features/settings/logo.ts";
+import { readPng } from "../../../../daemon/printing/documents/convert/read-png.ts";
+import { encodePng } from "../../../../daemon/printing/documents/inspect/png.ts";
+import { MailServers } from "../../../../daemon/runtime/mail/servers.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { mailSettings, noTokens } from "../../../fakes/mail-settings.ts";
+import { startSmtpServer } from "../../../fakes/smtp-server.ts";
+import { requestApi, startTestApi } from "../../http/api-fixture.ts";
+
+const path = "/api/v1/establishment";
+const drawPlain = (width: number, height: number, shade = 80): Buffer =>
+  Buffer.from(encodePng(new Uint8Array(width * height * 4).fill(shade), width, height));
+
+test("the establishment's name and logo are public, and the logo can be kept, replaced or removed", async () => {
+  await using it = await startTestApi();
+  const anybody = { url: it.api.addresses.http };
+  const put = async (body: object) => (await requestApi(it.web, "PUT", path, { body })).json;
+  assert.deepEqual((await requestApi(anybody, "GET", path)).json, { version: 0 });
+  const logo = Buffer.concat([drawPlain(1_280, 320), Buffer.from("<script>alert(1)</script>")]);
+  await put({ name: " Lycée\r\nAmpère ", subtitle: "Lyon", logo: logo.toString("base64") });
+  const { json } = await requestApi(anybody, "GET", path);
+  assert.deepEqual(
+    [json.name, json.subtitle, json.logo.width, json.logo.height],
+    ["Lycée Ampère", "Lyon", 640, 160],
+  );
+  const { headers, text } = await requestApi(anybody, "GET", json.logo.url);
+  assert.deepEqual([headers["content-type"], headers["x-content-type-options"]], ["image/png", "nosniff"]);
+  assert.match(String(headers["cache-control"]), /immutable/);
+  assert.doesNotMatch(text, /script/);
+  assert.deepEqual(await put({ name: "Lycée Curie" }), { name: "Lycée Curie", logo: json.logo, version: 2 });
+  assert.equal((await put({ name: "Lycée Pasteur", version: 1 })).code, "changed-meanwhile");
+  assert.deepEqual(await put({ name: "Lycée Curie", logo: null }), { name: "Lycée Curie", version: 3 });
+  assert.equal((await requestApi(anybody, "GET", json.logo.url)).status, 404);
+  for (const name of [" ", "x".repeat(81)]) assert.equal((await put({ name })).code, "bad-input");
+  const { accounting, box } = it.box.deps;
+  assert.equal(accounting.query({ name: "issuer", box, at: 0 }), "Lycée Curie");
+});
+
+test("a cluster with an older box keeps working without an establishment name", async () => {
+  await using it = await startTestApi();
+  Object.assign(it.box.world.records.get(keys.meta)?.value ?? assert.fail(), { level: 2 });
+  const { json } = await requestApi(it.web, "PUT", path, { body: { name: "Lycée Ampère" } });
+  assert.equal(json.code, "upgrade-under-way");
+  assert.deepEqual((await requestApi(it.web, "GET", path)).json, { version: 0 });
+});
+
+test("a logo is scaled down to fit, and an invalid PNG is refused", () => {
+  const photo = buildLogo(Buffer.from(encodePng(randomBytes(640 * 480 * 4), 640, 480)));
+  assert.ok(!isRefusal(photo));
+  const png = Buffer.from(photo.png, "base64");
+  assert.ok(png.length <= maxLogoBytes && photo.height >= 100, `${png.length} bytes, ${photo.height} rows`);
+  assert.partialDeepStrictEqual(readPng(png), { width: photo.width, height: photo.height });
+  assert.partialDeepStrictEqual(buildLogo(drawPlain(3_000, 1)), { width: 640, height: 1 });
+  const huge = drawPlain(8, 8);
+  huge.writeUInt32BE(900_000, 16);
+  for (const [file, refused] of [
+    [Buffer.from('<svg xmlns="http://www.w3.org/2000/svg" onload="alert(1)"/>'), "logo-unreadable"],
+    [Buffer.alloc(0), "logo-unreadable"],
+    [png.subarray(0, 2_000), "logo-unreadable"],
+    [huge, "logo-too-large"],
+    [drawPlain(8, 8, 255), "logo-blank"],
+  ] as const)
+    assert.deepEqual(buildLogo(file), { refused });
+});
+
+test("a mail comes from the establishment and carries its logo; a fax gets neither", async () => {
+  await using server = await startSmtpServer();
+  const logo = buildLogo(drawPlain(40, 20));
+  assert.ok(!isRefusal(logo));
+  const servers = new MailServers({
+    config: { mail: mailSettings(server.port) },
+    tokens: noTokens,
+    clock: { monotonic: () => 0 },
+    readLetterhead: () => ({ name: "Arts <b> & $& Crafts", subtitle: "Leeds", logo }),
+  });
+  const mail = { to: "ann@school.example", subject: "Hello", text: "Ready.", language: "en" };
+  assert.equal(await servers.deliver(mail, "1"), undefined);
+  assert.equal(await servers.deliver({ ...mail, text: "", html: "" }, "2"), undefined);
+  const [letter = "", fax = ""] = server.mails.map(({ text }) => text.replaceAll(/=\r?\n/g, ""));
+  assert.match(letter, /^From: "Arts <b> & \$& Crafts" </m);
+  assert.match(letter, /Ready\.\s+--(=20| )?\r?\nArts <b> & \$& Crafts\r?\nLeeds/);
+  assert.ok(letter.includes("<b>Arts &lt;b&gt; &amp; $&amp; Crafts</b>"), letter);
+  assert.match(letter, /cid:logo@quoin[\s\S]*Content-ID: <logo@quoin>/i);
+  assert.doesNotMatch(fax, /Crafts|logo/);
+});

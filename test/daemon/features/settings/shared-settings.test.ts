@@ -1,0 +1,43 @@
+// Tests how cluster-wide settings appear at a box that may not change them.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import { settingsHandlers } from "../../../../daemon/features/settings/handlers/settings.ts";
+import type { SettingsView } from "../../../../daemon/features/settings/routes/settings.ts";
+import { fakeBox } from "../../../fakes/api-box.ts";
+import { box } from "../../state/world.ts";
+
+const by = { kind: "operator", name: "cli" } as const;
+
+test("a non-voting box shows the cluster's notification settings but refuses to change them", async () => {
+  const { deps, world } = fakeBox();
+  const shown = async () => {
+    const { settings } = (await settingsHandlers["GET /api/v1/settings"](deps, {
+      language: "en",
+    } as never)) as SettingsView;
+    const of = (name: string) => settings.find((setting) => setting.name === name);
+    return [of("messages.printed"), of("messages.lowCreditHundredths")].map((setting) => [
+      setting?.value,
+      setting?.source,
+    ]);
+  };
+  world.must({
+    name: "set-notices",
+    by,
+    notices: { events: { printed: "confirm" }, lowCredit: money(20_000) },
+  });
+  assert.deepEqual(await shown(), [
+    ["confirm", "box"],
+    ["200", "box"],
+  ]);
+  world.must({ name: "report-box", by, box, role: "observer" });
+  assert.deepEqual(await shown(), [
+    ["confirm", "cluster"],
+    ["200", "cluster"],
+  ]);
+  const call = { body: { values: { "messages.printed": "none" } }, by, language: "en" };
+  const refused = await settingsHandlers["PATCH /api/v1/settings"].handle(deps, call as never);
+  assert.deepEqual("errors" in refused && refused.errors, [
+    { field: "messages.printed", detail: "Change this on a main box." },
+  ]);
+});

@@ -1,0 +1,75 @@
+// Tests the self-test that a newly updated system runs, with the real inspectors and converters and with
+// broken ones.
+import assert from "node:assert/strict";
+import { type TestContext, test } from "node:test";
+import { startTrialSelfTest } from "../../../../daemon/features/updates/trial-self-test.ts";
+import type { UpdateState } from "../../../../daemon/features/updates/updater-requests.ts";
+import { findConversionTools } from "../../../../daemon/printing/documents/convert/installed-converters.ts";
+import {
+  createInspection,
+  type Inspection,
+} from "../../../../daemon/printing/documents/inspect/inspector-pool.ts";
+import { runDocumentSelfTest } from "../../../../daemon/printing/documents/self-test.ts";
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
+import { until } from "../../../e2e/box-process.ts";
+import { needs } from "../../../setup/tools.ts";
+import { createTestConversion } from "../../printing/documents/convert/conversion-fixture.ts";
+
+const log = createLog({ level: "error" });
+const updateIs = (state: UpdateState["state"]) => ({ state: async () => ({ state, at: 1 }) });
+
+function inspectionFor(
+  t: TestContext,
+  more: Partial<Parameters<typeof createInspection>[0]> = {},
+): Inspection {
+  const inspection = createInspection({ clock: systemClock, log, ...more });
+  t.after(() => inspection.close());
+  return inspection;
+}
+
+function verdictOn(run: () => Promise<void>): Promise<string> {
+  const look = startTrialSelfTest({ updates: updateIs("trying"), selfTest: run, log });
+  return until("the end of the self-test", async () => {
+    const state = await look();
+    return state === "running" ? undefined : state;
+  });
+}
+
+test("the self-test passes on a full disk, but fails with a broken converter or inspector", {
+  skip: needs("gs"),
+}, async (t) => {
+  const inspection = inspectionFor(t);
+  const conversion = await createTestConversion(t);
+  const machine = await findConversionTools();
+  assert.equal(await verdictOn(() => runDocumentSelfTest(inspection, conversion)), "passed");
+  const full = await createTestConversion(t, { keepFreeBytes: Number.MAX_SAFE_INTEGER });
+  assert.equal(await verdictOn(() => runDocumentSelfTest(inspection, full)), "passed");
+  for (const gs of [undefined, "/usr/bin/false", "/usr/bin/true"])
+    await assert.rejects(
+      runDocumentSelfTest(inspection, await createTestConversion(t, { machine: { ...machine, gs } })),
+      Error,
+      String(gs),
+    );
+  const unconfinable = inspectionFor(t, { sandbox: { ...machine.sandbox, prlimit: "/usr/bin/false" } });
+  await assert.rejects(runDocumentSelfTest(unconfinable, conversion), /application\/pdf was refused/);
+});
+
+test("the self-test starts automatically only after an update, and repeats until it passes", async () => {
+  let runs = 0;
+  let isBroken = true;
+  const run = async (): Promise<void> => {
+    runs++;
+    if (isBroken) throw new Error("broken");
+  };
+  assert.equal(await startTrialSelfTest({ updates: updateIs("installed"), selfTest: run, log })(), undefined);
+  assert.equal(runs, 0);
+  const look = startTrialSelfTest({ updates: updateIs("trying"), selfTest: run, log });
+  await until("the first run", async () => (runs === 1 ? true : undefined));
+  assert.equal(await look(), "failed");
+  isBroken = false;
+  await until("a run that passes", async () => ((await look()) === "passed" ? true : undefined));
+  const before = runs;
+  await look();
+  assert.equal(runs, before);
+});

@@ -1,0 +1,253 @@
+// Tests receiving updates by upload, from a USB stick, and from the site's own server.
+import assert from "node:assert/strict";
+import { createHash, generateKeyPairSync } from "node:crypto";
+import { once } from "node:events";
+import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import type { BoxId } from "../../../../daemon/domain/ids.ts";
+import { refuse } from "../../../../daemon/domain/refusal.ts";
+import { openNetwork } from "../../../../daemon/features/network/network-changes.ts";
+import { parseStickFile } from "../../../../daemon/features/updates/cli/stick-plan.ts";
+import { checkForServerUpdate, isUpdateTurnOf } from "../../../../daemon/features/updates/server-updates.ts";
+import { isWorthTrying, parseUpdateRequest } from "../../../../daemon/features/updates/updater-requests.ts";
+import { openUpdates } from "../../../../daemon/features/updates/updates.ts";
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
+import { systemRandom } from "../../../../daemon/runtime/random.ts";
+import { signUpdateHeader } from "../../../../daemon/update-format/bundle.ts";
+import { testHttpClient } from "../../../fakes/http-client.ts";
+import { runQuoinInProcess } from "../../cli/quoin.ts";
+import { startTestApi } from "../../http/api-fixture.ts";
+
+const payload = Buffer.from("a whole system");
+const release = { version: "0.2.0", built: 1_800_000_000 };
+const log = createLog({ level: "error", sink: { write: () => undefined } });
+
+async function* chunks(bytes: Uint8Array): AsyncIterable<Uint8Array> {
+  for (let at = 0; at < bytes.length; at += 100) yield bytes.subarray(at, at + 100);
+}
+
+async function setUpAppliance(t: TestContext) {
+  const folder = await mkdtemp(join(tmpdir(), "quoin-updates-"));
+  t.after(() => rm(folder, { recursive: true }));
+  const { privateKey, publicKey } = generateKeyPairSync("ed25519");
+  await mkdir(join(folder, "system/update-keys"), { recursive: true });
+  await writeFile(join(folder, "system/release.json"), JSON.stringify(release));
+  await writeFile(
+    join(folder, "system/update-keys/one.pem"),
+    publicKey.export({ type: "spki", format: "pem" }),
+  );
+  const bundle = (more = {}, key = privateKey): Buffer => {
+    const sha256 = createHash("sha256").update(payload).digest("hex");
+    return Buffer.concat([
+      signUpdateHeader({ ...release, architecture: "x64", bytes: payload.length, sha256, ...more }, key),
+      payload,
+    ]);
+  };
+  const directory = join(folder, "orders");
+  const stateFile = join(folder, "update.json");
+  const parts = { trialMinutes: () => 3, architecture: "x64", system: join(folder, "system"), stateFile };
+  return { folder, bundle, directory, stateFile, parts, updates: openUpdates({ directory, ...parts }) };
+}
+
+test("a valid update is stored for the installer with its probation period", async (t) => {
+  const { bundle, directory, updates } = await setUpAppliance(t);
+  const newer = { version: "0.3.0", built: release.built + 60 };
+  assert.deepEqual(await updates.take(chunks(bundle(newer))), newer);
+  const { file, trialMinutes } = JSON.parse(await readFile(join(directory, "order.json"), "utf8"));
+  assert.equal(trialMinutes, 3);
+  assert.deepEqual(await readFile(file), bundle(newer));
+});
+
+test("unsigned, older and foreign updates are refused, and leave nothing behind", async (t) => {
+  const { bundle, directory, updates, parts } = await setUpAppliance(t);
+  const unusable = (detail: string) => refuse("update-unusable", { detail });
+  const other = generateKeyPairSync("ed25519").privateKey;
+  assert.deepEqual(await updates.take(chunks(bundle({}, other))), unusable("update-unsigned"));
+  assert.deepEqual(await updates.take(chunks(bundle({ built: 1 }))), unusable("update-older"));
+  assert.deepEqual(
+    await updates.take(chunks(bundle({ architecture: "arm64" }))),
+    unusable("update-other-machine"),
+  );
+  assert.deepEqual(await updates.take(chunks(Buffer.from("%PDF-1.4"))), unusable("update-no-bundle"));
+  assert.deepEqual(await readdir(directory), []);
+  const server = openUpdates({ directory: undefined, ...parts });
+  assert.deepEqual(await server.take(chunks(bundle())), refuse("update-by-system"));
+  assert.equal(await server.running(), undefined);
+});
+
+test("no other update is accepted while one is on probation", async (t) => {
+  const { bundle, stateFile, updates } = await setUpAppliance(t);
+  await writeFile(stateFile, JSON.stringify({ state: "trying", at: 1 }));
+  assert.deepEqual(await updates.take(chunks(bundle())), refuse("update-under-way"));
+});
+
+test("an install request must name a file in the daemon's folder, and probation ends while rollback works", () => {
+  const file = "/var/lib/quoin/updates/quoin.update";
+  assert.deepEqual(parseUpdateRequest(JSON.stringify({ file, trialMinutes: 60 })), { file, trialMinutes: 8 });
+  assert.deepEqual(parseUpdateRequest(JSON.stringify({ file })), { file, trialMinutes: 5 });
+  for (const wrong of ["/etc/shadow", "/var/lib/quoin/updates/../secrets", ""])
+    assert.throws(() => parseUpdateRequest(JSON.stringify({ file: wrong })), /names no update/);
+});
+
+test("a USB stick's configuration file is parsed, or refused with its errors", () => {
+  const parseStickPlan = (plan: unknown) => parseStickFile(JSON.stringify(plan) ?? "");
+  const plan = parseStickPlan({
+    settings: { language: "fr", "cluster.standIn": true },
+    network: { address: "10.1.2.3/24" },
+    code: "abcde-23467",
+  });
+  assert.deepEqual(plan, {
+    settings: { language: "fr", "cluster.standIn": "true" },
+    network: { address: "10.1.2.3/24", nameServers: [], timeServers: [] },
+    code: "ABCDE23467",
+  });
+  for (const wrong of [
+    undefined,
+    "text",
+    { code: "short" },
+    { network: { address: "10.1.2.3" } },
+    { passwords: [] },
+  ])
+    assert.equal(typeof parseStickPlan(wrong), "string", JSON.stringify(wrong));
+});
+
+test("every box has a nightly update slot, and the voters' slots are far apart", () => {
+  const minute = 60_000;
+  for (const [count, voters] of [
+    [2, 1],
+    [3, 3],
+    [24, 3],
+    [36, 5],
+    [72, 7],
+    [200, 3],
+  ] as const) {
+    const boxes = Array.from(
+      { length: count },
+      (_, i) => ({ id: `box-${i}` as BoxId, role: i < voters ? "voter" : "observer" }) as const,
+    );
+    // Local midnight in Paris, Kathmandu and New York on three consecutive days, in minutes from midnight UTC
+    // on the first day.
+    for (const midnight of [-60, 1440 - 345, 2880 + 300]) {
+      const looks = Array.from({ length: 30 }, (_, i) => midnight + 10 * i);
+      const inTurn = looks.map((at) =>
+        boxes.filter(({ id }) => isUpdateTurnOf(id, boxes, (at + 1440) * minute)),
+      );
+      assert.equal(new Set(inTurn.flat()).size, count, `all of ${count} boxes`);
+      for (const [i, together] of inTurn.entries()) {
+        assert.ok(together.length <= Math.ceil(count / 7), "most boxes print");
+        if (!together.some(({ role }) => role === "voter")) continue;
+        assert.equal(together.length, 1);
+        assert.equal(
+          new Set(
+            inTurn
+              .slice(i, i + 3)
+              .flat()
+              .filter(({ role }) => role === "voter"),
+          ).size,
+          1,
+        );
+      }
+    }
+  }
+});
+
+test("automatic updates skip the running version, older ones and those that failed", () => {
+  const newer = { version: "0.2.0", built: release.built + 1 };
+  assert.equal(isWorthTrying(newer, release, undefined), true);
+  assert.equal(isWorthTrying(newer, release, { state: "went-back", at: 1, ...newer }), false);
+  assert.equal(isWorthTrying(release, release, undefined), false);
+});
+
+test("the site's update server is checked at night, and an unneeded update is not downloaded in full", async (t) => {
+  const { bundle, directory, updates } = await setUpAppliance(t);
+  const newer = { version: "0.3.0", built: release.built + 60 };
+  let offered = bundle(newer);
+  const server = createServer((_, response) => void response.end(offered)).listen(0, "127.0.0.1");
+  t.after(() => server.close());
+  await once(server, "listening");
+  const address = (): string => `http://127.0.0.1:${(server.address() as AddressInfo).port}/quoin.update`;
+  const look = (now: number): Promise<void> => {
+    const clock = { ...systemClock, now: () => now };
+    return checkForServerUpdate({
+      address,
+      updates,
+      box: "a" as BoxId,
+      boxes: () => [{ id: "a" as BoxId }],
+      zone: "UTC",
+      http: testHttpClient(),
+      clock,
+      log,
+    });
+  };
+  const orders = (): Promise<readonly string[]> => readdir(directory).catch(() => []);
+  await look(12 * 3_600_000);
+  assert.deepEqual(await orders(), []);
+  await look(2 * 3_600_000);
+  assert.deepEqual((await orders()).toSorted(), ["order.json", "quoin.update"]);
+  await rm(directory, { recursive: true });
+  offered = bundle();
+  await look(2 * 3_600_000);
+  assert.deepEqual(await orders(), []);
+});
+
+test("a USB stick configures and joins a new box, but a configured box takes only its update, once", async (t) => {
+  const { folder, bundle, directory, stateFile, updates } = await setUpAppliance(t);
+  const stick = join(folder, "stick");
+  const settings = join(folder, "network");
+  await Promise.all([mkdir(stick), mkdir(settings)]);
+  const network = await openNetwork({ directory: settings, clock: systemClock, random: systemRandom, log });
+  t.after(() => network.stop());
+  const joined: string[] = [];
+  let isNew = true;
+  await using it = await startTestApi(({ deps }) => {
+    const cluster = { ...deps.cluster, join: async (token: string) => void joined.push(token) };
+    Object.assign(deps, {
+      updates,
+      cluster,
+      network: { ...deps.network, ...network },
+      setup: { ...deps.setup, isOpen: () => isNew },
+    });
+  });
+  const plugIn = async (text: string): Promise<string> => {
+    await writeFile(join(stick, "quoin.yaml"), text);
+    const { code, stdout, stderr } = await runQuoinInProcess(["stick", stick, "--data", it.data]);
+    assert.equal(code, 0, stderr);
+    return stdout;
+  };
+  await plugIn("network: { vlan: 30 }");
+  assert.deepEqual(
+    [await network.plan(), network.pending()],
+    [{ vlan: 30, nameServers: [], timeServers: [] }, undefined],
+  );
+  await plugIn(
+    "network: { address: 192.0.2.20/24, gateway: 192.0.2.1, timeServers: [ntp.example] }\njoin: token-of-the-cluster",
+  );
+  const plan = {
+    fixed: { address: "192.0.2.20", prefix: 24, gateway: "192.0.2.1" },
+    nameServers: [],
+    timeServers: ["ntp.example"],
+  };
+  assert.deepEqual(
+    [await network.plan(), network.pending(), joined],
+    [plan, undefined, ["token-of-the-cluster"]],
+  );
+
+  isNew = false;
+  const newer = { version: "0.3.0", built: release.built + 60 };
+  await writeFile(join(stick, "quoin-0.3.0.update"), bundle(newer));
+  assert.match(
+    await plugIn("network: { vlan: 40 }\njoin: another"),
+    /has an administrator.*0\.3\.0 is being installed/s,
+  );
+  assert.deepEqual([await network.plan(), joined.length], [plan, 1]);
+  assert.deepEqual(await readFile(join(directory, "quoin.update")), bundle(newer));
+  await rm(directory, { recursive: true });
+  await writeFile(stateFile, JSON.stringify({ state: "went-back", at: 1, ...newer }));
+  assert.match(await plugIn(""), /was tried before/);
+  await assert.rejects(readdir(directory), /ENOENT/);
+});

@@ -1,0 +1,78 @@
+// Tests that orders, copiers and a terminal's other printers are not offered where they would be refused.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { CopierTerms } from "../../../../daemon/domain/printers/copier.ts";
+import type { OrderId, PrinterName } from "../../../../daemon/domain/ids.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import type { User } from "../../../../daemon/domain/people/user.ts";
+import { findCopyObstacle } from "../../../../daemon/features/copiers/allowed-functions.ts";
+import { createTerminalService } from "../../../../daemon/features/terminals/terminal-backend.ts";
+import { requestApi, type ServedBox, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
+import { setQuota } from "../../state/limits/counted-jobs.ts";
+import { operator as by } from "../../state/school.ts";
+
+const findUser = ({ box }: ServedBox, login: string) =>
+  (box.deps.accounting.query({ name: "user-by-login", login }) as User).id;
+
+test("a print-room order shows in advance why placing or accepting it would be refused", async () => {
+  await using it = await startFurnishedApi();
+  const { world } = it.box;
+  const [ben, user] = [await signInBrowser(it, "ben"), findUser(it, "ben")];
+  const job = it.box.hold("Booklet", user).id;
+  const tryOrder = async (door = ben) =>
+    (await requestApi(door, "GET", `/api/v1/me/order-trial?job=${job}&copies=2`)).json;
+  assert.equal((await tryOrder()).refusal.code, "orders-off");
+  world.must({ name: "set-print-room", by, room: { open: true, papers: [], bindings: [] } });
+  assert.deepEqual(await tryOrder(), {});
+  assert.equal((await tryOrder(await signInBrowser(it, "ann"))).code, "no-such-thing");
+
+  const order: OrderId = (await requestApi(ben, "POST", "/api/v1/me/orders", { body: { job, copies: 2 } }))
+    .json.id;
+  const listRefusals = async () =>
+    (await requestApi(ben, "GET", "/api/v1/me/orders")).json.orders[0].refusals;
+  const accept = async (price: number) =>
+    (await requestApi(ben, "PUT", `/api/v1/me/orders/${order}`, { body: { price } })).json;
+  world.must({ name: "quote-order", by, user, order, price: money(30_000) });
+  const [lack] = await listRefusals();
+  assert.deepEqual([lack.purse, lack.code], ["credit", (await accept(30_000)).code]);
+  assert.match(lack.whereToPay, /credit|crédit/);
+  world.must({ name: "quote-order", by, user, order, price: money(0) });
+  assert.equal(await listRefusals(), undefined);
+  setQuota(world, { kind: "user", name: user }, { pages: 3 });
+  assert.deepEqual(
+    [(await listRefusals())[0].code, (await accept(0)).code],
+    ["quota-reached", "quota-reached"],
+  );
+});
+
+test("a terminal sends nobody to another printer at which their quota would refuse them too", async () => {
+  await using it = await startFurnishedApi();
+  const user = findUser(it, "ann");
+  const { id, ticket } = it.box.hold("Essay", user);
+  const parts = {
+    accounting: it.box.deps.accounting,
+    monitor: { condition: () => ({ state: "idle", reasons: [] }) },
+  };
+  const service = createTerminalService(parts as unknown as Parameters<typeof createTerminalService>[0]);
+  const findOther = () => service.elsewhere(id, ticket, ["annex" as PrinterName])?.printer;
+  assert.equal(findOther(), "hall");
+  setQuota(it.box.world, { kind: "user", name: user }, { pages: 1 });
+  assert.equal(findOther(), undefined);
+});
+
+test("the user is given the reason why a copier stays locked", () => {
+  const price = money(500);
+  const terms: CopierTerms = {
+    functions: ["copy", "scan"],
+    prices: { copy: price, "copy-color": price, scan: money(0), fax: price },
+  };
+  const find = (change: Partial<CopierTerms>) => findCopyObstacle({ ...terms, ...change }, []);
+  assert.equal(find({ credit: price, pages: 1 }), undefined);
+  assert.equal(find({ functions: ["scan"] }), "right");
+  assert.equal(find({ credit: money(0), pages: 0 }), "quota");
+  assert.equal(find({ credit: money(499) }), "credit");
+  assert.equal(
+    find({ credit: money(499), purse: "department:Letters" as NonNullable<CopierTerms["purse"]> }),
+    "budget",
+  );
+});

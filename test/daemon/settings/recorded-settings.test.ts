@@ -1,0 +1,88 @@
+// Tests that changes to audited settings are recorded in the ledger, both on a standalone box and in a
+// cluster, even if they cannot be recorded at the first attempt.
+import assert from "node:assert/strict";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, test } from "node:test";
+import type { BoxId } from "../../../daemon/domain/ids.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
+import { refuse } from "../../../daemon/domain/refusal.ts";
+import type { NoticeDefaults } from "../../../daemon/domain/reports/user-notification.ts";
+import { readSettings } from "../../../daemon/settings/layered-settings.ts";
+import {
+  recordNotices,
+  recordSettingsChanges,
+  type SettingsRecord,
+} from "../../../daemon/settings/recorded-settings.ts";
+import { ManualClock } from "../../fakes/clock.ts";
+import { discardingLog } from "../printing/spool-fixture.ts";
+
+const root = mkdtempSync(join(tmpdir(), "quoin-recorded-"));
+after(() => rmSync(root, { recursive: true }));
+
+const by = { by: "odile", at: 1_764_180_000_000 };
+const open = () => readSettings({ data: mkdtempSync(join(root, "box-")), flags: {}, judge: () => [] });
+
+test("in a cluster a changed notification is written to what the boxes share, and what another box set stays", async () => {
+  const settings = await open();
+  let shared: NoticeDefaults = { events: { printed: "confirm", refunded: "none" }, lowCredit: money(7) };
+  const accounting = {
+    query: () => shared,
+    execute: async ({ notices }: { notices: NoticeDefaults }) => {
+      shared = notices;
+      return { done: true };
+    },
+  } as unknown as SettingsRecord["accounting"];
+  const recorded = { accounting, box: "b-1" as BoxId, config: settings.config, keys: {}, newId: () => "id" };
+  recordSettingsChanges(settings, (changed) => recordNotices(recorded, changed), {
+    clock: new ManualClock(),
+    log: discardingLog,
+  });
+  await settings.change({
+    values: { "messages.refunded": "confirm", "messages.creditLow": "none", "box.name": "hall" },
+    ...by,
+  });
+  assert.deepEqual(shared, {
+    events: { printed: "confirm", refunded: "confirm", "credit-low": "none" },
+    lowCredit: money(7),
+  });
+  const before = shared;
+  await settings.change({ values: { "box.name": "library" }, ...by });
+  assert.equal(shared, before, "nothing to write");
+});
+
+test("a change in force is no error where the ledger cannot be written, and is recorded later", async () => {
+  const settings = await open();
+  const clock = new ManualClock();
+  const recorded: (readonly string[])[] = [];
+  const second = Promise.withResolvers<void>();
+  let isReachable = false;
+  const record = async (changed: readonly string[]): Promise<undefined> => {
+    if (!isReachable) throw new Error("out of reach");
+    recorded.push(changed);
+    second.resolve();
+  };
+  recordSettingsChanges(settings, record, { clock, log: discardingLog });
+  assert.equal(await settings.change({ values: { "box.name": "library" }, ...by }), undefined);
+  assert.deepEqual([settings.config.box.name, recorded], ["library", []]);
+  isReachable = true;
+  clock.advance(10_000);
+  await second.promise;
+  assert.deepEqual(recorded, [["box.name"]]);
+});
+
+test("a box that may not change what all share does not ask again and again", async () => {
+  const settings = await open();
+  const clock = new ManualClock();
+  let attempts = 0;
+  const record = async () => {
+    attempts += 1;
+    return refuse("box-observes");
+  };
+  recordSettingsChanges(settings, record, { clock, log: discardingLog });
+  assert.equal(await settings.change({ values: { "messages.printed": "none" }, ...by }), undefined);
+  clock.advance(60_000);
+  await settings.change({ values: { "log.level": "debug" }, ...by });
+  assert.equal(attempts, 2, "once for each change");
+});

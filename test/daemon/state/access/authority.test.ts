@@ -1,0 +1,263 @@
+// Tests which commands an observer (a box that does not vote in the cluster) is allowed to send, given that
+// such a box could be stolen. Each command is in one of three groups: the box can send it on its own, only
+// with a user's browser session, or never.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { type BoxId, type CommandId, type UserId, userAccount } from "../../../../daemon/domain/ids.ts";
+import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import { dailyTakingsLimit } from "../../../../daemon/domain/boxes/observer-takings-limit.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import type { Command, CommandName } from "../../../../daemon/state/commands.ts";
+import { ownFeatureLevel } from "../../../../daemon/state/feature-levels.ts";
+import type { DrainPosition } from "../../../../daemon/state/journal.ts";
+import { ann, otherBox, samples } from "./authority-samples.ts";
+import { JournalBuilder } from "../boxes/journal-builder.ts";
+import { amelie, buildDocumentFacts, byBox, createSchool, jobOf, printedEvidence } from "../school.ts";
+import { box, type World } from "../world.ts";
+
+/**
+ * Builds a state with a voter and an observer. Ann is the administrator, and she and Amélie are signed in at
+ * the voter.
+ */
+function createCluster(): World {
+  const world = createSchool();
+  const by = { kind: "operator", name: "cli" } as const;
+  world.must({ name: "report-box", by, box, role: "voter" });
+  world.must({ name: "claim-box", by, user: ann, login: "ann", displayName: "Ann", password: "hash" });
+  for (const [user, hash] of [
+    [ann, "of-ann"],
+    [amelie, "of-amelie"],
+  ] as const)
+    world.must({ name: "open-session", by, user, hash, address: "", agent: "" });
+  world.must({ name: "add-join-token", by, hash: "secret" });
+  const facts = {
+    boxName: "away",
+    fingerprint: "f",
+    serial: "2",
+    addresses: [],
+    version: "1",
+    level: ownFeatureLevel,
+  };
+  world.must({ name: "join-box", by, hash: "secret", box: otherBox, ...facts });
+  return world;
+}
+
+interface Origin {
+  readonly from: BoxId;
+  readonly session?: string;
+  readonly login?: string;
+}
+
+/** Tells whether the box had the authority for the command. Other refusals of the sample are ignored. */
+function isAuthorized(name: CommandName, { from, session, login = "ann" }: Origin): boolean {
+  const world = createCluster();
+  world.from = from;
+  world.session = session;
+  const by = { kind: "operator", name: login } as const;
+  const outcome = world.execute({ name, by, id: "c-1" as CommandId, ...samples[name][1] } as Command);
+  return !isRefusal(outcome) || (outcome.refused !== "browser-needed" && outcome.refused !== "box-observes");
+}
+
+test("of each command: a box that decides is believed; an observer where it saw for itself, or shows whose wish it is", () => {
+  for (const name of Object.keys(samples) as CommandName[]) {
+    const [may] = samples[name];
+    assert.ok(isAuthorized(name, { from: box }), `${name}, at a box that decides`);
+    const there = {
+      alone: isAuthorized(name, { from: otherBox }),
+      amelie: isAuthorized(name, { from: otherBox, session: "of-amelie", login: "amelie" }),
+      ann: isAuthorized(name, { from: otherBox, session: "of-ann" }),
+    };
+    const allowed = {
+      alone: may === "the box",
+      amelie: may === "the box" || may === "the person",
+      ann: may !== "nobody there",
+    };
+    assert.deepEqual(there, allowed, `${name} is for ${may}`);
+  }
+});
+
+test("a session proves whose it is, and no more: not another's name, not another's account, not once it is over, nor one the box opened itself", () => {
+  assert.ok(
+    !isAuthorized("top-up", { from: otherBox, session: "of-ann", login: "amelie" }),
+    "under another's name",
+  );
+  assert.ok(!isAuthorized("top-up", { from: otherBox, session: "of-nobody" }));
+  const world = createCluster();
+  world.from = otherBox;
+  const asAnn = { kind: "operator", name: "ann" } as const;
+  const topUp = {
+    name: "top-up",
+    by: asAnn,
+    id: "c-1" as CommandId,
+    user: amelie,
+    amount: money(100),
+    reason: "cash",
+  } as const;
+  world.must({ name: "open-session", by: asAnn, user: ann, hash: "forged", address: "", agent: "" });
+  world.session = "forged";
+  assert.deepEqual(world.execute(topUp), { refused: "browser-needed" });
+  world.session = "of-amelie";
+  const asAmelie = { kind: "user", name: "amelie" } as const;
+  assert.deepEqual(
+    world.execute({ name: "change-user", by: asAmelie, user: ann, change: { password: "x" } }),
+    {
+      refused: "browser-needed",
+    },
+  );
+  assert.deepEqual(
+    world.execute({ name: "change-user", by: asAmelie, user: amelie, change: { roles: ["administrator"] } }),
+    {
+      refused: "browser-needed",
+    },
+  );
+  world.session = "of-ann";
+  world.must(topUp);
+  world.now += 13 * 60 * 60_000;
+  assert.deepEqual(
+    world.execute({ ...topUp, id: "c-2" as CommandId }),
+    { refused: "browser-needed" },
+    "a browser left alone",
+  );
+});
+
+test("a cashier adds credit at an observer, in their own browser, and does nothing else there", () => {
+  const world = createCluster();
+  const by = { kind: "operator", name: "cli" } as const;
+  const user = "u-carl" as UserId;
+  world.must({ name: "add-user", by, user, login: "carl", displayName: "Carl", limited: true });
+  world.must({ name: "change-user", by, user, change: { roles: ["cashier"] } });
+  world.must({ name: "open-session", by, user, hash: "of-carl", address: "", agent: "" });
+  world.from = otherBox;
+  const asCarl = { kind: "operator", name: "carl" } as const;
+  const credit = { by: asCarl, user: amelie, amount: money(100), reason: "cash" } as const;
+  assert.deepEqual(world.execute({ name: "top-up", id: "c-1" as CommandId, ...credit }), {
+    refused: "browser-needed",
+  });
+  world.session = "of-carl";
+  world.must({ name: "top-up", id: "c-2" as CommandId, ...credit });
+  assert.deepEqual(world.execute({ name: "adjust", id: "c-3" as CommandId, ...credit }), {
+    refused: "account-authorization-failed",
+  });
+});
+
+test("an observer takes so much money a day; what another box takes is not counted", () => {
+  const world = createCluster();
+  const by = { kind: "operator", name: "ann" } as const;
+  let n = 0;
+  const pay = (amount: number) =>
+    world.execute({
+      name: "top-up",
+      by,
+      id: `c-${n++}` as CommandId,
+      user: amelie,
+      amount: money(amount),
+      reason: "cash",
+    });
+  assert.ok(!isRefusal(pay(2 * dailyTakingsLimit)), "the first box decides");
+  world.from = otherBox;
+  world.session = "of-ann";
+  assert.ok(!isRefusal(pay(dailyTakingsLimit - 100)));
+  assert.deepEqual(pay(101), { refused: "box-takes-no-more", with: { most: dailyTakingsLimit, left: 100 } });
+  assert.ok(!isRefusal(pay(100)));
+  const gift = {
+    name: "adjust",
+    by,
+    id: "c-gift" as CommandId,
+    user: amelie,
+    amount: money(1),
+    reason: "error",
+  } as const;
+  assert.equal((world.execute(gift) as { refused?: string }).refused, "box-takes-no-more");
+  assert.ok(
+    !isRefusal(world.execute({ ...gift, amount: money(-1) })),
+    "what goes out is bounded by what is there",
+  );
+  world.now += 6 * 60 * 60_000;
+  assert.ok(!isRefusal(pay(dailyTakingsLimit / 4)), "a quarter of a day later");
+  assert.ok(isRefusal(pay(1)));
+  assert.deepEqual(world.breaches(), []);
+});
+
+test("what a cut-off box says it took is booked for a week's measure; beyond that it is in suspense, and somebody is told", () => {
+  const world = createCluster();
+  const chain = new JournalBuilder(world, otherBox);
+  const balance = (): number => (world.get(`/q/account/user.${amelie}`) as { balance: number }).balance;
+  const before = balance();
+  for (let day = 0; day < 8; day++) chain.pay(`c-${day}`, dailyTakingsLimit);
+  chain.drain();
+  assert.equal(balance() - before, 7 * dailyTakingsLimit);
+  const last = world.rows.filter(isMoneyRow).at(-1);
+  assert.deepEqual([last?.suspense, last?.login, last?.legs.length], ["box-takes-no-more", "amelie", 2]);
+  assert.deepEqual(world.get("/q/suspense"), { rows: 1, amount: dailyTakingsLimit, at: world.now });
+  chain.drain();
+  assert.equal(balance() - before, 7 * dailyTakingsLimit, "told again it is the same");
+  assert.deepEqual(world.breaches(), []);
+});
+
+test("a journal that somebody made up makes no money: an amount below nothing is no fact, and somebody is told", () => {
+  const world = createCluster();
+  const account = (): unknown => world.get(`/q/account/user.${amelie}`);
+  world.from = otherBox;
+  world.must({
+    name: "grant-allowance",
+    by: byBox,
+    box: otherBox,
+    account: userAccount(amelie),
+    wanted: money(10_000),
+  });
+  world.must({
+    name: "accept-job",
+    by: byBox,
+    job: { ...jobOf("j1", buildDocumentFacts(3)), spoolBox: otherBox },
+  });
+  world.from = box;
+  const chain = new JournalBuilder(world, otherBox);
+  const reservation = chain.reserve("j1");
+  chain.drain();
+  const before = account();
+  const less = money(-1_000_000);
+  chain.pay("c-1", less);
+  chain.giveBack(less);
+  const forged = {
+    evidence: printedEvidence(3),
+    lines: [],
+    charges: [{ account: userAccount(amelie), amount: less }],
+  } as never;
+  const command = {
+    name: "settle",
+    by: byBox,
+    reservation: reservation.id,
+    evidence: printedEvidence(3),
+  } as const;
+  chain.write({ kind: "settled", command, settlement: forged, of: { job: reservation.job, by: byBox } });
+  const [hold] = reservation.holds;
+  const holds = [{ ...hold, amount: less }] as never;
+  chain.write({
+    kind: "reserved",
+    command: {} as never,
+    reservation: { ...reservation, id: "other" as never, holds },
+    instead: "none" as never,
+  });
+  assert.equal((chain.drain() as DrainPosition).drained, 5, "none holds up what is behind it");
+  assert.deepEqual(account(), before);
+  assert.equal((world.get("/q/suspense") as { rows: number }).rows, 4);
+  assert.deepEqual(world.breaches(), []);
+});
+
+test("a key at an observer cannot escape its scopes by passing as a box or a user", () => {
+  const world = createCluster();
+  const key = { name: "intranet", hash: "of-key", scopes: ["people"] } as const;
+  world.must({ name: "add-api-key", by: { kind: "operator", name: "cli" }, key });
+  world.from = otherBox;
+  world.session = key.hash;
+  const refusals = (["box", "user", "operator"] as const).map((kind) => {
+    const by = { kind, name: "key:intranet" };
+    return world.execute({ name: "change-user", by, user: amelie, change: { roles: ["administrator"] } });
+  });
+  assert.deepEqual(refusals, [
+    { refused: "browser-needed" },
+    { refused: "browser-needed" },
+    { refused: "account-authorization-failed" },
+  ]);
+});

@@ -1,0 +1,82 @@
+// Tests sign-in codes, whose minimum length grows with the number of users. A new code must be longer than
+// that minimum, and existing codes that have become too short are reported.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { UserId } from "../../../../daemon/domain/ids.ts";
+import { requiredCodeDigits } from "../../../../daemon/domain/access/sign-in-code-length.ts";
+import { JobIndex } from "../../../../daemon/state/job-index.ts";
+import type { Key, RecordOf } from "../../../../daemon/state/keys.ts";
+import { PeopleIndex } from "../../../../daemon/state/people-index.ts";
+import { answerQuery } from "../../../../daemon/state/queries.ts";
+import { amelie, createSchool, operator } from "../school.ts";
+import type { World } from "../world.ts";
+
+const setCode = (world: World, user: UserId, code: string) =>
+  world.execute({ name: "set-code", by: operator, user, index: `1.${code}`, digits: code.length });
+
+function grow(world: World, to: number): void {
+  for (let n = Number(world.get("/q/count/user")); n < to; n++)
+    world.must({
+      name: "add-user",
+      by: operator,
+      user: `u-${n}` as UserId,
+      login: `user${n}`,
+      displayName: "",
+      limited: true,
+    });
+}
+
+const tooShort = (world: World): string[] =>
+  answerQuery(
+    { name: "short-codes" },
+    {
+      get: <K extends Key>(key: K) => world.get(key) as RecordOf<K> | undefined,
+      scan: (prefix, options) => world.scan(prefix, options),
+      jobs: new JobIndex(),
+      at: 1,
+      people: new PeopleIndex(),
+    },
+  ).map((user) => user.login);
+
+test("a code is asked for with a digit to spare, so that ten times as many people shut nobody out", () => {
+  const world = createSchool();
+  grow(world, 10);
+  assert.deepEqual(
+    setCode(world, amelie, "48291"),
+    { refused: "code-refused", with: { digits: 6 } },
+    "5 would do today",
+  );
+  assert.ok("login" in setCode(world, amelie, "482913"));
+  grow(world, 100);
+  assert.equal(requiredCodeDigits(100), 6);
+  assert.deepEqual(tooShort(world), []);
+  assert.ok("login" in setCode(world, amelie, "482913"), "given again, it stays");
+  grow(world, 101);
+  assert.deepEqual(tooShort(world), ["amelie"]);
+  assert.deepEqual(
+    setCode(world, amelie, "482913"),
+    { refused: "code-refused", with: { digits: 8 } },
+    "it would not sign in",
+  );
+  assert.ok("login" in setCode(world, amelie, "48291357"));
+  assert.deepEqual(tooShort(world), []);
+});
+
+test("a taken code is refused like a short one: more digits are asked for than were given", () => {
+  const world = createSchool();
+  grow(world, 3);
+  assert.ok("login" in setCode(world, amelie, "48291357"));
+  assert.deepEqual(setCode(world, "u-1" as UserId, "48291357"), {
+    refused: "code-refused",
+    with: { digits: 9 },
+  });
+});
+
+test("who left has no code that could be too short", () => {
+  const world = createSchool();
+  assert.ok("login" in setCode(world, amelie, "48291"));
+  grow(world, 11);
+  assert.deepEqual(tooShort(world), ["amelie"]);
+  world.must({ name: "close-user", by: operator, user: amelie, jobs: [], reason: "left" });
+  assert.deepEqual(tooShort(world), []);
+});

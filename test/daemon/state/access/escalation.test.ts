@@ -1,0 +1,274 @@
+// Tests that no operator or API key gains rights through the people, groups and settings that they change.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Actor } from "../../../../daemon/domain/access/actor.ts";
+import type { KeyScope } from "../../../../daemon/domain/access/api-key.ts";
+import type { CommandId, ScannerName, SourceName, UserId } from "../../../../daemon/domain/ids.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { noScanning, type Scanning } from "../../../../daemon/domain/jobs/scan.ts";
+import type { Command, CommandName } from "../../../../daemon/state/commands.ts";
+import { findCommandEntry } from "../../../../daemon/state/decide/command-list.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { samples } from "./authority-samples.ts";
+import { letters, setBudget, setPayer, theatre } from "../limits/budget-fixtures.ts";
+import { group, physics, setQuota } from "../limits/counted-jobs.ts";
+import { amelie, createSchool, hall, operator } from "../school.ts";
+import { box, type World } from "../world.ts";
+
+type Change = Command<"change-user">["change"];
+
+const named = (name: string): Actor => ({ kind: "operator", name });
+
+function addPerson(world: World, login: string, change: Change = {}): UserId {
+  const user = `u-${login}` as UserId;
+  world.must({
+    name: "add-user",
+    by: operator,
+    user,
+    login,
+    displayName: login,
+    limited: true,
+    site: "lyon",
+  });
+  world.must({ name: "change-user", by: operator, user, change });
+  return user;
+}
+
+function addKey(world: World, ...scopes: KeyScope[]): Actor {
+  const name = scopes.join("-");
+  world.must({ name: "add-api-key", by: operator, key: { name, hash: name, scopes } });
+  return named(`key:${name}`);
+}
+
+function addSiteAdministrator(world: World): Actor {
+  addPerson(world, "paul", { roles: ["administrator"], scope: { sites: ["lyon"] } });
+  return named("paul");
+}
+
+/** Returns "done", the reason of a refused right, or the code of another refusal. */
+function resultOf(world: World, command: Command): string {
+  const outcome = world.execute(command);
+  if (!isRefusal(outcome)) return "done";
+  if (outcome.refused !== "account-authorization-failed") return outcome.refused;
+  return Object.keys(outcome.with ?? {})[0] ?? "no right";
+}
+
+const change = (world: World, by: Actor, user: UserId, fields: Change): string =>
+  resultOf(world, { name: "change-user", by, user, change: fields });
+
+test("a name that is no active user and no key has no rights", () => {
+  const world = createSchool();
+  const gone = addPerson(world, "mia", { roles: ["administrator"] });
+  const ended = addPerson(world, "eva", { roles: ["administrator"], endsAt: world.now });
+  world.must({ name: "close-user", by: operator, user: gone, jobs: [], reason: "left" });
+  for (const name of ["mia", "eva", "nobody", "", "kiosk", "anonymous", "key:none"])
+    assert.equal(change(world, named(name), ended, { endsAt: 0 }), "no right", name);
+});
+
+test("of all commands that name a person, only those for money and jobs reach an administrator", () => {
+  const reached = new Set<string>();
+  for (const name of Object.keys(samples) as CommandName[]) {
+    const sample = samples[name][1];
+    const rule = findCommandEntry(name)?.permission;
+    if (!("user" in sample) || rule === "none" || name === "add-user") continue;
+    for (const kind of ["site", "key"]) {
+      const world = createSchool();
+      const by =
+        kind === "site"
+          ? addSiteAdministrator(world)
+          : addKey(world, "people", "jobs", "money", "technician");
+      const user = addPerson(world, "chief", { roles: ["administrator"] });
+      const command = { name, by, id: "c-1" as CommandId, ...sample, user } as Command;
+      const result = resultOf(world, command);
+      if (!["above", "no right", "run-over"].includes(result)) reached.add(String(rule));
+    }
+  }
+  assert.ok(reached.has("money.add"));
+  assert.deepEqual(
+    [...reached].filter((rule) => !/^(money|jobs)\./.test(rule)),
+    [],
+  );
+});
+
+test("a list takes no login from an administrator, and leaves a directory's settings alone", () => {
+  const world = createSchool();
+  const by = addKey(world, "people");
+  addPerson(world, "chief", { roles: ["administrator"], logins: ["boss"] });
+  const source = "staff" as SourceName;
+  world.must({ name: "set-source", by, source: { name: source, kind: "list" } });
+  world.must({ name: "begin-run", by, source, run: 1, box, full: true });
+  const sync = (login: string): string => {
+    const user = `u-new-${login}` as UserId;
+    const person = { user, returning: user, personId: login, digest: "d", login, fields: {}, adopts: true };
+    return resultOf(world, { name: "sync-person", by, source, run: 1, ...person });
+  };
+  assert.deepEqual([sync("boss"), sync("chief"), sync("lea")], ["above", "above", "done"]);
+  const name = "ad" as SourceName;
+  world.must({ name: "set-source", by: operator, source: { name, kind: "directory" } });
+  assert.equal(resultOf(world, { name: "set-source", by, source: { name, kind: "list" } }), "no right");
+});
+
+test("nobody shuts an administrator out by giving their sign-in address to a second person", () => {
+  const world = createSchool();
+  const by = addKey(world, "people");
+  const holders: Record<string, UserId> = {
+    "chief@school.example": addPerson(world, "chief", { roles: ["administrator"] }),
+    "family@home.example": addPerson(world, "lea"),
+  };
+  world.userSigningInBy = (email) => holders[email];
+  const twin = { user: "u-twin" as UserId, login: "twin", displayName: "Twin", limited: true };
+  assert.equal(resultOf(world, { name: "add-user", by, ...twin, email: "chief@school.example" }), "above");
+  assert.deepEqual(
+    Object.keys(holders).map((email) => change(world, by, amelie, { email, enteredEmail: email })),
+    ["above", "done"],
+  );
+});
+
+test("more offered pages, through a group or a department, are given only by those who may give money", () => {
+  const world = createSchool();
+  const people = addKey(world, "people");
+  const lea = addPerson(world, "lea", { groups: ["pupils"] });
+  const offered = { beyond: "refuse" } as const;
+  setQuota(world, group("pupils"), { pages: 100 }, { offered });
+  setQuota(world, group("staff"), { pages: 500 }, { offered });
+  setQuota(world, group("guests"), { pages: 10 }, { offered });
+  setQuota(world, physics, { pages: 10 }, { offered });
+  const changes = [{ groups: ["staff"] }, { department: physics.name }, { groups: ["guests"] }];
+  const tryAll = (by: Actor): string[] => changes.map((each) => change(world, by, lea, each));
+  assert.deepEqual(tryAll(people), ["groups", "groups", "done"]);
+  assert.deepEqual(tryAll(addKey(world, "people", "money")), ["done", "done", "done"]);
+});
+
+test("a group's rights and grants are given only by those who could give them directly", () => {
+  const world = createSchool();
+  const site = addSiteAdministrator(world);
+  const people = addKey(world, "people");
+  const lea = addPerson(world, "lea");
+  const rights = { desk: { all: {}, printers: { [hall]: { admin: true } } }, staff: { all: { free: true } } };
+  const plan = { group: "pupils", amount: money(50_000), span: "month", zone: "UTC" };
+  world.apply(
+    new Map<string, unknown>([
+      [keys.rights, rights],
+      [keys.grantPlans, { pupils: plan }],
+    ]),
+  );
+  const join = (by: Actor): string[] =>
+    ["Desk", "staff", "pupils", "choir"].map((group) => change(world, by, lea, { groups: [group] }));
+  assert.deepEqual(join(people), ["groups", "groups", "groups", "done"]);
+  assert.deepEqual(join(addKey(world, "people", "money")), ["groups", "done", "done", "done"]);
+  assert.deepEqual(join(site), ["groups", "done", "done", "done"]);
+  const enrol = (login: string, group: string): string => {
+    const person = { user: `u-${login}` as UserId, login, displayName: login, limited: true };
+    return resultOf(world, { name: "add-user", by: people, ...person, groups: [group] });
+  };
+  assert.deepEqual(
+    [enrol("a", "desk"), enrol("b", "staff"), enrol("c", "pupils")],
+    ["groups", "groups", "done"],
+  );
+
+  const tom = addPerson(world, "tom", { groups: ["desk"] });
+  assert.equal(change(world, people, tom, { password: "hash" }), "above", "Tom releases everybody's jobs");
+  assert.equal(change(world, people, tom, { name: "Tom R." }), "done");
+
+  const denied = { "*": { all: { free: true } }, pupils: { all: { free: false } } };
+  world.apply(new Map([[keys.rights, denied]]));
+  assert.equal(change(world, people, "u-c" as UserId, { groups: [] }), "groups", "leaving can give a right");
+});
+
+test("a technician puts no printer into a group of printers where somebody prints free", () => {
+  const world = createSchool();
+  addPerson(world, "theo", { roles: ["technician"] });
+  world.apply(new Map([[keys.rights, { staff: { all: {}, printerGroups: { office: { free: true } } } }]]));
+  const set = (group: string): string =>
+    resultOf(world, {
+      name: "set-printer",
+      by: named("theo"),
+      printer: hall,
+      uri: "folder:/x",
+      groups: [group],
+    });
+  assert.deepEqual([set("office"), set("library")], ["groups", "done"]);
+});
+
+test("a site's administrator neither makes nor becomes the head of a department beyond their scope", () => {
+  const world = createSchool();
+  const site = addSiteAdministrator(world);
+  const lea = addPerson(world, "lea");
+  world.must({ name: "set-unit", by: operator, unit: { kind: "department", name: "physics", manager: lea } });
+  const head: Change = { roles: ["department-head"], scope: { sites: ["lyon"] } };
+  assert.equal(change(world, site, lea, { email: "paul@school.example" }), "above", "she gets its reports");
+  assert.equal(change(world, site, lea, head), "no right");
+  assert.equal(change(world, site, lea, { password: "one" }), "done");
+  assert.equal(change(world, operator, lea, head), "done");
+  assert.equal(change(world, site, lea, { password: "two" }), "above");
+});
+
+test("only those who may release a person's documents name a delegate for them", () => {
+  const world = createSchool();
+  const site = addSiteAdministrator(world);
+  const lea = addPerson(world, "lea");
+  const chief = addPerson(world, "chief", { roles: ["administrator"] });
+  const delegate = (by: Actor, user: UserId, to: UserId): string =>
+    resultOf(world, { name: "set-delegation", by, user, to, endsAt: world.now + 60_000 });
+  assert.equal(delegate(addKey(world, "people"), lea, amelie), "no right");
+  assert.equal(delegate(addKey(world, "people", "jobs"), lea, amelie), "done");
+  assert.equal(delegate(site, chief, lea), "above");
+  assert.equal(delegate(site, lea, amelie), "no right", "Amélie is of no site");
+  assert.equal(delegate(site, lea, chief), "done");
+});
+
+test("only an administrator changes where scans go", () => {
+  const world = createSchool();
+  const site = addSiteAdministrator(world);
+  const people = addKey(world, "people");
+  addPerson(world, "theo", { roles: ["technician"] });
+  const lea = addPerson(world, "lea");
+  const set = (by: Actor, part: Partial<Scanning>): string =>
+    resultOf(world, { name: "set-scanning", by, scanning: { ...noScanning, ...part } });
+  const folder = { path: "//server/home/{login}", user: "scans" };
+  assert.equal(change(world, people, lea, { email: "a@school.example" }), "done", "nothing scans yet");
+  for (const part of [{ folder }, { to: "mail" }, { groups: { staff: "mail" } }] as const)
+    assert.equal(set(named("theo"), part), "no right");
+  for (const part of [{ cloudServers: ["https://dav.example"] }, { recipients: ["town.example"] }])
+    assert.equal(set(named("theo"), part), "no right");
+  const scanners = [{ name: "hall" as ScannerName }];
+  assert.equal(set(named("theo"), { scanners }), "done");
+  assert.equal(change(world, people, lea, { email: "b@school.example" }), "scans");
+  assert.equal(change(world, site, lea, { email: "b@school.example" }), "done");
+  assert.equal(set(operator, { scanners, folder }), "done");
+  assert.equal(set(named("theo"), { scanners }), "no right", "leaving the folder out removes it");
+  assert.equal(change(world, people, lea, { homeFolder: "//server/home/tom" }), "scans");
+});
+
+test("an administrator with a scope lets people charge only the budgets of their own departments", () => {
+  const world = createSchool();
+  const paul = addSiteAdministrator(world);
+  addPerson(world, "lise", {
+    roles: ["administrator"],
+    scope: { sites: ["lyon"], departments: [letters.name] },
+  });
+  const lise = named("lise");
+  const pupil = addPerson(world, "tom");
+  for (const owner of [letters, theatre]) setBudget(world, owner, { pays: true });
+  setPayer(world, { kind: "group", name: "staff" }, { pays: "establishment" });
+  setPayer(world, { kind: "group", name: "actors" }, { pays: "activity:theatre" });
+  for (const by of [paul, lise])
+    for (const fields of [
+      { activities: ["theatre"] },
+      { activities: ["*"] },
+      { groups: ["staff"] },
+      { groups: ["actors"] },
+    ])
+      assert.equal(change(world, by, pupil, fields), "purses", JSON.stringify(fields));
+  const newcomer = { user: "u-new" as UserId, login: "new", displayName: "New", limited: true, site: "lyon" };
+  assert.equal(
+    resultOf(world, { name: "add-user", by: paul, ...newcomer, department: letters.name }),
+    "purses",
+  );
+  assert.deepEqual(
+    [paul, lise].map((by) => change(world, by, pupil, { department: letters.name })),
+    ["purses", "done"],
+  );
+  assert.equal(change(world, paul, pupil, { groups: ["chess"] }), "done", "a budget that he has already");
+});

@@ -1,0 +1,241 @@
+// Tests allowances: credit lent to a box so that it can still charge a user while cut off. An allowance is
+// granted to the box where the user is, can be recalled, and is freed when that box is removed.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { type Account, availableCredit } from "../../../../daemon/domain/money/account.ts";
+import { type BoxId, type JobId, userAccount } from "../../../../daemon/domain/ids.ts";
+import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import {
+  type Allowance,
+  allowancePolicy,
+  computeAllowanceIncrease,
+  outstandingAllowance,
+} from "../../../../daemon/domain/boxes/offline-allowance.ts";
+import type { ReservationAnswer } from "../../../../daemon/domain/jobs/reservation.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { fc } from "../../../runner/properties.ts";
+import { JournalBuilder } from "./journal-builder.ts";
+import {
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+} from "../school.ts";
+import type { World } from "../world.ts";
+
+const otherBox = "box-2" as BoxId;
+const creditAccount = userAccount(amelie);
+const account = (world: World): Account => world.get(keys.account(creditAccount)) as Account;
+const allowance = (world: World, box = otherBox): Allowance | undefined =>
+  world.get(keys.allowance(box, creditAccount)) as Allowance | undefined;
+
+function grant(world: World, amount = 0, box = otherBox): number {
+  world.from = box;
+  try {
+    return world.must({
+      name: "grant-allowance",
+      by: byBox,
+      box,
+      account: creditAccount,
+      wanted: money(amount),
+    }).granted;
+  } finally {
+    world.from = "box-1" as BoxId;
+  }
+}
+
+function createCluster(credit = 50_000, limited = true): World {
+  const world = createSchool(money(credit), "pull", limited);
+  world.must({
+    name: "init-box",
+    by: byBox,
+    box: otherBox,
+    boxName: "away",
+    incarnation: "i-1",
+    currency: "EUR",
+  });
+  return world;
+}
+
+test("a box is given one euro, more where more waits there, and never more than a quarter", () => {
+  assert.equal(grant(createCluster()), 10_000);
+  assert.equal(grant(createCluster(), 12_000), 12_000);
+  assert.equal(grant(createCluster(), 40_000), 12_500);
+  assert.equal(grant(createCluster(10_000_000), 900_000), 50_000);
+  assert.equal(grant(createCluster(4_000)), 4_000, "nor more than there is");
+  assert.equal(grant(createCluster(50_000, false)), 0, "who is unlimited needs none");
+});
+
+test("what a box still has counts: it asks twice and is given once", () => {
+  const world = createCluster();
+  assert.deepEqual([grant(world), grant(world), grant(world, 12_000)], [10_000, 0, 2_000]);
+  assert.equal(availableCredit(account(world)), 38_000);
+  assert.deepEqual(world.breaches(), []);
+});
+
+test("a grant never exceeds what is free, and a quarter counts what is there already", () => {
+  const amount = fc.integer({ min: 0, max: 10_000_000 }).map(money);
+  fc.assert(
+    fc.property(amount, amount, amount, (free, there, amount) => {
+      const granted = computeAllowanceIncrease({ free, there, wanted: amount });
+      assert.ok(granted >= 0 && granted <= free);
+      const most = Math.max(
+        allowancePolicy.least,
+        Math.min(allowancePolicy.most, Math.round((free + there) / 4)),
+      );
+      assert.ok(granted === 0 || granted + there <= most);
+    }),
+  );
+});
+
+test("no box asks for another", () => {
+  const answer = createCluster().execute({
+    name: "grant-allowance",
+    by: byBox,
+    box: otherBox,
+    account: creditAccount,
+    wanted: money(0),
+  });
+  assert.deepEqual(answer, { refused: "account-authorization-failed" });
+});
+
+test("what is set aside is spent nowhere else, and a correction leaves it", () => {
+  const world = createCluster(10_000);
+  grant(world);
+  world.must({ name: "accept-job", by: byBox, job: jobOf("j1", buildDocumentFacts(3)) });
+  const answer = world.execute({
+    name: "reserve",
+    by: asAmelie,
+    job: "j1" as JobId,
+    printer: hall,
+    settler: "box-1" as BoxId,
+  });
+  assert.deepEqual(answer, {
+    refused: "account-limit-reached",
+    with: { missing: 1_500, account: creditAccount },
+  });
+  const less = world.execute({
+    name: "adjust",
+    by: operator,
+    id: "c-9" as never,
+    user: amelie,
+    amount: money(-1),
+    reason: "r",
+  });
+  assert.equal("refused" in less && less.refused, "account-limit-reached");
+});
+
+test("recalled, a box is given no more until it gave back", () => {
+  const world = createCluster(10_000);
+  grant(world);
+  world.must({ name: "recall-allowance", by: byBox, box: otherBox, account: creditAccount });
+  assert.equal(allowance(world)?.recalled, true);
+  assert.equal(grant(world), 0);
+  const chain = new JournalBuilder(world, otherBox);
+  chain.giveBack(10_000);
+  chain.drain();
+  assert.deepEqual([allowance(world)?.recalled, availableCredit(account(world))], [undefined, 10_000]);
+  assert.equal(grant(world), 10_000);
+  assert.deepEqual(world.breaches(), []);
+});
+
+test("recalled while it prints, a box gives back what was not spent, and its answer of nothing ends the recall, too", () => {
+  const world = createCluster(10_000);
+  grant(world);
+  const chain = new JournalBuilder(world, otherBox);
+  world.must({
+    name: "accept-job",
+    by: byBox,
+    job: { ...jobOf("j1", buildDocumentFacts(20)), spoolBox: otherBox },
+  });
+  const reservation = chain.reserve("j1");
+  chain.drain();
+  world.must({ name: "recall-allowance", by: byBox, box: otherBox, account: creditAccount });
+  chain.settle(reservation);
+  chain.drain();
+  assert.deepEqual(
+    [outstandingAllowance(allowance(world) as Allowance), allowance(world)?.recalled],
+    [0, undefined],
+  );
+  assert.deepEqual(world.breaches(), []);
+});
+
+test("declared dead: what it holds is free, its job waits again, and what it printed goes into suspense", () => {
+  const world = createCluster(20_000);
+  grant(world);
+  const chain = new JournalBuilder(world, otherBox);
+  world.from = otherBox;
+  for (const id of ["j1", "j2", "j3"])
+    world.must({
+      name: "accept-job",
+      by: byBox,
+      job: { ...jobOf(id, buildDocumentFacts(3)), spoolBox: otherBox },
+    });
+  const online = world.must({
+    name: "reserve",
+    by: asAmelie,
+    job: "j1" as JobId,
+    printer: hall,
+    settler: otherBox,
+  }) as ReservationAnswer;
+  world.from = "box-1" as BoxId;
+  const cut = chain.reserve("j2");
+  chain.drain();
+  chain.settle(cut);
+  chain.settle(chain.reserve("j3"));
+  chain.pay("c-late", 3_000);
+  const dead = { name: "declare-dead", by: operator, box: otherBox, epoch: 1, reason: "stolen" } as const;
+  world.must({ ...dead, reservations: [online.id], accounts: [] });
+  world.must({ ...dead, reservations: [cut.id], accounts: [creditAccount] });
+  assert.deepEqual(
+    [availableCredit(account(world)), account(world).reserved, account(world).allowances],
+    [20_000, 0, 0],
+  );
+  assert.deepEqual(world.breaches(), []);
+
+  assert.deepEqual(chain.drain(), { epoch: 2, drained: 5, head: "box-2-4".replace("4", "5") });
+  assert.equal(account(world).balance, 23_000, "late money in is credited");
+  assert.equal(availableCredit(account(world)), 23_000, "and free everywhere");
+  assert.equal(world.rows.filter((row) => isMoneyRow(row) && row.suspense === "release-over").length, 2);
+  assert.equal((world.get(keys.job("j3" as JobId)) as { state: string }).state, "pending-held");
+  assert.deepEqual(world.breaches(), []);
+  assert.equal(world.rows.filter((row) => row.kind === "audit" && row.act === "box declared dead").length, 1);
+});
+
+test("in its next life a box begins at nothing: what an earlier one left is the account's again", () => {
+  const world = createCluster(20_000);
+  grant(world);
+  world.must({
+    name: "declare-dead",
+    by: operator,
+    box: otherBox,
+    epoch: 1,
+    reason: "lost",
+    reservations: [],
+    accounts: [],
+  });
+  assert.equal(account(world).allowances, 10_000, "nobody listed it");
+  assert.equal(grant(world), 10_000);
+  assert.deepEqual([allowance(world)?.epoch, account(world).allowances], [2, 10_000]);
+  const chain = new JournalBuilder(world, otherBox);
+  // this entry is written in epoch 1, which was closed above when the box was declared lost
+  chain.giveBack(10_000);
+  chain.epoch = 2;
+  chain.giveBack(4_000);
+  chain.drain();
+  assert.equal(account(world).allowances, 6_000);
+  assert.deepEqual(world.breaches(), []);
+});
+
+test("an epoch that a restored store has forgotten comes back with the box's journal", () => {
+  const world = createCluster(20_000);
+  const chain = new JournalBuilder(world, otherBox);
+  chain.epoch = 3;
+  chain.pay("c-1", 2_000);
+  assert.deepEqual(chain.drain(), { epoch: 3, drained: 1, head: "box-2-1" });
+});

@@ -1,0 +1,229 @@
+// Tests cluster membership: each box is admitted once, with an unexpired token, and never after its removal.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { BoxRecord } from "../../../../daemon/domain/boxes/box.ts";
+import { joinTokenMs } from "../../../../daemon/domain/boxes/join-token.ts";
+import type { BoxId, CommandId } from "../../../../daemon/domain/ids.ts";
+import type { Actor } from "../../../../daemon/domain/money/ledger.ts";
+import type { Command } from "../../../../daemon/state/commands.ts";
+import { ownFeatureLevel } from "../../../../daemon/state/feature-levels.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { box, World } from "../world.ts";
+
+const by: Actor = { kind: "operator", name: "cli" };
+const second = "box-2" as BoxId;
+
+function createCluster(): World {
+  const world = new World();
+  world.must({ name: "init-box", by, box, boxName: "hall", incarnation: "i", currency: "EUR" });
+  world.must({
+    name: "report-box",
+    by,
+    box,
+    role: "voter",
+    renewed: { fingerprint: "f1", serial: "01" },
+    addresses: ["10.0.0.1:7443"],
+  });
+  world.must({ name: "add-join-token", by, hash: "h" });
+  return world;
+}
+
+const joinCommand = (more: Partial<Command<"join-box">> = {}): Command<"join-box"> => ({
+  name: "join-box",
+  by,
+  hash: "h",
+  box: second,
+  boxName: "library",
+  fingerprint: "f2",
+  serial: "02",
+  addresses: ["10.0.0.2:7443"],
+  version: "1",
+  level: ownFeatureLevel,
+  ...more,
+});
+
+test("a token admits one box, as an observer, once", () => {
+  const world = createCluster();
+  assert.equal(world.must(joinCommand()).role, "observer");
+  assert.deepEqual(world.execute(joinCommand({ box: "box-3" as BoxId })), { refused: "join-token-unknown" });
+  assert.equal(world.get("/q/box/box-3"), undefined);
+  assert.deepEqual(world.get("/q/epoch/box-2"), { epoch: 1 });
+});
+
+test("a token is good for its time: after it, and before it was made, it admits nobody", () => {
+  const world = createCluster();
+  const madeAt = world.now;
+  for (const at of [madeAt + joinTokenMs, madeAt - 1, madeAt + 24 * 60 * 60_000]) {
+    world.now = at;
+    assert.deepEqual(world.execute(joinCommand()), { refused: "join-token-expired" });
+  }
+  world.now = madeAt + joinTokenMs - 1;
+  world.must(joinCommand());
+});
+
+test("a token that was ended admits nobody; nor does a secret nobody made", () => {
+  const world = createCluster();
+  world.must({ name: "end-join-token", by, hash: "h" });
+  assert.deepEqual(world.execute(joinCommand()), { refused: "join-token-unknown" });
+  assert.deepEqual(world.execute(joinCommand({ hash: "x" })), { refused: "join-token-unknown" });
+});
+
+test("a box that is there is not admitted again under its name", () => {
+  const world = createCluster();
+  world.must(joinCommand());
+  world.must({ name: "add-join-token", by, hash: "h" });
+  assert.deepEqual(world.execute(joinCommand()), {
+    refused: "already-exists",
+    with: { kind: "box", name: "library" },
+  });
+  assert.ok(world.get("/q/join/h"), "and the token is still good for another");
+});
+
+test("who takes another's place removes it in the same moment, and what it then asks is refused", () => {
+  const world = createCluster();
+  world.must(joinCommand());
+  world.must({ name: "add-join-token", by, hash: "r", replaces: box });
+  world.must(joinCommand({ hash: "r", box: "box-3" as BoxId, boxName: "hall" }));
+  assert.match(JSON.stringify(world.get("/q/box/box-1")), /"removed"/);
+  // The test fixture sends its commands as box-1, which has been removed from the cluster.
+  assert.deepEqual(world.execute({ name: "add-join-token", by, hash: "more" }), { refused: "box-removed" });
+  assert.deepEqual(world.execute({ name: "end-session", by, hash: "any" }), { refused: "box-removed" });
+});
+
+test("a box says who issues its receipts in a few lines, and what it says again is written once", () => {
+  const world = createCluster();
+  const says = (issuer: string) => world.execute({ name: "report-box", by, box, issuer });
+  says("School");
+  says("School");
+  assert.deepEqual(world.get("/q/issuer/box-1"), [{ name: "School", since: world.now }]);
+  assert.deepEqual(says("S".repeat(301)), {
+    refused: "bad-input",
+    with: { field: "issuer", detail: "too-long", n: 300 },
+  });
+});
+
+test("a removed box is asked nothing more, and reports nothing", () => {
+  const world = createCluster();
+  world.must(joinCommand());
+  world.must({ name: "remove-box", by, box: second, reason: "stolen" });
+  world.must({ name: "remove-box", by, box: second, reason: "again" });
+  assert.equal((world.get("/q/box/box-2") as { removed: { reason: string } }).removed.reason, "stolen");
+  assert.deepEqual(world.execute({ name: "report-box", by, box: second, role: "voter" }), {
+    refused: "no-such-thing",
+    with: { kind: "box", name: second },
+  });
+});
+
+test("a certificate stays good until its box says that it holds the next one, however many answers were lost", () => {
+  const world = createCluster();
+  world.must(joinCommand());
+  const certificates = (): unknown[] => {
+    const { fingerprint, nextFingerprint, serials } = world.get("/q/box/box-2") as Record<string, unknown>;
+    return [fingerprint, nextFingerprint, serials];
+  };
+  const renew = (n: number) =>
+    world.must({ name: "report-box", by, box: second, renewed: { fingerprint: `n${n}`, serial: `1${n}` } });
+  assert.deepEqual(certificates(), ["f2", undefined, ["02"]]);
+  renew(1);
+  renew(2);
+  assert.deepEqual(certificates(), ["f2", "n2", ["12", "11", "02"]]);
+  world.from = second;
+  world.must({ name: "report-box", by, box: second, shows: "f2" });
+  world.must({ name: "report-box", by, box: second, shows: "n1" });
+  const { revision } = world;
+  world.must({ name: "report-box", by, box: second, shows: "f2" });
+  assert.equal(world.revision, revision);
+  assert.deepEqual(certificates(), ["f2", "n2", ["12", "11", "02"]]);
+  world.must({ name: "report-box", by, box: second, shows: "n2" });
+  assert.deepEqual(certificates(), ["n2", undefined, ["12", "11", "02"]]);
+});
+
+test("what a box had while it voted is worth nothing to etcd once it votes no more", () => {
+  const world = createCluster();
+  world.must(joinCommand());
+  world.must({ name: "promote-box", by, box: second });
+  world.must({ name: "report-box", by, box: second, renewed: { fingerprint: "v", serial: "0v" } });
+  world.must({ name: "report-box", by, box: second, role: "voter" });
+  const revoked = (): unknown => (world.get("/q/box/box-2") as { revoked?: unknown }).revoked;
+  assert.equal(revoked(), undefined);
+  world.must({ name: "report-box", by, box: second, role: "observer" });
+  assert.deepEqual(revoked(), ["0v", "02"]);
+  world.must({ name: "report-box", by, box: second, renewed: { fingerprint: "w", serial: "0w" } });
+  world.must({ name: "report-box", by, box: second, role: "voter" });
+  assert.deepEqual(revoked(), ["0v", "02"], "its new one is good");
+});
+
+test("a box that goes on alone begins another life of the ledger, in which the others that voted have no voice", () => {
+  const world = createCluster();
+  world.must(joinCommand());
+  world.must({ name: "promote-box", by, box: second });
+  world.must({ name: "report-box", by, box: second, role: "voter" });
+  const recover = {
+    name: "recover-cluster",
+    by,
+    box,
+    others: [second, "box-3" as BoxId],
+    incarnation: "next",
+  } as const;
+  world.from = second;
+  assert.deepEqual(world.execute(recover), { refused: "box-observes" }, "no other box says so for it");
+  world.from = box;
+  world.must(recover);
+  const { revision } = world;
+  world.must(recover);
+  assert.equal(world.revision, revision, "done once, however often it is begun");
+  assert.deepEqual(world.get("/q/meta"), {
+    level: ownFeatureLevel,
+    incarnation: "next",
+    former: ["i"],
+    currency: "EUR",
+  });
+  const { role, promoted, revoked } = world.get("/q/box/box-2") as Record<string, unknown>;
+  assert.deepEqual([role, promoted, revoked], ["observer", undefined, ["02"]]);
+  assert.deepEqual(
+    world.rows
+      .filter((row) => row.kind === "audit" && row.act === "box goes on alone")
+      .map((row) => "detail" in row && row.detail),
+    ["library"],
+  );
+});
+
+test("a report that says nothing new writes nothing", () => {
+  const world = createCluster();
+  const before = world.revision;
+  world.must({ name: "report-box", by, box, version: "2" });
+  world.must({ name: "report-box", by, box, version: "2" });
+  assert.equal(world.revision, before + 1);
+});
+
+test("the first fingerprint of a key that a box tells of stays: another one later is damage", () => {
+  const world = createCluster();
+  const tell = (keys: Record<string, string>) => world.must({ name: "report-box", by, box, keys });
+  tell({ "pepper.key": "a" });
+  tell({ "pepper.key": "b", "card-index-2.key": "c" });
+  assert.deepEqual((world.get(`/q/box/${box}`) as BoxRecord).keys, {
+    "pepper.key": "a",
+    "card-index-2.key": "c",
+  });
+  const long = world.execute({ name: "report-box", by, box, keys: { "pepper.key": "x".repeat(3_000) } });
+  assert.deepEqual(long, { refused: "bad-input", with: { field: "keys", detail: "too-long", n: 2_000 } });
+});
+
+test("the alerts of a box end when another box replaces it", () => {
+  const world = createCluster();
+  world.must(joinCommand());
+  const device = { kind: "box", name: second } as const;
+  world.must({
+    name: "report-alert",
+    id: "alert-1" as CommandId,
+    by,
+    box,
+    device,
+    cause: "offline",
+    since: world.now,
+  });
+  assert.ok(world.get(keys.alerts(device)));
+  world.must({ name: "add-join-token", by, hash: "r", replaces: second });
+  world.must(joinCommand({ hash: "r", box: "box-3" as BoxId }));
+  assert.equal(world.get(keys.alerts(device)), undefined);
+});

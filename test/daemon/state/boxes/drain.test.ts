@@ -1,0 +1,451 @@
+// Tests applying to the cluster's state the journal in which a box noted its actions while it was cut off.
+// Every journal entry is applied once, in order, and with the outcome that the box decided at the time. No
+// entry is refused.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { type Account, availableCredit } from "../../../../daemon/domain/money/account.ts";
+import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
+import {
+  type BoxId,
+  type CommandId,
+  type JobId,
+  reservationId,
+  userAccount,
+} from "../../../../daemon/domain/ids.ts";
+import { isMoneyRow, type JobRow, type MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import { type Allowance, outstandingAllowance } from "../../../../daemon/domain/boxes/offline-allowance.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import type { ReservationAnswer } from "../../../../daemon/domain/jobs/reservation.ts";
+import type { Lock } from "../../../../daemon/domain/access/sign-in-lockout.ts";
+import type { JournalFact } from "../../../../daemon/state/journal.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { JournalBuilder } from "./journal-builder.ts";
+import {
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+} from "../school.ts";
+import type { World } from "../world.ts";
+
+const cutOffBox = "box-2" as BoxId;
+const creditAccount = userAccount(amelie);
+const account = (world: World): Account => world.get(keys.account(creditAccount)) as Account;
+const allowance = (world: World): Allowance =>
+  world.get(keys.allowance(cutOffBox, creditAccount)) as Allowance;
+
+/**
+ * Sets up Amélie with five euros, and a box that is about to be cut off. The box has a three-page job, and
+ * has borrowed `amount` of her credit for offline use.
+ */
+function setUpCutOffBox(amount = 10_000): { world: World; chain: JournalBuilder } {
+  const world = createSchool();
+  world.must({
+    name: "init-box",
+    by: byBox,
+    box: cutOffBox,
+    boxName: "away",
+    incarnation: "i-1",
+    currency: "EUR",
+  });
+  world.from = cutOffBox;
+  if (amount > 0)
+    world.must({
+      name: "grant-allowance",
+      by: byBox,
+      box: cutOffBox,
+      account: creditAccount,
+      wanted: money(amount),
+    });
+  world.must({
+    name: "accept-job",
+    by: byBox,
+    job: { ...jobOf("j1", buildDocumentFacts(3)), spoolBox: cutOffBox },
+  });
+  world.from = "box-1" as BoxId;
+  return { world, chain: new JournalBuilder(world, cutOffBox) };
+}
+
+const assertNoBreaches = (world: World): void => assert.deepEqual(world.breaches(), []);
+// skip the initial top-up
+const moneyRows = (world: World): MoneyRow[] => world.rows.filter(isMoneyRow).slice(1);
+const jobRows = (world: World): JobRow[] => world.rows.filter((row) => row.kind === "job");
+
+test("a print of a box that was cut off is charged as it was decided there, out of what was set aside", () => {
+  const { world, chain } = setUpCutOffBox();
+  const reservation = chain.reserve("j1");
+  chain.settle(reservation);
+  const before = availableCredit(account(world));
+  // Change the prices, which must not affect a price that was already agreed.
+  world.must({
+    name: "set-price",
+    by: operator,
+    profile: { name: "default" as never, mono: money(9999), sizes: {} },
+  });
+  assert.deepEqual(chain.drain(), { epoch: 1, drained: 2, head: "box-2-2" });
+  assert.equal(account(world).balance, 48_500);
+  assert.equal(availableCredit(account(world)), before, "what is free elsewhere never moved");
+  assert.deepEqual([allowance(world).granted, allowance(world).spent], [10_000, 1_500]);
+  assert.equal(jobRows(world)[0]?.reservation, reservation.id);
+  assertNoBreaches(world);
+});
+
+test("a print of somebody who was removed meanwhile goes into suspense", () => {
+  const { world, chain } = setUpCutOffBox(0);
+  chain.settle(chain.reserve("j1", { allowance: false }));
+  for (const key of [
+    keys.user(amelie),
+    keys.login("local", "amelie"),
+    keys.account(creditAccount),
+    keys.job("j1" as JobId),
+  ])
+    world.records.delete(key);
+  assert.deepEqual(chain.drain(), { epoch: 1, drained: 2, head: "box-2-2" });
+  assert.deepEqual(
+    moneyRows(world).map(({ suspense }) => suspense),
+    ["release-over"],
+  );
+  assert.deepEqual([...world.scan("/q/reservation/")], []);
+});
+
+test("group and VAT of such a print are those of its moment, and it counts in the month in which it came out", () => {
+  const { world, chain } = setUpCutOffBox();
+  const price = (permille: number, vat: number) =>
+    world.must({
+      name: "set-price",
+      by: operator,
+      profile: { name: "default" as never, groups: { staff: permille }, vat },
+    });
+  price(500, 200);
+  world.must({ name: "change-user", by: operator, user: amelie, change: { groups: ["staff"] } });
+  chain.settle(chain.reserve("j1"));
+  price(1_000, 55);
+  const at = world.now;
+  world.now += 40 * 24 * 3_600_000;
+  chain.drain();
+  const [charge] = moneyRows(world);
+  assert.deepEqual(
+    [charge?.legs[0]?.amount, charge?.vat, (charge?.at ?? 0) <= at],
+    [-750, { permille: 200, net: 625, amount: 125 }, true],
+  );
+});
+
+test("what comes twice, late or with a part missing is booked once", () => {
+  const { world, chain } = setUpCutOffBox();
+  chain.settle(chain.reserve("j1"));
+  chain.pay("c-1", 2_000);
+  chain.giveBack(500);
+  const [first, second, third, fourth] = chain.entries;
+  assert.deepEqual(
+    chain.drain([first, third] as never),
+    { epoch: 1, drained: 1, head: "box-2-1" },
+    "one between was lost",
+  );
+  chain.drain([first, second] as never);
+  chain.drain([second, third] as never);
+  chain.drain([first, second] as never);
+  chain.drain([third, fourth] as never);
+  chain.drain();
+  assert.deepEqual(
+    moneyRows(world).map(({ kind, legs }) => [kind, legs[0]?.amount]),
+    [
+      ["charge", -1_500],
+      ["top-up", 2_000],
+    ],
+  );
+  assert.deepEqual(world.get(keys.epoch(cutOffBox)), { epoch: 1, drained: 4, head: "box-2-4" });
+  assertNoBreaches(world);
+});
+
+test("another history in its place is refused, and nothing of it is booked", () => {
+  const { world, chain } = setUpCutOffBox();
+  chain.pay("c-1", 2_000);
+  chain.drain();
+  const copy = new JournalBuilder(world, cutOffBox);
+  copy.pay("c-2", 3_000);
+  copy.pay("c-3", 3_000);
+  const forked = copy.entries.map((entry) => ({
+    ...entry,
+    hash: `copy-${entry.sequence}`,
+    after: entry.sequence === 1 ? "" : "copy-1",
+  }));
+  assert.deepEqual(copy.drain(forked), { refused: "journal-forked" });
+  assert.deepEqual(copy.drain(forked.slice(1)), { refused: "journal-forked" });
+  assert.equal(account(world).balance, 52_000);
+});
+
+test("no box tells another's journal", () => {
+  const { world, chain } = setUpCutOffBox();
+  chain.pay("c-1", 2_000);
+  const answer = world.execute({ name: "drain", by: byBox, box: cutOffBox, entries: chain.entries });
+  assert.deepEqual(answer, { refused: "account-authorization-failed" });
+});
+
+test("what was paid in there can be spent there alone, until it is given back", () => {
+  const { world, chain } = setUpCutOffBox(0);
+  chain.pay("c-1", 2_000);
+  chain.drain();
+  assert.deepEqual([account(world).balance, availableCredit(account(world))], [52_000, 50_000]);
+  chain.settle(chain.reserve("j1"));
+  chain.giveBack(500);
+  chain.drain();
+  assert.deepEqual(
+    [account(world).balance, availableCredit(account(world)), outstandingAllowance(allowance(world))],
+    [50_500, 50_500, 0],
+  );
+  assertNoBreaches(world);
+});
+
+test("a payment that was booked before, unheard, is not booked again; and its id is answered for", () => {
+  const { world, chain } = setUpCutOffBox();
+  const payment = {
+    name: "top-up",
+    by: operator,
+    id: "c-1" as CommandId,
+    user: amelie,
+    amount: money(2_000),
+    reason: "cash",
+  } as const;
+  world.must(payment);
+  chain.pay("c-1", 2_000, { here: false });
+  chain.pay("c-2", 1_000);
+  chain.drain();
+  assert.equal(account(world).balance, 53_000);
+  assert.deepEqual(world.execute({ ...payment, id: "c-2" as CommandId, amount: money(1_000) }), {
+    balance: 53_000,
+  });
+  assert.equal(account(world).balance, 53_000);
+  assertNoBreaches(world);
+});
+
+test("an attempt that was asked for and never answered is void, whether it came to be or not", () => {
+  for (const came of [true, false]) {
+    const { world, chain } = setUpCutOffBox();
+    const command = {
+      name: "reserve",
+      by: asAmelie,
+      job: "j1" as JobId,
+      printer: hall,
+      ticket: plainTicket,
+      settler: cutOffBox,
+      attempt: 1,
+    } as const;
+    const reservation = chain.reserve("j1");
+    world.from = cutOffBox;
+    if (came) world.must(command);
+    chain.drain();
+    assert.equal(world.get(keys.resolve(reservationId("j1" as JobId, cutOffBox, 1, 1))), "voided");
+    assert.equal(account(world).reserved, 0);
+    assertNoBreaches(world);
+    chain.void(reservation);
+    chain.drain();
+    assert.deepEqual(
+      world.execute(command),
+      { refused: "job-not-possible" },
+      "and one that comes late commits nothing",
+    );
+    assertNoBreaches(world);
+  }
+});
+
+test("whoever reserved it elsewhere cannot have its bytes: that is void, and what came out is charged once", () => {
+  const { world, chain } = setUpCutOffBox();
+  chain.settle(chain.reserve("j1"));
+  const elsewhere = world.from;
+  world.from = cutOffBox;
+  const other = world.must({
+    name: "reserve",
+    by: asAmelie,
+    job: "j1" as JobId,
+    printer: hall,
+    settler: cutOffBox,
+  }) as ReservationAnswer;
+  world.from = elsewhere;
+  chain.drain();
+  assert.equal(world.get(keys.reservation(other.id)), undefined);
+  assert.deepEqual([account(world).reserved, account(world).balance], [0, 48_500]);
+  assertNoBreaches(world);
+});
+
+test("a settlement that was booked before, unheard, is not booked again", () => {
+  const { world, chain } = setUpCutOffBox();
+  world.from = cutOffBox;
+  const made = world.must({
+    name: "reserve",
+    by: asAmelie,
+    job: "j1" as JobId,
+    printer: hall,
+    settler: cutOffBox,
+  }) as ReservationAnswer;
+  const reservation = world.get(keys.reservation(made.id)) as never;
+  chain.settle(reservation);
+  const fact = chain.entries[0]?.fact as Extract<JournalFact, { kind: "settled" }>;
+  world.must(fact.command);
+  chain.drain();
+  assert.equal(moneyRows(world).length, 1);
+  assert.equal(world.get(keys.suspense), undefined);
+  assertNoBreaches(world);
+});
+
+test("what somebody released there is theirs to pay, also of a job that was deleted elsewhere meanwhile", () => {
+  const { world, chain } = setUpCutOffBox();
+  const reservation = chain.reserve("j1");
+  world.must({ name: "cancel-job", by: operator, job: "j1" as JobId, reason: "unwanted" });
+  chain.drain();
+  assertNoBreaches(world);
+  chain.settle(reservation);
+  chain.drain();
+  assert.deepEqual([account(world).balance, allowance(world).spent], [48_500, 1_500]);
+  assert.equal(world.get(keys.suspense), undefined);
+  assertNoBreaches(world);
+});
+
+test("money for somebody who is gone is kept in suspense", () => {
+  const { world, chain } = setUpCutOffBox();
+  chain.pay("c-1", 2_000, { user: "u-nobody" as never });
+  chain.drain();
+  assert.deepEqual(
+    moneyRows(world)[0]?.legs.map((leg) => [leg.account, leg.amount]),
+    [
+      ["suspense", 2_000],
+      ["cash", -2_000],
+    ],
+  );
+  assertNoBreaches(world);
+});
+
+test("who was unlimited there and no longer is pays what they have; the rest is in suspense", () => {
+  const world = createSchool(money(1_000), "pull", false);
+  const chain = new JournalBuilder(world, "box-1" as BoxId);
+  world.must({ name: "accept-job", by: byBox, job: jobOf("j1", buildDocumentFacts(3)) });
+  chain.settle(chain.reserve("j1", { allowance: false }));
+  world.must({ name: "change-user", by: operator, user: amelie, change: { limited: true } });
+  chain.drain();
+  assert.deepEqual([account(world).balance, account(world).reserved], [0, 0]);
+  assert.deepEqual(
+    world.rows
+      .filter(isMoneyRow)
+      .at(-1)
+      ?.legs.map((leg) => [leg.account, leg.amount]),
+    [
+      [creditAccount, -1_000],
+      ["suspense", -500],
+      ["revenue", 1_500],
+    ],
+  );
+  assertNoBreaches(world);
+});
+
+test("what a policy let somebody overspend is owed, and what they pay in goes there first", () => {
+  const world = createSchool(money(1_000));
+  world.must({ name: "accept-job", by: byBox, job: jobOf("j1", buildDocumentFacts(3)) });
+  const chain = new JournalBuilder(world, "box-1" as BoxId);
+  world.must({
+    name: "grant-allowance",
+    by: byBox,
+    box: chain.box,
+    account: creditAccount,
+    wanted: money(1_500),
+  });
+  chain.settle(chain.reserve("j1", { owed: money(500) }));
+  chain.drain();
+  assert.deepEqual([account(world).balance, account(world).owed], [-500, 500]);
+  assertNoBreaches(world);
+  const pay = (id: string, amount: number): void =>
+    void world.must({
+      name: "top-up",
+      by: operator,
+      id: id as CommandId,
+      user: amelie,
+      amount: money(amount),
+      reason: "cash",
+    });
+  pay("c-1", 300);
+  assert.equal(account(world).owed, 200);
+  assertNoBreaches(world);
+  pay("c-2", 300);
+  assert.equal(account(world).owed, undefined);
+  assertNoBreaches(world);
+});
+
+test("a grant that was lost with a restored store is made good from what is there", () => {
+  const { world, chain } = setUpCutOffBox();
+  chain.settle(chain.reserve("j1"));
+  world.records.delete(keys.allowance(cutOffBox, creditAccount));
+  world.records.set(keys.account(creditAccount), {
+    value: { ...account(world), allowances: money(0) },
+    revision: 1,
+  });
+  chain.drain();
+  assert.equal(account(world).balance, 48_500);
+  assert.equal(allowance(world).spent, 1_500, "the box's counters stand here as they stand there");
+  assertNoBreaches(world);
+});
+
+test("acts without money are done as far as they still can be", () => {
+  const { world, chain } = setUpCutOffBox();
+  const act = (command: unknown): void => void chain.write({ kind: "act", command: command as never });
+  act({ name: "accept-job", by: byBox, job: { ...jobOf("j2", buildDocumentFacts(1)), spoolBox: cutOffBox } });
+  act({ name: "change-job", by: asAmelie, job: "j2", title: "changed" });
+  act({ name: "change-job", by: asAmelie, job: "gone", title: "changed" });
+  act({ name: "cancel-job", by: asAmelie, job: "j2", reason: "unwanted" });
+  act({ name: "accept-job", by: byBox, job: { ...jobOf("j2", buildDocumentFacts(1)), spoolBox: cutOffBox } });
+  act({
+    name: "count-wrong-try",
+    by: byBox,
+    subjects: [{ subject: "user.x", limit: { most: 5, withinMs: 60_000 } }],
+  });
+  assert.equal(isRefusal(chain.drain()), false);
+  assert.equal(world.get(keys.job("j2" as JobId)), undefined, "and one that has ended does not come back");
+  assert.deepEqual(world.get(keys.lock("user.x")), { subject: "user.x", tries: [world.now] });
+  assertNoBreaches(world);
+});
+
+test("tries that are booked late neither push out nor forgive the wrong tries made since", () => {
+  const { world, chain } = setUpCutOffBox();
+  const limit = { most: 2, withinMs: 60_000 };
+  const wrongTry = (subject: string) =>
+    ({ name: "count-wrong-try", by: byBox, subjects: [{ subject, limit }] }) as const;
+  const start = world.now;
+  world.must(wrongTry("user.forgiven"));
+  for (const subject of ["user.old", "user.over"]) chain.write({ kind: "act", command: wrongTry(subject) });
+  world.now = start + 50_000;
+  chain.write({ kind: "act", command: { name: "forgive-tries", by: byBox, subject: "user.forgiven" } });
+  chain.write({ kind: "act", command: wrongTry("user.recent") });
+  world.now = start + 55_000;
+  world.must(wrongTry("user.forgiven"));
+  world.now = start + 70_000;
+  for (const subject of ["user.old", "user.old", "user.recent"]) world.must(wrongTry(subject));
+  chain.drain();
+  const secondsOf = (subject: string) =>
+    (world.get(keys.lock(subject)) as Lock | undefined)?.tries.map((at) => (at - start) / 1000);
+  assert.deepEqual(["user.old", "user.over", "user.recent", "user.forgiven"].map(secondsOf), [
+    [70, 70],
+    undefined,
+    [50, 70],
+    [55],
+  ]);
+});
+
+test("a fact of a later version waits, with all behind it, until this one knows it", () => {
+  const { chain } = setUpCutOffBox();
+  chain.pay("c-1", 2_000);
+  chain.write({ kind: "of-the-future" } as never);
+  chain.pay("c-2", 2_000);
+  assert.deepEqual(chain.drain(), { epoch: 1, drained: 1, head: "box-2-1" });
+});
+
+test("an entry that we cannot book holds up none behind it, and somebody is told", () => {
+  const { world, chain } = setUpCutOffBox();
+  chain.write({ kind: "returned", account: creditAccount, amount: 0.5 } as never);
+  chain.pay("c-2", 2_000);
+  assert.deepEqual(chain.drain(), { epoch: 1, drained: 2, head: "box-2-2" });
+  assert.equal(account(world).balance, 52_000);
+  assert.match(JSON.stringify(world.rows), /entry 1 of box-2 \(returned\)/);
+  assertNoBreaches(world);
+});

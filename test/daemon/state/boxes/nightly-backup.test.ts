@@ -1,0 +1,104 @@
+// Tests scheduling nightly backups. In a cluster, only one box makes each night's backup. A failed backup is
+// retried, and another box takes over if the responsible box is lost.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { BoxId } from "../../../../daemon/domain/ids.ts";
+import {
+  backupDueSince,
+  isBackupOverdue,
+  listExpiredBackups,
+  type NightlyBackup,
+} from "../../../../daemon/domain/boxes/nightly-backup.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { box, World } from "../world.ts";
+
+const by = { kind: "operator", name: "cli" } as const;
+const north = "north" as BoxId;
+const south = "south" as BoxId;
+const plan = { at: "02:00", zone: "Europe/Paris", folder: "/mnt/nas", keep: 2 };
+const hourMs = 60 * 60_000;
+
+function setUpPlan() {
+  const world = new World();
+  world.now = Date.UTC(2026, 0, 5, 8);
+  world.must({ name: "init-box", by, box, boxName: "north", incarnation: "i", currency: "EUR" });
+  world.must({ name: "set-nightly-backup", by, plan, secrets: { passphrase: "sealed" } });
+  const backup = (): NightlyBackup => world.get(keys.nightlyBackup) as NightlyBackup;
+  const begin = (box: BoxId): boolean => world.must({ name: "begin-nightly-backup", by, box }).mine;
+  const end = { name: "end-nightly-backup", by, folder: plan.folder } as const;
+  const made = (box: BoxId, name: string) =>
+    world.must({ ...end, box, file: { name, at: world.now, bytes: 1 } });
+  const isDue = (): boolean => backupDueSince(backup(), north, world.now) !== undefined;
+  return { world, backup, begin, end, made, isDue };
+}
+
+test("the first backup is due at once, and then one each night, by the clock of the place", () => {
+  const { world, begin, made, isDue } = setUpPlan();
+  assert.ok(begin(north));
+  made(north, "monday");
+  world.now = Date.UTC(2026, 0, 6, 0, 59);
+  assert.equal(isDue(), false);
+  world.now = Date.UTC(2026, 0, 6, 1, 0);
+  assert.ok(isDue());
+});
+
+test("two boxes that begin at once make one backup; the box that was lost over it is stood in for", () => {
+  const { world, backup, begin, made } = setUpPlan();
+  assert.deepEqual([begin(north), begin(south)], [true, false]);
+  world.now += 3 * hourMs;
+  assert.ok(begin(south));
+  made(south, "monday");
+  assert.equal(begin(north), false, "it is made");
+  assert.deepEqual([backup().files.map(({ name }) => name), backup().running], [["monday"], undefined]);
+});
+
+test("a failure is tried again after an hour, a refused password only the next night or when it is typed anew", () => {
+  const { world, begin, end, isDue } = setUpPlan();
+  for (const [problem, again] of [
+    ["disk-full", true],
+    ["folder-password", false],
+  ] as const) {
+    begin(north);
+    world.must({ ...end, box: north, failure: { problem } });
+    assert.equal(isDue(), false);
+    world.now += hourMs;
+    assert.equal(isDue(), again, problem);
+  }
+  world.must({ name: "set-nightly-backup", by, plan, secrets: { password: "new" } });
+  assert.ok(isDue());
+  assert.ok(
+    isRefusal(
+      world.execute({ name: "set-nightly-backup", by, plan: { ...plan, folder: "nas" }, secrets: {} }),
+    ),
+  );
+});
+
+test("two nights without a backup are too many; old ones go, and never the newest", () => {
+  const { world, backup, made } = setUpPlan();
+  for (const name of ["a", "b", "c", "d"]) made(north, name);
+  assert.deepEqual(
+    listExpiredBackups(backup(), 0).map(({ name }) => name),
+    ["b", "a"],
+  );
+  world.now += 48 * hourMs;
+  assert.equal(isBackupOverdue(backup(), world.now), false);
+  world.now += 2 * hourMs;
+  assert.ok(isBackupOverdue(backup(), world.now));
+  assert.deepEqual(
+    listExpiredBackups(backup(), world.now).map(({ name }) => name),
+    ["c", "b", "a"],
+  );
+});
+
+test("a file server's password does not reach another server by way of a local folder", () => {
+  const { world } = setUpPlan();
+  const passwordAfter = (folder: string, secrets = {}): unknown => {
+    world.must({ name: "set-nightly-backup", by, plan: { ...plan, folder }, secrets });
+    return (world.get(keys.backupSecrets) as { password?: string }).password;
+  };
+  assert.equal(passwordAfter("//nas/backups", { password: "sealed" }), "sealed");
+  assert.equal(passwordAfter("//NAS/other"), "sealed");
+  assert.equal(passwordAfter("/mnt/disk"), undefined);
+  assert.equal(passwordAfter("//elsewhere/backups"), undefined);
+});

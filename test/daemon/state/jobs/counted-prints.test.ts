@@ -1,0 +1,72 @@
+// Tests prints that bypass the box and are only reported: each is recorded once with its price, and charged
+// to nobody.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { type CountedPrint, maxCountedPerCommand } from "../../../../daemon/domain/jobs/counted-print.ts";
+import { userAccount } from "../../../../daemon/domain/ids.ts";
+import type { JobRow } from "../../../../daemon/domain/money/ledger.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { amelie, createSchool, hall, operator } from "../school.ts";
+
+const day = 86_400_000;
+
+test("a print of last week is booked for last week, with its price and without a charge, however often its log comes", () => {
+  const world = createSchool();
+  const before = JSON.stringify(world.get(keys.account(userAccount(amelie))));
+  const print: CountedPrint = {
+    job: "log-1" as never,
+    number: 12,
+    at: world.now - 7 * day,
+    named: "amelie",
+    user: amelie,
+    title: "Cours",
+    impressions: 3,
+  };
+  const command = {
+    name: "count-prints",
+    by: operator,
+    printer: hall,
+    prints: [print, { ...print, job: "log-2" as never, twoSided: true }],
+  } as const;
+  assert.deepEqual(world.must(command), { counted: 2, impressions: 6 });
+  assert.deepEqual(world.must(command), { counted: 0, impressions: 0 });
+  const rows = world.rows.filter((row): row is JobRow => row.kind === "job");
+  assert.deepEqual(
+    rows.map(({ at, user, title, impressions, sheets, charged, verified }) => [
+      world.now - at,
+      user,
+      title,
+      impressions,
+      sheets,
+      charged,
+      verified,
+    ]),
+    [
+      [7 * day, amelie, "Cours", 3, 3, 0, false],
+      [7 * day, amelie, "Cours", 3, 2, 0, false],
+    ],
+  );
+  assert.ok(rows.every(({ price = 0 }) => price > 0));
+  assert.equal(JSON.stringify(world.get(keys.account(userAccount(amelie)))), before);
+  assert.deepEqual(world.get(keys.messages(amelie)) ?? [], []);
+});
+
+test("too many at once and an unknown printer are refused", () => {
+  const world = createSchool();
+  const print: CountedPrint = {
+    job: "log-1" as never,
+    number: 1,
+    at: world.now,
+    named: "",
+    title: "",
+    impressions: 1,
+  };
+  const prints = Array.from({ length: maxCountedPerCommand + 1 }, () => print);
+  assert.ok(isRefusal(world.execute({ name: "count-prints", by: operator, printer: hall, prints })));
+  assert.ok(
+    isRefusal(
+      world.execute({ name: "count-prints", by: operator, printer: "nowhere" as never, prints: [print] }),
+    ),
+  );
+});

@@ -1,0 +1,136 @@
+// Tests delegated releases: only by the person whom the owner names, only until the end date, and never for
+// private documents.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Account } from "../../../../daemon/domain/money/account.ts";
+import { type JobId, type UserId, userAccount } from "../../../../daemon/domain/ids.ts";
+import type { Refusal } from "../../../../daemon/domain/refusal.ts";
+import type { Reservation } from "../../../../daemon/domain/jobs/reservation.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import {
+  acceptTestJob,
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+  printedEvidence,
+} from "../school.ts";
+import { box, type World } from "../world.ts";
+
+const odile = "u-odile" as UserId;
+const asOdile = { kind: "user", name: "odile" } as const;
+const hourMs = 60 * 60_000;
+
+function createOffice(): World {
+  const world = acceptTestJob(createSchool());
+  world.must({
+    name: "add-user",
+    by: operator,
+    user: odile,
+    login: "odile",
+    displayName: "Odile",
+    limited: true,
+  });
+  return world;
+}
+
+const give = (world: World, by: typeof asAmelie | typeof asOdile = asAmelie) =>
+  world.execute({ name: "set-delegation", by, user: amelie, to: odile, endsAt: world.now + hourMs });
+const release = (world: World, job = "j1", more = {}) =>
+  world.execute({ name: "reserve", by: asOdile, job: job as JobId, printer: hall, settler: box, ...more });
+const refusalOf = (outcome: object): string => (outcome as Partial<Refusal>).refused ?? "done";
+
+test("the assistant releases, the owner pays, and both names stand in the record", () => {
+  const world = createOffice();
+  assert.equal(refusalOf(release(world)), "account-authorization-failed", "before she was named");
+  assert.equal(refusalOf(give(world, asOdile)), "account-authorization-failed", "nobody names themselves");
+  assert.equal(refusalOf(give(world)), "done");
+  const { id } = release(world) as Reservation;
+  world.must({ name: "settle", by: byBox, reservation: id, evidence: printedEvidence(3) });
+  assert.equal((world.get(keys.account(userAccount(amelie))) as Account).balance, 48_500);
+  assert.equal((world.get(keys.account(userAccount(odile))) as Account).balance, 0);
+  const row = world.rows.findLast(({ kind }) => kind === "job");
+  assert.ok(row?.kind === "job");
+  assert.deepEqual([row.login, row.by.name, row.charged], ["amelie", "odile", 1_500]);
+});
+
+test("it ends by itself, and at once when it is taken back", () => {
+  const world = createOffice();
+  give(world);
+  world.now += hourMs;
+  assert.equal(refusalOf(release(world)), "account-authorization-failed");
+  assert.equal(refusalOf(give(world)), "done");
+  world.must({ name: "remove-delegation", by: asAmelie, user: amelie, to: odile });
+  assert.equal(refusalOf(release(world)), "account-authorization-failed");
+});
+
+test("a document with a PIN, or one that its owner keeps to themselves, is left out, and none is printed otherwise than it was sent", () => {
+  const world = createOffice();
+  give(world);
+  world.must({ name: "accept-job", by: byBox, job: { ...jobOf("j2", buildDocumentFacts(1)), pin: "hash" } });
+  assert.equal(refusalOf(release(world, "j2")), "account-authorization-failed");
+  const { ticket } = jobOf("j1", buildDocumentFacts(3));
+  assert.equal(
+    refusalOf(release(world, "j1", { ticket: { ...ticket, copies: 50 } })),
+    "account-authorization-failed",
+  );
+  world.must({ name: "change-job", by: asAmelie, job: "j1" as JobId, confidential: true });
+  assert.equal(refusalOf(release(world)), "account-authorization-failed");
+  world.must({ name: "change-job", by: asAmelie, job: "j1" as JobId, confidential: false });
+  assert.equal(refusalOf(release(world)), "done");
+});
+
+test("an operator of the owner's site releases there, one of another site does not", () => {
+  const world = createOffice();
+  world.must({ name: "change-user", by: operator, user: amelie, change: { site: "lyon" } });
+  const role = (site: string): unknown =>
+    world.must({
+      name: "change-user",
+      by: operator,
+      user: odile,
+      change: { roles: ["operator"], scope: { sites: [site] } },
+    });
+  role("paris");
+  assert.equal(refusalOf(release(world)), "account-authorization-failed");
+  role("lyon");
+  assert.equal(refusalOf(release(world)), "done");
+});
+
+test("whose group has the right Admin at a printer releases anybody's job there, and nowhere else", () => {
+  const world = createOffice();
+  world.must({ name: "change-user", by: operator, user: odile, change: { groups: ["staff"] } });
+  const tick = (where: object): unknown =>
+    world.must({ name: "set-right", by: operator, group: "staff", ticks: { admin: true }, ...where });
+  tick({ printer: "attic" });
+  assert.equal(refusalOf(release(world)), "account-authorization-failed");
+  tick({ printer: hall });
+  assert.equal(refusalOf(release(world)), "done");
+});
+
+test("an end in the past, after more than thirteen months, or a delegation to oneself is refused", () => {
+  const world = createOffice();
+  const until = (endsAt: number, to = odile): string =>
+    refusalOf(world.execute({ name: "set-delegation", by: asAmelie, user: amelie, to, endsAt }));
+  assert.equal(until(world.now), "bad-input");
+  assert.equal(until(world.now + 500 * 24 * hourMs), "bad-input");
+  assert.equal(until(world.now + hourMs, amelie), "bad-input");
+  assert.equal(until(world.now + hourMs, "u-nobody" as UserId), "no-such-thing");
+});
+
+test("a PIN from a key releases nothing by a later role, nor for an owner who is promoted later", () => {
+  for (const promoted of [amelie, odile]) {
+    const world = createOffice();
+    world.must({ name: "add-api-key", by: operator, key: { name: "hr", hash: "h", scopes: ["people"] } });
+    const key = { kind: "operator", name: "key:hr" } as const;
+    world.must({ name: "change-user", by: key, user: odile, change: { pin: "known to the key" } });
+    if (promoted === amelie) assert.equal(refusalOf(give(world)), "done");
+    world.must({ name: "change-user", by: operator, user: promoted, change: { roles: ["administrator"] } });
+    assert.equal(refusalOf(release(world)), "account-authorization-failed");
+    world.must({ name: "change-user", by: operator, user: odile, change: { pin: "new" } });
+    assert.equal(refusalOf(release(world)), "done");
+  }
+});

@@ -1,0 +1,208 @@
+// Property test with random quotas, budgets, rights, rules and credit. What an explanation allows is reserved, what
+// it refuses is refused with the same code, each way out works, and the list's filters agree with a trial.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { fundsOf } from "../../../../daemon/domain/money/account.ts";
+import type { CommandId, JobId } from "../../../../daemon/domain/ids.ts";
+import type { Job } from "../../../../daemon/domain/jobs/job.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import type { RuleAction } from "../../../../daemon/domain/limits/print-rule.ts";
+import type { Quota } from "../../../../daemon/domain/limits/quota.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import type { WayOut } from "../../../../daemon/domain/jobs/release-step.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { PrintObstacles } from "../../../../daemon/state/print-obstacles.ts";
+import { answerQuery } from "../../../../daemon/state/queries.ts";
+import type { StateReader } from "../../../../daemon/state/reader.ts";
+import { stepSentence } from "../../../../daemon/words/release-steps.ts";
+import { languages } from "../../../../daemon/words/say.ts";
+import { isSweep } from "../../../runner/sweeps.ts";
+import { accountOf, allocate, letters, setBudget, setPayer } from "../limits/budget-fixtures.ts";
+import { changeAmelie, group, sendJob, setQuota, settle, tryRelease } from "../limits/counted-jobs.ts";
+import { amelie, operator as by, colorCapabilities, createSchool, hall } from "../school.ts";
+import { World } from "../world.ts";
+
+type Pick = <T>(...choices: readonly T[]) => T;
+
+function createPicker(seed: number): Pick {
+  let state = seed * 7_919;
+  return (...choices) => {
+    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+    return choices[Math.floor((state / 2 ** 32) * choices.length)] as (typeof choices)[number];
+  };
+}
+
+function setRandomQuota(world: World, pick: Pick): void {
+  const limits = pick(
+    { pages: 6 },
+    { pages: 12, color: 2 },
+    { color: 3 },
+    { amount: 3_200 },
+    { pages: 0 },
+    {},
+  );
+  const offer = pick(
+    {},
+    { offered: { beyond: "refuse" } } as const,
+    { offered: { beyond: "credit" } } as const,
+  );
+  const terms = {
+    span: pick("month", "month", "year"),
+    ...pick<Partial<Quota>>({}, {}, { sheets: true }, { now: true }),
+  } as const;
+  setQuota(world, pick(group("pupils"), group("pupils"), letters), limits, { ...offer, ...terms });
+}
+
+function createRandomSchool(pick: Pick, hasRules: boolean): World {
+  const world = createSchool(money(pick(0, 0, 1_700, 9_000, 90_000)));
+  world.must({ name: "report-printer", by, printer: hall, capabilities: colorCapabilities });
+  changeAmelie(world, { groups: ["6A", "club"], department: letters.name });
+  world.must({ name: "set-unit", by, unit: { kind: "group", name: "6A", parents: ["pupils"] } });
+  for (let n = pick(0, 1, 2); n > 0; n--) setRandomQuota(world, pick);
+  if (pick(true, false)) {
+    setBudget(world, letters, { pays: pick(true, false) });
+    allocate(world, letters, pick(100, 2_200, 20_000));
+  }
+  const setting = pick(
+    undefined,
+    undefined,
+    undefined,
+    { pays: "establishment" } as const,
+    { pays: "department", forbidsCredit: true } as const,
+  );
+  if (setting) setPayer(world, { kind: "group", name: "pupils" }, setting);
+  for (const name of ["pupils", "club"]) {
+    const ticks = pick(
+      {},
+      {},
+      {},
+      { print: true, "print-color": true },
+      { "print-color": "never" } as const,
+      { print: false },
+      { free: true },
+    );
+    if (Object.keys(ticks).length > 0) world.must({ name: "set-right", by, group: name, ticks });
+  }
+  const action = pick<RuleAction>(
+    { do: "black" },
+    { do: "two-sided" },
+    { do: "refuse" },
+    { do: "ask" },
+    { do: "price", permille: 500 },
+  );
+  const rules = [{ id: "r", when: pick({ pagesOver: 4 }, { color: true }), action }];
+  if (hasRules) world.must({ name: "set-rules", by, zone: "UTC", rules });
+  return world;
+}
+
+const toReader = (world: World): StateReader =>
+  ({
+    get: (key: string) => world.get(key),
+    scan: world.scan.bind(world),
+    at: world.now,
+    jobs: { job: (id: JobId) => world.get(keys.job(id)) },
+  }) as unknown as StateReader;
+
+/** Takes a way out in a copy of the school, and returns the price that is then reserved, or the refusal's code. */
+function takeWay(world: World, id: JobId, way: WayOut): number | string {
+  const copy = new World();
+  for (const [key, record] of world.records) copy.records.set(key, record);
+  copy.must({
+    name: "change-job",
+    by,
+    job: id,
+    agreed: true,
+    ...("purse" in way ? { purse: way.purse } : {}),
+  });
+  if (way.way === "add-credit")
+    copy.must({
+      name: "top-up",
+      by,
+      id: "c-way" as CommandId,
+      user: amelie,
+      amount: way.missing,
+      reason: "cash",
+    });
+  const outcome = tryRelease(copy, id, "ticket" in way ? { ticket: way.ticket } : {});
+  return isRefusal(outcome) ? outcome.refused : outcome.quote.total;
+}
+
+test("an explanation gives the answer of the release, also for several jobs, and its ways out work", () => {
+  const seen = new Set<string>();
+  for (let seed = 1; seed <= (isSweep ? 5_000 : 250); seed++) {
+    const pick = createPicker(seed);
+    const world = createRandomSchool(pick, pick(true, false));
+    const ids = [1, 2, 3].map(() => sendJob(world, pick(1, 2, 5, 9), pick(0, 0, 1, 3)));
+    for (const job of ids) {
+      const { ticket } = world.get(keys.job(job)) as Job;
+      world.must({ name: "change-job", by, job, agreed: true, ticket: { ...ticket, copies: pick(1, 1, 3) } });
+    }
+    const jobs = ids.map((job) => ({ job, printers: [hall] }));
+    const explanations = answerQuery(
+      { name: "explain-releases", jobs, depth: "steps" },
+      toReader(world),
+    ).flat();
+    for (const [n, { quote, refusal, ways, steps }] of explanations.entries()) {
+      const [id, where] = [ids[n] as JobId, `seed ${seed}, job ${n}`];
+      for (const way of ways) assert.equal(takeWay(world, id, way), way.quote.total, `${where}, ${way.way}`);
+      const outcome = tryRelease(world, id);
+      assert.deepEqual(isRefusal(outcome) ? outcome : outcome.quote.total, refusal ?? quote?.total, where);
+      assert.deepEqual(
+        steps.flatMap(({ outcome: end, code }) => (end === "refused" ? code : [])),
+        refusal ? [refusal.refused] : [],
+        where,
+      );
+      for (const step of steps)
+        for (const language of languages)
+          assert.doesNotMatch(stepSentence(language, step, "EUR"), /[{}]|step\./, where);
+      for (const name of [refusal?.refused ?? "allowed", ...ways.map(({ way }) => way)]) seen.add(name);
+    }
+  }
+  assert.deepEqual([...seen].sort(), [
+    "account-limit-reached",
+    "add-credit",
+    "allowed",
+    "black",
+    "budget-reached",
+    "fewer-copies",
+    "fewer-pages",
+    "other-payer",
+    "quota-reached",
+    "right-missing",
+    "rule-refuses",
+  ]);
+});
+
+test("a person cannot print exactly if a trial of one black page fails with every payer", () => {
+  const seen = new Set<string | undefined>();
+  for (let seed = 1; seed <= (isSweep ? 5_000 : 250); seed++) {
+    const pick = createPicker(seed);
+    const world = createRandomSchool(pick, false);
+    for (let step = 0; step < 4; step++) {
+      const held = tryRelease(world, sendJob(world, pick(1, 3, 6)));
+      if (!isRefusal(held) && pick(true, true, false)) settle(world, held.id, held.quote.impressions);
+      if (pick(true, false, false)) setRandomQuota(world, pick);
+      world.now += pick(0, 0, 40) * 86_400_000;
+      const reader = toReader(world);
+      const document = { pages: 1, colorPages: 0, size: "a4", sides: "one-sided", copies: 1 } as const;
+      const trial = answerQuery({ name: "try-release", user: amelie, printer: hall, document }, reader);
+      const prints = !trial?.refusal || trial.ways.some(({ way }) => way === "other-payer");
+      const person = { id: amelie, belonging: {}, funds: fundsOf(accountOf(world)) };
+      const ofMany = new PrintObstacles(reader);
+      Array.from(ofMany.prepareForMany());
+      const obstacle = ofMany.find(person);
+      assert.deepEqual(
+        new PrintObstacles(reader).describe(person),
+        ofMany.describe(person),
+        "a row of the list says the same as the list's filters",
+      );
+      assert.equal(
+        obstacle === undefined,
+        prints,
+        `seed ${seed}, step ${step}: ${obstacle}, ${JSON.stringify(trial?.steps)}`,
+      );
+      seen.add(obstacle);
+    }
+  }
+  assert.deepEqual([...seen].sort(), ["budget", "credit", "quota", "right", undefined]);
+});

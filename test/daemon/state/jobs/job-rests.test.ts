@@ -1,0 +1,445 @@
+// Tests what a stopped print leaves to be finished elsewhere, and what each part costs.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Core } from "../../../../daemon/core.ts";
+import { plainTicket, type Ticket } from "../../../../daemon/domain/jobs/document.ts";
+import type {
+  BoxId,
+  CommandId,
+  JobId,
+  OrderId,
+  PrinterName,
+  QueueName,
+  UserId,
+} from "../../../../daemon/domain/ids.ts";
+import type { Job } from "../../../../daemon/domain/jobs/job.ts";
+import { chooseResumePoint } from "../../../../daemon/domain/jobs/job-rest.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import type { Evidence } from "../../../../daemon/domain/jobs/page-count-evidence.ts";
+import type { Capabilities } from "../../../../daemon/domain/printers/printer-capabilities.ts";
+import { type Refusal, refuse } from "../../../../daemon/domain/refusal.ts";
+import type { Reservation } from "../../../../daemon/domain/jobs/reservation.ts";
+import type { Message } from "../../../../daemon/domain/reports/user-notification.ts";
+import { toWatermarkField } from "../../../../daemon/features/jobs/job-view.ts";
+import { buildOrderView } from "../../../../daemon/features/print-room/views.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { messageSentence } from "../../../../daemon/words/messages.ts";
+import { refusalSentence } from "../../../../daemon/words/refusal-sentence.ts";
+import {
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  colorCapabilities,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+  owner,
+  pages,
+  printedEvidence,
+} from "../school.ts";
+import { settleUnconfirmed } from "./unconfirmed-print.ts";
+import { box, type World } from "../world.ts";
+
+const j1 = "j1" as JobId;
+const restId = "j1-rest1" as JobId;
+const threeCopies: Ticket = { ...plainTicket, copies: 3, sides: "two-sided-long-edge" };
+
+function createHall(able: Partial<Capabilities> = {}, credit = 50_000): World {
+  const world = createSchool(money(credit));
+  world.must({
+    name: "report-printer",
+    by: byBox,
+    printer: hall,
+    capabilities: { ...colorCapabilities, collations: ["collated"], ...able },
+    evidence: { perCopy: false, countsBlankBacks: false, calibratedAt: 1 },
+  });
+  return world;
+}
+
+const jamAfter = (impressions: number): Evidence => ({
+  source: "ipp",
+  final: "canceled",
+  sent: true,
+  interrupted: true,
+  impressions,
+});
+const reserve = (job: JobId) =>
+  ({ name: "reserve", by: asAmelie, job, printer: hall, settler: box }) as const;
+const restOf = (world: World) => world.get(keys.job(restId)) as Job | undefined;
+const charges = (world: World) =>
+  world.rows.flatMap((row) => (row.kind === "job" ? [[row.job, row.impressions, row.charged]] : []));
+
+function print(world: World, job: JobId, evidence: Evidence) {
+  const { id } = world.must(reserve(job));
+  const settled = world.must({ name: "settle", by: byBox, reservation: id, evidence });
+  assert.deepEqual(world.breaches(), []);
+  return settled;
+}
+
+/** Prints a document of five black pages. */
+function printNew(world: World, job: Partial<Job>, evidence: Evidence) {
+  world.must({ name: "accept-job", by: byBox, job: { ...jobOf(j1, buildDocumentFacts(5)), ...job } });
+  return print(world, j1, evidence);
+}
+
+test("a rest keeps its PIN and its secrecy, but no answer; half a sheet is paid with it", () => {
+  const world = createHall();
+  const job = {
+    ticket: threeCopies,
+    pin: "hash",
+    confidential: true,
+    agreed: true,
+    approvals: [],
+    warned: true,
+  } as const;
+  assert.deepEqual(printNew(world, job, jamAfter(8)).rest, { printer: hall, copy: 2, page: 3 });
+  const { pin, confidential, agreed, approvals, warned } = restOf(world) as Job;
+  assert.deepEqual(
+    [pin, confidential, agreed, approvals, warned],
+    ["hash", true, undefined, undefined, undefined],
+  );
+  print(world, restId, { ...printedEvidence(5), firstBatch: printedEvidence(3) });
+  assert.deepEqual(charges(world), [
+    [j1, 7, 3_500],
+    [restId, 8, 4_000],
+  ]);
+  assert.deepEqual([...world.scan("/q/resolve/")], []);
+});
+
+test("no rest is left by a stop at a working printer, by a lost printer, or beside an older box", () => {
+  const stopped = { ...printedEvidence(2, "canceled"), stoppedBy: asAmelie };
+  const old = createHall();
+  old.apply(new Map([[keys.meta, { ...(old.get(keys.meta) as object), level: 2 }]]));
+  for (const [world, evidence] of [
+    [createHall(), stopped],
+    [createHall(), printedEvidence(2, "unknown")],
+    [old, jamAfter(2)],
+  ] as const) {
+    assert.equal(printNew(world, {}, evidence).impressions, 2);
+    assert.equal(restOf(world), undefined);
+  }
+});
+
+test("the message about a stopped print says whether its rest was kept", () => {
+  const sentenceAfter = (evidence: Evidence): string => {
+    const world = createHall();
+    world.must({ name: "choose-notice", by: asAmelie, user: amelie, event: "refunded", notice: "info" });
+    printNew(world, {}, evidence);
+    const [message] = world.get(keys.messages(amelie)) as [Message];
+    return messageSentence("en", message, "EUR", "Essay");
+  };
+  assert.equal(
+    sentenceAfter(jamAfter(2)),
+    `${sentenceAfter({ ...printedEvidence(2, "canceled"), stoppedBy: asAmelie })} The missing pages were kept for you to print elsewhere.`,
+  );
+});
+
+test("without a count, a known order or a confirmation, the rest waits for a person's page", () => {
+  const { impressions: _, ...uncounted } = jamAfter(0);
+  for (const [world, evidence, suggestion] of [
+    [createHall(), uncounted, { page: 1, copy: 1 }],
+    [createHall({ collations: [] }), jamAfter(7), { page: 3, copy: 2 }],
+    [createHall(), { ...jamAfter(7), sheets: 3 }, { page: 3, copy: 2 }],
+    [createHall(), { ...jamAfter(7), final: "unknown" }, { page: 3, copy: 2 }],
+  ] as const) {
+    const { rest } = printNew(world, { ticket: threeCopies }, evidence);
+    assert.equal(rest?.mayComeOut, evidence.final === "unknown" || undefined);
+    assert.deepEqual(world.execute(reserve(restId)), refuse("rest-page-needed", suggestion));
+    const job = restOf(world) as Job;
+    assert.deepEqual(
+      chooseResumePoint(job, { page: 6 }),
+      refuse("bad-input", { field: "resume-page", detail: "too-big", n: 5 }),
+    );
+    const ticket = chooseResumePoint(job, { copy: 3, page: 4 }) as Ticket;
+    assert.equal(world.must({ ...reserve(restId), ticket }).quote.impressions, 3, "from the front of page 4");
+  }
+});
+
+test("a stapled set, a PCL file and a driver's original begin the interrupted copy again", () => {
+  const { document } = jobOf(j1, buildDocumentFacts(5));
+  assert.ok(document?.facts);
+  const ticket = { ...plainTicket, copies: 3 };
+  const original = { ...document.facts, original: { own: plainTicket, sent: ticket } };
+  const jobs: Partial<Job>[] = [
+    { ticket: { ...ticket, finishing: "staple" } },
+    { ticket, document: { ...document, format: "application/vnd.hp-PCL" } },
+    { ticket, document: { ...document, format: "application/postscript", facts: original } },
+  ];
+  for (const job of jobs) {
+    const world = createHall({
+      finishings: { staple: 4 },
+      formats: ["application/pdf", "application/vnd.hp-PCL"],
+    });
+    const raw = job.document?.facts === original;
+    world.must({
+      name: "set-queue",
+      by: operator,
+      makeDefault: true,
+      queue: { name: pages, mode: "pull", printers: [hall], raw },
+    });
+    assert.deepEqual(printNew(world, job, jamAfter(7)).rest, { printer: hall });
+    assert.deepEqual(chooseResumePoint(restOf(world) as Job, { page: 3 }), refuse("rest-begins-again"));
+    assert.equal(world.must(reserve(restId)).quote.impressions, 10);
+  }
+});
+
+test("a printer that takes no page ranges gets a rest only if the box can cut it", () => {
+  const world = createHall({ pageRanges: false });
+  printNew(world, {}, jamAfter(2));
+  assert.match(JSON.stringify(world.execute(reserve(restId))), /printer-not-compatible.*page-ranges/);
+  assert.equal(world.must({ ...reserve(restId), engines: ["ghostscript"] }).quote.impressions, 3);
+});
+
+test("the rest of a direct queue with one printer waits in the default queue", () => {
+  const world = createHall();
+  const annex = "annex" as PrinterName;
+  const queue = "direct" as QueueName;
+  world.must({ name: "set-printer", by: operator, printer: annex, uri: "folder:/paper/annex" });
+  world.must({
+    name: "set-queue",
+    by: operator,
+    makeDefault: true,
+    queue: { name: pages, mode: "pull", printers: [hall, annex] },
+  });
+  world.must({
+    name: "set-queue",
+    by: operator,
+    makeDefault: false,
+    queue: { name: queue, mode: "direct", printers: [hall] },
+  });
+  printNew(world, { queue }, jamAfter(2));
+  assert.equal(restOf(world)?.queue, pages);
+});
+
+const lateReport = (reservation: Reservation | undefined, evidence: Evidence) =>
+  ({ name: "settle-late-pages", by: byBox, reservation: reservation as Reservation, evidence }) as const;
+
+test("late pages are charged once, and taken out of a rest that still waits", () => {
+  const world = createHall();
+  const report = lateReport(settleUnconfirmed(world, j1), jamAfter(2));
+  world.from = "box-2" as BoxId;
+  assert.ok("refused" in world.execute(report), "only the box that printed reports");
+  world.from = box;
+  assert.deepEqual([world.must(report), world.must(report)], [{ impressions: 1 }, { impressions: 0 }]);
+  assert.equal(restOf(world)?.rest?.mayComeOut, undefined);
+  print(world, restId, printedEvidence(1));
+  assert.deepEqual(charges(world), [
+    [j1, 1, 500],
+    ["j1-late", 1, 500],
+    [restId, 1, 500],
+  ]);
+});
+
+test("a rest ends if all of it came out late, and nothing is charged without a count", () => {
+  const world = createHall();
+  const reservation = settleUnconfirmed(world, j1);
+  assert.deepEqual(world.must(lateReport(reservation, printedEvidence(undefined))), { impressions: 0 });
+  assert.ok(restOf(world));
+  assert.deepEqual(world.must(lateReport(reservation, printedEvidence(3))), { impressions: 2 });
+  assert.deepEqual([restOf(world), world.breaches()], [undefined, []]);
+});
+
+test("late pages never overdraw a credit that the rest has used up", () => {
+  const world = createHall({}, 1_700);
+  const reservation = settleUnconfirmed(world, j1);
+  const ticket = chooseResumePoint(restOf(world) as Job, { page: 2 }) as Ticket;
+  world.must({ name: "change-job", by: asAmelie, job: restId, ticket });
+  print(world, restId, printedEvidence(2));
+  world.must(lateReport(reservation, printedEvidence(3)));
+  const legs = world.rows.findLast((row) => row.kind === "charge");
+  assert.deepEqual(legs?.kind === "charge" && legs.legs.map(({ amount }) => amount), [-200, -800, 1_000]);
+  assert.deepEqual(world.breaches(), []);
+});
+
+test("a budget pays all parts, late pages too", () => {
+  const world = createHall();
+  world.must({ name: "change-user", by: operator, user: amelie, change: { department: owner.name } });
+  world.must({ name: "set-budget", by: operator, owner, change: { pays: true } });
+  world.must({
+    name: "allocate-budget",
+    by: operator,
+    id: "term" as CommandId,
+    owner,
+    amount: money(5_000),
+    reason: "term",
+  });
+  const reservation = settleUnconfirmed(world, j1);
+  world.must(lateReport(reservation, jamAfter(2)));
+  print(world, restId, printedEvidence(1));
+  assert.deepEqual(
+    world.rows.flatMap((row) => (row.kind === "job" ? [`${row.purse} ${row.charged}`] : [])),
+    new Array(3).fill("department:maths 500"),
+  );
+});
+
+test("offered pages go on through the parts, and none is offered twice", () => {
+  const world = createHall();
+  const quota = {
+    owner: { kind: "user", name: amelie },
+    limits: { pages: 2 },
+    span: "month",
+    zone: "UTC",
+    offered: { beyond: "credit" },
+  } as const;
+  world.must({ name: "set-quota", by: operator, quota });
+  world.must(lateReport(settleUnconfirmed(world, j1), jamAfter(2)));
+  print(world, restId, printedEvidence(1));
+  assert.deepEqual(
+    charges(world).map(([, , charged]) => charged),
+    [0, 0, 500],
+  );
+});
+
+test("a rest has the sides of the first part, whatever the rules say of it now", () => {
+  const rule = { id: "paper", when: {}, action: { do: "two-sided" } } as const;
+  for (const [before, after, sheets] of [
+    [[rule], [], 2],
+    [[], [rule], 3],
+  ] as const) {
+    const world = createHall();
+    world.must({ name: "set-rules", by: operator, rules: before, zone: "UTC" });
+    printNew(world, {}, jamAfter(2));
+    world.must({ name: "set-rules", by: operator, rules: after, zone: "UTC" });
+    assert.equal(world.must(reserve(restId)).quote.sheets, sheets);
+  }
+});
+
+test("a delegate may choose where a rest begins and ask for its approval, and nothing else", () => {
+  const world = createHall();
+  const to = "u-ann" as UserId;
+  world.must({ name: "add-user", by: operator, user: to, login: "ann", displayName: "Ann", limited: true });
+  world.must({ name: "set-delegation", by: asAmelie, user: amelie, to, endsAt: world.now + 86_400_000 });
+  const { sender } = jobOf(j1, buildDocumentFacts(5), "proven");
+  printNew(world, { sender }, { ...jamAfter(2), final: "unknown" });
+  const ticket = chooseResumePoint(restOf(world) as Job, { page: 4 }) as Ticket;
+  const release = { ...reserve(restId), by: { kind: "user", name: "ann" } } as const;
+  assert.deepEqual(
+    world.execute({ ...release, ticket: { ...ticket, copies: 2 } }),
+    refuse("account-authorization-failed"),
+  );
+  const action = { do: "approve", approver: { kind: "person", name: "ann" } } as const;
+  world.must({ name: "set-rules", by: operator, rules: [{ id: "all", when: {}, action }], zone: "UTC" });
+  const request = { ...release, name: "request-print-approval", candidates: [to] } as const;
+  assert.deepEqual(
+    world.execute({ ...request, ticket: { ...ticket, copies: 2 } }),
+    refuse("account-authorization-failed"),
+  );
+  world.must({ ...request, ticket });
+  world.must({ name: "answer-print-approval", by: operator, job: restId, number: 1, approves: true });
+  assert.equal(world.must({ ...release, ticket }).quote.impressions, 2);
+});
+
+test("a rest that is made one-sided or longer does not escape a rule for two sides", () => {
+  for (const [when, change] of [
+    [{}, { sides: "one-sided" }],
+    [{ pagesOver: 10 }, { copies: 4 }],
+  ] as const) {
+    const world = createHall();
+    const rules = [{ id: "paper", when, action: { do: "two-sided" } }] as const;
+    world.must({ name: "set-rules", by: operator, rules, zone: "UTC" });
+    printNew(world, {}, jamAfter(2));
+    const ticket = { ...(restOf(world) as Job).ticket, ...change };
+    assert.deepEqual(world.must({ ...reserve(restId), ticket }).quote.ruled?.becomes, ["two-sided"]);
+  }
+});
+
+test("the rest of an original stays confidential where its rule no longer applies", () => {
+  const world = createHall();
+  const queue = { name: pages, mode: "pull", printers: [hall], raw: true } as const;
+  const rules = [{ id: "secret", when: {}, action: { do: "confidential" } }] as const;
+  world.must({ name: "set-queue", by: operator, makeDefault: true, queue });
+  world.must({ name: "set-rules", by: operator, rules, zone: "UTC" });
+  world.apply(
+    new Map([[keys.printer(hall), { ...(world.get(keys.printer(hall)) as object), cleared: true }]]),
+  );
+  const { document } = jobOf(j1, buildDocumentFacts(5));
+  assert.ok(document?.facts);
+  const facts = { ...document.facts, original: { own: plainTicket } };
+  printNew(world, { document: { ...document, format: "application/postscript", facts } }, jamAfter(2));
+  assert.equal(restOf(world)?.ticket.confidential, true);
+});
+
+test("a late confirmation without new pages leaves the page that a person chose", () => {
+  const world = createHall();
+  const reservation = settleUnconfirmed(world, j1);
+  const ticket = chooseResumePoint(restOf(world) as Job, { page: 1 }) as Ticket;
+  world.must({ name: "change-job", by: asAmelie, job: restId, ticket });
+  world.must(lateReport(reservation, jamAfter(1)));
+  assert.deepEqual([restOf(world)?.ticket, restOf(world)?.rest?.mayComeOut], [ticket, undefined]);
+});
+
+test("the print room takes a rest only once its page is chosen", () => {
+  const world = createHall();
+  world.must({ name: "set-print-room", by: operator, room: { open: true, papers: [], bindings: [] } });
+  settleUnconfirmed(world, j1);
+  const order = {
+    name: "place-order",
+    by: asAmelie,
+    user: amelie,
+    order: "o1" as OrderId,
+    job: restId,
+    wish: { copies: 1 },
+  } as const;
+  assert.deepEqual(world.execute(order), refuse("rest-page-needed", { page: 2 }));
+  const ticket = chooseResumePoint(restOf(world) as Job, { page: 1 }) as Ticket;
+  world.must({ name: "change-job", by: asAmelie, job: restId, ticket });
+  assert.equal(world.must(order).state, "asked");
+});
+
+test("the refusal of a rest that cannot be cut says how to begin again", () => {
+  for (const [sent, advice, point, impressions] of [
+    [threeCopies, /Choose page 1 to/, { page: 1 }, 10],
+    [{ ...threeCopies, uncollated: true }, /Choose page 1 of copy 1 to/, { page: 1, copy: 1 }, 15],
+  ] as const) {
+    const world = createHall({ pageRanges: false, collations: ["collated", "uncollated"] });
+    printNew(world, { ticket: sent }, jamAfter(8));
+    assert.match(refusalSentence("en", world.execute(reserve(restId)) as Refusal, "EUR"), advice);
+    const ticket = chooseResumePoint(restOf(world) as Job, point) as Ticket;
+    assert.equal(world.must({ ...reserve(restId), ticket }).quote.impressions, impressions);
+  }
+});
+
+test("the print room's estimate binds only the unfinished copies of a rest", () => {
+  const world = createHall();
+  const room = { open: true, papers: [], bindings: [{ name: "comb", price: money(10_000) }] };
+  world.must({ name: "set-print-room", by: operator, room });
+  printNew(world, { ticket: threeCopies }, jamAfter(7));
+  const wish = { copies: 3, binding: "comb" };
+  const order = world.must({
+    name: "place-order",
+    by: asAmelie,
+    user: amelie,
+    order: "o1" as OrderId,
+    job: restId,
+    wish,
+  });
+  const answers: Record<string, unknown> = {
+    user: world.get(keys.user(amelie)),
+    job: restOf(world),
+    quote: { total: 4_000, sheets: 5 },
+    "print-room": room,
+  };
+  const core = { accounting: { query: ({ name }: { name: string }) => answers[name] } } as unknown as Core;
+  assert.equal(buildOrderView(core, order)?.estimate, 24_000);
+});
+
+test("a rest that was enlarged or reassigned stays when everything comes out late", () => {
+  const user = "u-ann" as UserId;
+  for (const change of [{ copies: 2 }, { resumeAt: { page: 1, copy: 1 } }, undefined]) {
+    const world = createHall();
+    world.must({ name: "add-user", by: operator, user, login: "ann", displayName: "Ann", limited: true });
+    const reservation = settleUnconfirmed(world, j1);
+    const ticket = { ...(restOf(world) as Job).ticket, ...change };
+    if (change) world.must({ name: "change-job", by: asAmelie, job: restId, ticket });
+    else world.must({ name: "assign-job", by: operator, job: restId, user, reason: "hers" });
+    world.must(lateReport(reservation, printedEvidence(3)));
+    assert.deepEqual([restOf(world)?.ticket, restOf(world)?.rest?.mayComeOut], [ticket, undefined]);
+  }
+});
+
+test("late pages show the watermark number of the part that printed them", () => {
+  for (const part of [j1, restId])
+    assert.deepEqual(toWatermarkField(`${part}-late` as JobId, true), toWatermarkField(part, true));
+});

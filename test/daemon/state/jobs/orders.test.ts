@@ -1,0 +1,189 @@
+// Tests print room orders. The quoted price is reserved when the order is accepted. When the order is
+// printed, the user is charged once, and never more than the quote.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { JobId, OrderId, ReservationId, UserId } from "../../../../daemon/domain/ids.ts";
+import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import { estimateOrderPrice, type PrintRoomOrder } from "../../../../daemon/domain/jobs/print-room-order.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import type { Command } from "../../../../daemon/state/commands.ts";
+import {
+  acceptTestJob,
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+  printedEvidence,
+} from "../school.ts";
+import { box, type World } from "../world.ts";
+
+const order = "o1" as OrderId;
+const job = "j1" as JobId;
+const room = {
+  open: true,
+  papers: [{ name: "Ivory", price: money(200) }],
+  bindings: [{ name: "Spiral", price: money(10_000) }],
+};
+const orderOptions = {
+  copies: 3,
+  paper: "Ivory",
+  binding: "Spiral",
+  due: "2026-01-09",
+  note: "holes on the left",
+};
+
+/** Creates a state in which Amélie has 5.00 and has ordered three copies of three pages. */
+function createWithOrder(): World {
+  const world = acceptTestJob(createSchool());
+  world.must({ name: "set-print-room", by: operator, room });
+  world.must({ name: "place-order", by: asAmelie, user: amelie, order, job, wish: orderOptions });
+  return world;
+}
+
+const quote = (world: World, price: number) =>
+  world.must({
+    name: "quote-order",
+    by: operator,
+    user: amelie,
+    order,
+    price: money(price),
+    answer: "Ready on Friday",
+  });
+const answer = (world: World, price?: number) =>
+  world.execute({
+    name: "answer-order",
+    by: asAmelie,
+    user: amelie,
+    order,
+    ...(price === undefined ? {} : { price: money(price) }),
+  });
+const account = (world: World) =>
+  world.get(`/q/account/user.${amelie}`) as { balance: number; reserved: number };
+const stateOf = (world: World) => (world.get(`/q/order/${order}`) as PrintRoomOrder).state;
+const refusal = (outcome: unknown) => (isRefusal(outcome) ? outcome.refused : undefined);
+const release = (world: World, by: Command["by"]) =>
+  world.execute({ name: "reserve", by, job, printer: hall, settler: box });
+const settle = (world: World, impressions: number) => {
+  const reservation = ([...world.scan("/q/reservation/")][0]?.id ?? "none") as ReservationId;
+  return world.must({
+    name: "settle",
+    by: byBox,
+    reservation,
+    evidence: printedEvidence(impressions, impressions < 9 ? "aborted" : "completed"),
+  });
+};
+
+test("an order is quoted, accepted at the price that was shown, printed by an operator, and charged that price", () => {
+  const world = createWithOrder();
+  assert.equal(refusal(release(world, asAmelie)), "order-state", "the print room alone prints it");
+  assert.equal(refusal(release(world, operator)), "order-state", "nobody accepted a price");
+  quote(world, 40_000);
+  assert.equal(refusal(answer(world, 30_000)), "price-changed");
+  assert.equal(stateOf(world), "quoted");
+  assert.ok(!isRefusal(answer(world, 40_000)));
+  assert.deepEqual([account(world).balance, account(world).reserved], [50_000, 40_000]);
+  assert.deepEqual(world.breaches(), []);
+  assert.ok(!isRefusal(release(world, operator)), "though what is left does not pay for nine pages twice");
+  assert.deepEqual(settle(world, 9), {
+    charged: 40_000,
+    refunded: 0,
+    impressions: 9,
+    verified: true,
+    heldAgain: false,
+  });
+  assert.deepEqual([account(world).balance, account(world).reserved, stateOf(world)], [10_000, 0, "printed"]);
+  const charges = world.rows.filter(isMoneyRow).filter(({ kind }) => kind === "charge");
+  assert.deepEqual([charges.length, charges[0]?.legs[0]?.amount], [1, -40_000]);
+  assert.deepEqual(
+    [charges[0]?.title, charges[0]?.reason],
+    [(world.get(`/q/order/${order}`) as PrintRoomOrder).title, undefined],
+    "a title is deleted sooner than a reason",
+  );
+  const [ended] = world.rows.filter((row) => row.kind === "job");
+  assert.deepEqual([ended?.charged, ended?.price, ended?.impressions], [40_000, undefined, 9]);
+  const collect = { name: "finish-order", by: operator, user: amelie, order, state: "collected" } as const;
+  assert.equal(world.must(collect).state, "collected");
+  assert.equal(refusal(answer(world)), "order-state");
+  assert.deepEqual(world.breaches(), []);
+});
+
+test("a jam charges nothing until the print room says that the order is done", () => {
+  const world = createWithOrder();
+  quote(world, 40_000);
+  answer(world, 40_000);
+  release(world, operator);
+  assert.equal(settle(world, 4).charged, 0);
+  assert.deepEqual(
+    [account(world).balance, account(world).reserved, stateOf(world)],
+    [50_000, 40_000, "accepted"],
+  );
+  const done = { name: "finish-order", by: operator, user: amelie, order, state: "printed" } as const;
+  assert.equal(world.must(done).state, "printed");
+  assert.equal(world.must(done).state, "printed", "once");
+  assert.deepEqual([account(world).balance, account(world).reserved], [10_000, 0]);
+  assert.deepEqual(world.breaches(), []);
+});
+
+test("an order printed on another machine ends its document, with its price in the log", () => {
+  const world = createWithOrder();
+  quote(world, 40_000);
+  answer(world, 40_000);
+  world.must({ name: "finish-order", by: operator, user: amelie, order, state: "printed" });
+  const [ended] = world.rows.filter((row) => row.kind === "job");
+  assert.deepEqual([ended?.ended, ended?.charged], ["completed", 40_000]);
+  assert.equal(account(world).balance, 10_000);
+  assert.deepEqual(world.breaches(), []);
+});
+
+test("canceled or deleted, an order sets its money free; its document is an ordinary one again", () => {
+  const world = createWithOrder();
+  quote(world, 40_000);
+  answer(world, 40_000);
+  assert.ok(!isRefusal(answer(world)));
+  assert.deepEqual([account(world).reserved, stateOf(world)], [0, "canceled"]);
+  assert.ok(!isRefusal(release(world, asAmelie)));
+
+  const other = createWithOrder();
+  quote(other, 40_000);
+  answer(other, 40_000);
+  other.must({ name: "cancel-job", by: asAmelie, job, reason: "deleted" });
+  assert.deepEqual([account(other).reserved, stateOf(other)], [0, "canceled"]);
+  for (const each of [world, other]) assert.deepEqual(each.breaches(), []);
+});
+
+test("refused: more than the credit, an option that is not offered, another's document, a closed print room", () => {
+  const world = createWithOrder();
+  quote(world, 60_000);
+  assert.equal(refusal(answer(world, 60_000)), "account-limit-reached");
+  acceptTestJob(world, jobOf("j2", buildDocumentFacts(1)));
+  const place = (part: object, user = amelie) =>
+    refusal(
+      world.execute({
+        name: "place-order",
+        by: asAmelie,
+        user,
+        order: "o2" as OrderId,
+        job: "j2" as JobId,
+        wish: { copies: 1, ...part },
+      }),
+    );
+  assert.equal(place({ paper: "Gold" }), "bad-input");
+  assert.equal(place({ copies: 0 }), "bad-input");
+  assert.equal(place({}, "u-bob" as UserId), "job-not-found");
+  world.must({ name: "set-print-room", by: operator, room: { ...room, open: false } });
+  assert.equal(place({}), "orders-off");
+  world.must({ name: "quote-order", by: operator, user: amelie, order, answer: "We have no ivory paper" });
+  assert.equal(stateOf(world), "refused");
+});
+
+test("the estimate counts the print, paper for each sheet, and binding for each copy", () => {
+  assert.equal(
+    estimateOrderPrice({ total: money(4_500), sheets: 9 }, orderOptions, { ...room }),
+    4_500 + 9 * 200 + 3 * 10_000,
+  );
+});

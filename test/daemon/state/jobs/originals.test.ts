@@ -1,0 +1,308 @@
+// Tests files that a printer driver has already prepared. They are sent to a queue tied to that driver, to a
+// raw queue and to other queues. Covers when such a file reaches the printer unchanged, its price, which
+// print options are lost if it is converted, and files that print more pages than the box counted.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { recordOverrun } from "../../../../daemon/state/decide/jobs/driver-passthrough.ts";
+import { answerQuery } from "../../../../daemon/state/queries.ts";
+import { View } from "../../../../daemon/state/transaction-view.ts";
+import { readerOf } from "../stored-world.ts";
+import {
+  type DocumentFacts,
+  type DocumentFormat,
+  packFacts,
+  plainTicket,
+  type Ticket,
+} from "../../../../daemon/domain/jobs/document.ts";
+import type { JobId, PrinterName } from "../../../../daemon/domain/ids.ts";
+import type { Job } from "../../../../daemon/domain/jobs/job.ts";
+import type { Evidence } from "../../../../daemon/domain/jobs/page-count-evidence.ts";
+import type { Capabilities } from "../../../../daemon/domain/printers/printer-capabilities.ts";
+import type { Queue } from "../../../../daemon/domain/printers/printing.ts";
+import type { QueueDriver } from "../../../../daemon/domain/printers/queue-driver.ts";
+import { isRefusal, type RefusalCode } from "../../../../daemon/domain/refusal.ts";
+import type { Reservation } from "../../../../daemon/domain/jobs/reservation.ts";
+import type { Message } from "../../../../daemon/domain/reports/user-notification.ts";
+import { messageSentence } from "../../../../daemon/words/messages.ts";
+import {
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+  pages,
+} from "../school.ts";
+import { box, type World } from "../world.ts";
+
+const postScript = "application/postscript";
+const pcl = "application/vnd.hp-PCL";
+const annex = "annex" as PrinterName;
+const driver: QueueDriver = {
+  name: "Copier PS",
+  language: postScript,
+  printers: [{ name: hall, makeModel: "" }],
+};
+const capabilities: Capabilities = {
+  makeModel: "Copier 9",
+  formats: [postScript, pcl],
+  color: true,
+  duplex: true,
+  copies: 99,
+  media: [],
+  askedAt: 1,
+};
+
+function createWithQueue(queue: Partial<Queue>): World {
+  const world = createSchool();
+  world.must({ name: "set-printer", by: operator, printer: annex, uri: "socket://annex" });
+  for (const printer of [hall, annex])
+    world.must({ name: "report-printer", by: byBox, printer, capabilities });
+  world.must({
+    name: "set-queue",
+    by: operator,
+    makeDefault: true,
+    queue: { name: pages, mode: "pull", printers: [hall, annex], ...queue },
+  });
+  return world;
+}
+
+const copierJob: DocumentFacts = {
+  ...buildDocumentFacts(1, 2),
+  driver: { hasHeader: true, options: ["user-code", "tray", "finishing"], finishes: ["staple-top-left"] },
+};
+
+/** Accepts a job and records this inspection result. */
+function send(
+  world: World,
+  found: DocumentFacts | RefusalCode,
+  format: DocumentFormat = postScript,
+  ticket: Partial<Ticket> = {},
+): Job {
+  const document = { format, bytes: 1, hash: "00" };
+  const job = {
+    ...jobOf(`j${world.revision}`, buildDocumentFacts(1), "bound"),
+    ticket: { ...plainTicket, ...ticket },
+    document,
+  };
+  world.must({ name: "accept-job", by: byBox, job });
+  const result = typeof found === "string" ? { problem: found } : { facts: packFacts(found) };
+  return world.must({
+    name: "describe-document",
+    by: byBox,
+    job: job.id,
+    document: { ...document, ...result },
+  });
+}
+
+interface Release {
+  readonly printer?: PrinterName;
+  readonly change?: Partial<Ticket>;
+  readonly by?: typeof asAmelie | typeof byBox;
+}
+
+function reserve(
+  world: World,
+  job: Job,
+  { printer = hall, change, by = asAmelie }: Release = {},
+): Reservation | RefusalCode {
+  const ticket = { ...job.ticket, ...change };
+  const answer = world.execute({
+    name: "reserve",
+    by,
+    job: job.id,
+    printer,
+    ticket,
+    settler: box,
+    engines: ["ghostscript", "rasters"],
+  });
+  return isRefusal(answer) ? answer.refused : (world.get(`/q/reservation/${answer.id}`) as Reservation);
+}
+
+/**
+ * Returns the job's price and how it would print: the print plan if the original file is passed through, or
+ * else the options that its conversion would lose.
+ */
+function wayOf(world: World, job: Job, release?: Release): unknown {
+  const reserved = reserve(world, job, release);
+  return typeof reserved === "string"
+    ? reserved
+    : [reserved.original ?? reserved.quote.lost, reserved.quote.total];
+}
+
+function print(world: World, job: Job, evidence: Partial<Evidence>, release?: Release) {
+  const { id } = reserve(world, job, release) as Reservation;
+  return world.must({
+    name: "settle",
+    by: byBox,
+    reservation: id,
+    evidence: { source: "pjl", final: "completed", sent: true, ...evidence },
+  });
+}
+
+const allLost = ["user-code", "tray", "finishing"];
+
+const listOverruns = (world: World) => answerQuery({ name: "overruns" }, readerOf(world));
+
+test("the original passes to its driver's printer as it was sent; any other print is converted, and says what is lost", () => {
+  const world = createWithQueue({ driver });
+  const way = (release?: Release) => wayOf(world, send(world, copierJob), release);
+  assert.deepEqual(way(), [{ times: 1 }, 4_500]);
+  assert.deepEqual(way({ change: { copies: 2 } }), [{ times: 2 }, 9_000]);
+  assert.deepEqual(way({ change: { color: "monochrome" } }), [allLost, 1_500]);
+  assert.deepEqual(way({ printer: annex }), [allLost, 4_500]);
+  world.must({
+    name: "report-printer",
+    by: byBox,
+    printer: hall,
+    capabilities: { ...capabilities, makeModel: "Another make" },
+  });
+  assert.deepEqual(way(), [allLost, 4_500]);
+  const untied = createWithQueue({});
+  assert.deepEqual(wayOf(untied, send(untied, copierJob)), [allLost, 4_500]);
+});
+
+test("grey is priced as grey where the box orders it or makes it, and as colour where it can do neither", () => {
+  const gray = { ...buildDocumentFacts(1, 2), driver: { gray: true, options: ["tray"] } } as const;
+  const way = (tied: Partial<QueueDriver>) => {
+    const world = createWithQueue({ driver: { ...driver, ...tied } });
+    return wayOf(world, send(world, gray, tied.language));
+  };
+  assert.deepEqual(way({ colors: "color-or-gray" }), [{ times: 1, gray: true }, 1_500]);
+  assert.deepEqual(way({ colors: "black" }), [{ times: 1 }, 1_500]);
+  assert.deepEqual(way({ colors: "color" }), [["tray"], 1_500]);
+  assert.deepEqual(way({ colors: "color", language: pcl }), [{ times: 1 }, 4_500]);
+});
+
+test("blank backs between copies are free, whether the printer counts them or not", () => {
+  const world = createWithQueue({ driver });
+  const copies = {
+    ...buildDocumentFacts(8),
+    sidesInside: "two-sided-long-edge",
+    driver: { blankBackEvery: 4 },
+  } as const;
+  for (const impressions of [6, 8]) {
+    const { charged, review } = print(world, send(world, copies), { impressions });
+    assert.deepEqual([charged, review, listOverruns(world)], [3_000, undefined, []]);
+  }
+  assert.deepEqual(wayOf(world, send(world, copies), { change: { sides: "one-sided" } }), [undefined, 4_000]);
+});
+
+test("a printer that counts more than was reserved: the user's files are converted until an administrator clears it", () => {
+  const world = createWithQueue({ driver });
+  const job = send(world, copierJob);
+  assert.equal(print(world, job, { impressions: 500 }).charged, 4_500);
+  assert.deepEqual(listOverruns(world), [
+    { job: job.id, user: amelie, printer: hall, counted: 500, reserved: 3, at: world.now },
+  ]);
+  assert.deepEqual(wayOf(world, send(world, copierJob)), [allLost, 4_500]);
+  assert.ok(isRefusal(world.execute({ name: "clear-overrun", by: operator, job: "another" as JobId })));
+  world.must({ name: "clear-overrun", by: operator, job: job.id });
+  assert.deepEqual(wayOf(world, send(world, copierJob)), [{ times: 1 }, 4_500]);
+});
+
+test("a user's files stay converted however many other people print more than was reserved", () => {
+  const world = createWithQueue({ driver });
+  print(world, send(world, copierJob), { impressions: 500 });
+  const stamp = { at: world.now + 1, box, order: 0 };
+  const view = new View((key) => world.records.get(key) ?? { value: undefined, revision: 0 }, stamp);
+  for (let n = 0; n < 1_000; n++) {
+    const reservation = { job: `job-${n}`, printer: hall, quote: { impressions: 1 } };
+    recordOverrun(view, reservation as never, `user-${n}` as never, 9);
+  }
+  world.apply(view.writes);
+  assert.deepEqual([listOverruns(world).length, listOverruns(world).at(-1)?.user], [1_001, amelie]);
+  assert.deepEqual(wayOf(world, send(world, copierJob)), [allLost, 4_500]);
+});
+
+const lockedJob: DocumentFacts = {
+  ...buildDocumentFacts(1, 2),
+  driver: { hasHeader: true, options: ["locked-print"] },
+};
+const inBlack = (world: World) =>
+  world.must({
+    name: "set-rules",
+    by: operator,
+    zone: "UTC",
+    rules: [{ id: "black", when: {}, action: { do: "black" } }],
+  });
+
+test("a locked print is charged as the box counted it, unverified, and a rule never has it printed unattended without its lock", () => {
+  const world = createWithQueue({ driver, mode: "direct" });
+  const { charged, verified, review } = print(
+    world,
+    send(world, lockedJob),
+    { impressions: 0 },
+    { by: byBox },
+  );
+  assert.deepEqual([charged, verified, review], [4_500, false, undefined]);
+  inBlack(world);
+  assert.equal(reserve(world, send(world, lockedJob), { by: byBox }), "locked-print-lost");
+  assert.deepEqual(wayOf(world, send(world, lockedJob)), [["locked-print"], 1_500]);
+});
+
+test("a rule converts a job, and its owner is told what was lost; PCL that cannot be made black is refused", () => {
+  const world = createWithQueue({ driver, mode: "direct" });
+  inBlack(world);
+  print(world, send(world, copierJob), { impressions: 3 }, { by: byBox });
+  const [message] = world.get(`/q/message/${amelie}`) as readonly [Message];
+  assert.match(
+    messageSentence("en", message, "EUR", "Essay"),
+    /converted, and printed without the user code, the tray, and the finishing/,
+  );
+  const old = createWithQueue({ driver: { ...driver, language: pcl } });
+  inBlack(old);
+  assert.equal(reserve(old, send(old, copierJob, pcl)), "document-unchangeable");
+});
+
+test("what cannot be counted passes on raw queues and tracked ones with a driver, and nowhere else", () => {
+  const way = (queue: Partial<Queue>, format: DocumentFormat) => {
+    const world = createWithQueue(queue);
+    return wayOf(world, send(world, "document-damaged", format));
+  };
+  assert.deepEqual(way({ raw: true }, "application/octet-stream"), [{ raw: true, times: 1 }, 500]);
+  assert.deepEqual(way({ driver, mode: "tracked" }, postScript), [{ times: 1 }, 500]);
+  assert.equal(way({ driver, mode: "tracked" }, "image/png"), "document-damaged");
+  assert.equal(way({ driver, mode: "direct" }, postScript), "document-damaged");
+  const world = createWithQueue({ raw: true });
+  const label = send(world, "document-format-not-supported", "application/octet-stream");
+  world.must({
+    name: "set-queue",
+    by: operator,
+    makeDefault: true,
+    queue: { name: pages, mode: "pull", printers: [hall], raw: false },
+  });
+  assert.equal(reserve(world, label), "document-unchangeable");
+});
+
+test("a raw queue prices the file as it is, whatever its client asked for, and changes nothing in it", () => {
+  const world = createWithQueue({ raw: true });
+  const job = () =>
+    send(world, { ...buildDocumentFacts(1, 2), copiesInside: 2 }, postScript, {
+      color: "monochrome",
+      copies: 2,
+    });
+  assert.deepEqual(wayOf(world, job()), [{ raw: true, times: 2 }, 18_000]);
+  assert.equal(reserve(world, job(), { change: { numberUp: 2 } }), "document-unchangeable");
+});
+
+test("a queue is raw or tied, and to its own printers only", () => {
+  const world = createWithQueue({ driver });
+  const set = (queue: Partial<Queue>) =>
+    world.execute({
+      name: "set-queue",
+      by: operator,
+      makeDefault: true,
+      queue: { name: pages, mode: "pull", printers: [annex], ...queue },
+    });
+  assert.deepEqual(set({ raw: true }), {
+    refused: "bad-input",
+    with: { field: "raw", detail: "raw-or-driver" },
+  });
+  assert.deepEqual(set({ driver }), {
+    refused: "bad-input",
+    with: { field: "driver", detail: "not-in-queue", name: hall },
+  });
+});

@@ -1,0 +1,194 @@
+// Tests the prices of print options, printers that lack them, and the defaults that a queue may have.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { planPrint } from "../../../../daemon/domain/jobs/conversion-plan.ts";
+import { type PackedFacts, plainTicket, type Ticket } from "../../../../daemon/domain/jobs/document.ts";
+import { allFinishes, finishKinds, kindOfFinish } from "../../../../daemon/domain/jobs/finishings.ts";
+import type { PriceName, QueueName } from "../../../../daemon/domain/ids.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import {
+  quoteCheapestImpressions,
+  quoteDocument,
+  quoteFirstImpressions,
+  rebaseScheduledPrices,
+  type UserPrices,
+} from "../../../../daemon/domain/jobs/price.ts";
+import {
+  type Capabilities,
+  defaultCapabilities,
+} from "../../../../daemon/domain/printers/printer-capabilities.ts";
+import { defaultTicket, type QueueDefaults } from "../../../../daemon/domain/printers/queue-defaults.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { listOmittedOptions } from "../../../../daemon/domain/jobs/ticket-adaptation.ts";
+import { optionValueLabel } from "../../../../daemon/words/option-labels.ts";
+import { refusalSentence } from "../../../../daemon/words/refusal-sentence.ts";
+import {
+  acceptTestJob,
+  buildDocumentFacts,
+  operator as by,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+} from "../school.ts";
+import { box } from "../world.ts";
+
+const pdf = "application/pdf";
+const a4 = "iso_a4_210x297mm";
+const a3 = "iso_a3_297x420mm";
+const fourPages: PackedFacts = { pages: "aaaa", copiesInside: 1, engine: "test" };
+const printer: Capabilities = {
+  ...defaultCapabilities,
+  media: [a4, a3],
+  trays: ["tray-1", "tray-2"],
+  paperTypes: ["cardstock"],
+  finishes: ["staple-top-left", "fold-half"],
+  collations: ["collated", "uncollated"],
+  loaded: [{ tray: "tray-2", media: a3, paperType: "cardstock" }],
+};
+const prices: UserPrices = {
+  name: "default" as PriceName,
+  mono: money(500),
+  color: money(2000),
+  sizes: { a3: 2000 },
+  finishing: money(70),
+  finishes: { punch: money(10), fold: money(300) },
+  paperTypes: { cardstock: money(1000) },
+};
+const ticket = (options: Partial<Ticket>): Ticket => ({ ...plainTicket, ...options });
+const extraFor = (options: Partial<Ticket>): number =>
+  quoteDocument(fourPages, ticket(options), prices).total - 4 * 500;
+
+test("a finish costs its own price, and staples, holes and booklets without one the common price, once", () => {
+  assert.equal(extraFor({ finishes: ["punch-dual-left"] }), 10);
+  assert.equal(extraFor({ finishes: ["staple-dual-left", "punch-dual-left", "fold-z"] }), 70 + 10 + 300);
+  assert.equal(extraFor({ finishes: ["staple", "saddle-stitch"] }), 70);
+  assert.equal(extraFor({ finishes: ["trim"], paperType: "constructor" }), 0);
+  assert.equal(
+    extraFor({ finishing: "none", finishes: ["staple-dual-left", "fold-z"] }),
+    300,
+    "`finishing` alone takes the staples away",
+  );
+});
+
+test("after a jam the sheets of card that came out are charged, and only whole copies as folded", () => {
+  const folded = ticket({ copies: 3, paperType: "cardstock", finishes: ["fold-half"] });
+  assert.equal(quoteFirstImpressions(fourPages, folded, prices, 5).total, 5 * 1500 + 300);
+  assert.equal(quoteCheapestImpressions(fourPages, folded, prices, 11).total, 11 * 1500 + 2 * 300);
+  assert.equal(quoteCheapestImpressions(fourPages, folded, prices, 0).total, 0);
+});
+
+test("a price of a finish that changes now carries over into coming prices that did not change it", () => {
+  const now = { ...prices, finishes: { punch: money(20), fold: money(300) } };
+  const coming = { ...prices, finishes: { punch: money(10), fold: money(400) } };
+  assert.deepEqual(rebaseScheduledPrices(prices, now, coming).finishes, { punch: 20, fold: 400 });
+});
+
+test("a job that names only a tray is printed and priced as the paper in it", () => {
+  const way = planPrint(ticket({ tray: "tray-2" }), fourPages, pdf, printer, ["ghostscript"]);
+  assert.ok("ticket" in way);
+  assert.equal(quoteDocument(fourPages, way.ticket, prices).total, 4 * (2 * 500 + 1000));
+  assert.deepEqual(listOmittedOptions(ticket({ tray: "tray-2" }), fourPages, printer), ["on-a3"]);
+});
+
+test("uncollated copies need a printer that makes them all itself, unless their order makes no difference", () => {
+  const uncollated = ticket({ copies: 3, uncollated: true });
+  const singleCopies = { ...printer, copies: 1 };
+  assert.ok("ticket" in planPrint(uncollated, fourPages, pdf, printer));
+  assert.deepEqual(planPrint(uncollated, fourPages, pdf, singleCopies, ["ghostscript"]), {
+    lacks: ["multiple-document-handling"],
+  });
+  assert.ok(
+    "ticket" in planPrint(uncollated, { ...fourPages, pages: "a" }, pdf, singleCopies, ["ghostscript"]),
+  );
+});
+
+test("an orientation, a scaling or a collation that a printer ignores is said before it prints", () => {
+  const turned = ticket({ orientation: "landscape", scaling: "none", copies: 2 });
+  assert.deepEqual(listOmittedOptions(turned, fourPages, { ...printer, collations: ["uncollated"] }), [
+    "orientation",
+    "scaling",
+    "collation",
+  ]);
+  assert.deepEqual(
+    listOmittedOptions(turned, fourPages, { ...printer, orientations: ["landscape"], scalings: ["none"] }),
+    [],
+  );
+  assert.deepEqual(
+    listOmittedOptions(turned, fourPages, printer, "image/urf"),
+    [],
+    "a phone has drawn its pages that way already",
+  );
+});
+
+test("pages at their actual size are not fitted by the box", () => {
+  const actualSize = ticket({ media: a3, scaling: "none" });
+  const way = planPrint(actualSize, fourPages, pdf, { ...printer, scalings: ["none"] }, ["ghostscript"]);
+  assert.deepEqual(way, { ticket: actualSize, told: actualSize, format: pdf });
+});
+
+function startSchool() {
+  const world = createSchool(money(50_000));
+  world.must({ name: "report-printer", by: byBox, printer: hall, capabilities: printer });
+  return world;
+}
+
+const inEnglish = (outcome: unknown): string =>
+  isRefusal(outcome) ? refusalSentence("en", outcome, "EUR") : "accepted";
+
+test("a printer refuses a job for the option that it lacks, and says which", () => {
+  const world = startSchool();
+  const job = jobOf("j1", buildDocumentFacts(3));
+  acceptTestJob(world, { ...job, ticket: ticket({ outputBin: "stacker-1" }) });
+  assert.equal(
+    inEnglish(world.execute({ name: "reserve", by, job: job.id, printer: hall, settler: box })),
+    "This printer doesn't offer the output bin you chose. Change that option.",
+  );
+  const bound = ticket({ uncollated: true, finishing: "staple" });
+  assert.match(
+    inEnglish(world.execute({ name: "change-job", by, job: job.id, ticket: bound })),
+    /uncollated copies can't be stapled/,
+  );
+});
+
+test("a queue's defaults are options of its printers", () => {
+  const world = startSchool();
+  const setDefaults = (defaults: QueueDefaults) =>
+    inEnglish(
+      world.execute({
+        name: "set-queue",
+        by,
+        queue: { name: "letters" as QueueName, mode: "pull", printers: [hall], defaults },
+        makeDefault: false,
+      }),
+    );
+  assert.equal(
+    setDefaults({ color: "monochrome", options: { tray: "tray-2", staple: "staple" } }),
+    "accepted",
+  );
+  assert.equal(
+    setDefaults({ options: { tray: "tray-9" } }),
+    "“tray” isn't valid: one of auto, tray-1, tray-2.",
+  );
+  assert.equal(setDefaults({ options: { fold: "staple" } }), "“fold” isn't valid: one of none, fold-half.");
+});
+
+test("a raw queue, which could not print in black, does not price its jobs as black", () => {
+  const defaults = { color: "monochrome" } as const;
+  assert.deepEqual(
+    [defaultTicket({ defaults }).color, defaultTicket({ defaults, raw: true }).color],
+    ["monochrome", "auto"],
+  );
+});
+
+test("every finish has a kind, and a name of its own in both languages", () => {
+  assert.deepEqual(new Set(allFinishes.map(kindOfFinish)), new Set(finishKinds));
+  const names = (language: "en" | "fr") =>
+    allFinishes.map((finish) => optionValueLabel(language, kindOfFinish(finish), finish));
+  assert.equal(new Set(names("fr")).size, allFinishes.length);
+  assert.deepEqual(
+    names("fr").filter((name) => names("en").includes(name)),
+    [],
+  );
+  assert.equal(optionValueLabel("en", "paperType", "com.hp.brochure-glossy"), "Brochure glossy");
+});

@@ -1,0 +1,43 @@
+// Tests what the state keeps of a person's scan preferences, and from which feature level on.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { UserId } from "../../../../daemon/domain/ids.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { noScanning } from "../../../../daemon/domain/jobs/scan.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { operator as by, createSchool } from "../school.ts";
+
+const cloudServers = ["https://dav.example"];
+
+test("a cloud folder needs a listed server, and its password goes with the folder or the account", () => {
+  const world = createSchool();
+  const user = "u-lea" as UserId;
+  world.must({ name: "add-user", by, user, login: "lea", displayName: "Léa", limited: true });
+  const cloud = { kind: "webdav", url: "https://dav.example/lea/", login: "lea", secret: "sealed" } as const;
+  const command = { name: "set-scan-preferences", by, user } as const;
+  assert.ok(isRefusal(world.execute({ ...command, cloud })));
+  world.must({ name: "set-scanning", by, scanning: { ...noScanning, cloudServers } });
+  world.must({ ...command, cloud });
+  world.must({ ...command, choices: { turnsPages: true } });
+  assert.partialDeepStrictEqual(world.get(keys.scanPreferences(user)), { cloud, turnsPages: true });
+  world.must({ ...command, cloud: "none" });
+  assert.doesNotMatch(JSON.stringify(world.get(keys.scanPreferences(user))), /sealed/);
+  world.must({ ...command, cloud });
+  world.must({ name: "close-user", by, user, jobs: [], reason: "left" });
+  assert.equal(world.get(keys.scanPreferences(user)), undefined);
+});
+
+test("recognition, clouds and recipients wait for the end of an upgrade", () => {
+  const world = createSchool();
+  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
+  for (const part of [
+    { searchable: true },
+    { cloudServers },
+    { recipients: ["a.example"] },
+    { groups: { staff: "cloud" } },
+  ] as const)
+    assert.partialDeepStrictEqual(
+      world.execute({ name: "set-scanning", by, scanning: { ...noScanning, ...part } }),
+      { refused: "upgrade-under-way" },
+    );
+});

@@ -1,0 +1,251 @@
+// Tests the money and terms of budgets: allocations, refills, limits, warnings, removal, and who may do what.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { actorOfKey } from "../../../../daemon/domain/access/api-key.ts";
+import type { Refill } from "../../../../daemon/domain/limits/budget.ts";
+import type { CommandId, UserId } from "../../../../daemon/domain/ids.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import type { BudgetOwner } from "../../../../daemon/domain/limits/purse.ts";
+import { isRefusal, type Refusal } from "../../../../daemon/domain/refusal.ts";
+import type { Command } from "../../../../daemon/state/commands.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { messageSentence } from "../../../../daemon/words/messages.ts";
+import { refusalSentence } from "../../../../daemon/words/refusal-sentence.ts";
+import {
+  accountOf,
+  allocate,
+  balancesOf,
+  createBudgetSchool,
+  lastMoneyRow,
+  letters,
+  setBudget,
+  setPayer,
+  theatre,
+} from "./budget-fixtures.ts";
+import { isRefused, print, release, sendJob } from "./counted-jobs.ts";
+import { amelie, byBox, operator } from "../school.ts";
+import { listMailOrders } from "../stored-world.ts";
+import type { World } from "../world.ts";
+
+const sentenceOf = (outcome: unknown): string => refusalSentence("en", outcome as Refusal, "EUR");
+const monthly = (way: Refill["way"], amount: number): Refill => ({
+  way,
+  amount: money(amount),
+  span: "month",
+  zone: "UTC",
+});
+
+/** Moves to the first day of a month of 2026, books the refills, and returns the balance. */
+function balanceIn(world: World, month: number): number {
+  world.now = Date.UTC(2026, month - 1, 1);
+  world.must({ name: "refill-budget", by: byBox, owner: letters });
+  return accountOf(world, letters).balance;
+}
+
+test("a budget gets its amount once a period up to its ceiling, also for periods in which nothing ran", () => {
+  const world = createBudgetSchool(10_000);
+  const refill = { ...monthly("add", 20_000), ceiling: money(100_000) };
+  setBudget(world, letters, { refill });
+  assert.partialDeepStrictEqual(lastMoneyRow(world), {
+    kind: "adjustment",
+    login: "",
+    purse: "department:Lettres",
+    legs: [{ amount: 20_000, balance: 30_000 }, { account: "allocations" }],
+  });
+  setBudget(world, letters, { refill: null });
+  setBudget(world, letters, { refill });
+  assert.deepEqual(
+    [2, 2, 4, 5, 6].map((month) => balanceIn(world, month)),
+    [50_000, 50_000, 90_000, 100_000, 100_000],
+  );
+  setBudget(world, letters, { refill: null });
+  print(world, 200);
+  world.now = Date.UTC(2026, 10, 3);
+  setBudget(world, letters, { refill });
+  assert.deepEqual(balancesOf(world), [20_000, 10_000], "the months without a refill are not made up for");
+});
+
+test("a budget is filled up before the first print of a period, never lowered, and not once its unit is closed", () => {
+  const world = createBudgetSchool(80_000);
+  setBudget(world, letters, { refill: monthly("fill-up", 50_000) });
+  print(world, 160);
+  assert.ok(isRefused(world, 1));
+  world.now = Date.UTC(2026, 1, 1);
+  print(world, 10);
+  assert.equal(accountOf(world, letters).balance, 45_000);
+  world.must({ name: "set-unit", by: operator, unit: { ...letters, closed: true } });
+  assert.deepEqual([balanceIn(world, 3), ...world.breaches()], [45_000]);
+});
+
+test("a wrong clock does not bring the next refill forward", () => {
+  const world = createBudgetSchool(10_000);
+  setBudget(world, letters, { refill: monthly("add", 10_000) });
+  world.skew = Date.UTC(2026, 1, 1) - world.now;
+  assert.equal(balanceIn(world, 2), 20_000);
+});
+
+test("a budget without limit goes below zero; with a limit again it refuses until that is made up for", () => {
+  const world = createBudgetSchool(1_000);
+  setBudget(world, letters, { unlimited: true });
+  print(world, 10);
+  setBudget(world, letters, { unlimited: false });
+  assert.deepEqual([...balancesOf(world), ...world.breaches()], [-4_000, 10_000]);
+  allocate(world, letters, 4_400);
+  assert.ok(isRefused(world, 1));
+  allocate(world, letters, 100);
+  print(world, 1);
+  assert.deepEqual([...balancesOf(world), ...world.breaches()], [0, 10_000]);
+});
+
+test("an allocation is taken back as far as it is neither spent nor reserved", () => {
+  const world = createBudgetSchool();
+  release(world, sendJob(world, 20));
+  assert.equal(
+    sentenceOf(allocate(world, letters, -45_000)),
+    "Only €4.00 can be taken out: €0.50 is missing.",
+  );
+  assert.deepEqual(allocate(world, letters, -40_000), { balance: 10_000 });
+  assert.deepEqual([accountOf(world).balance, ...world.breaches()], [10_000]);
+});
+
+test("a department is not removed while its budget holds money or pays for a group", () => {
+  const world = createBudgetSchool();
+  const remove = () =>
+    world.execute({ name: "remove-unit", by: operator, kind: "department", unit: "Lettres" });
+  assert.equal(sentenceOf(remove()), "The budget of “Lettres” still holds €5.00. Take it back first.");
+  allocate(world, letters, -50_000);
+  const teachers = { kind: "group", name: "teachers" } as const;
+  setPayer(world, teachers, { pays: "department:lettres" });
+  assert.match(sentenceOf(remove()), /pays for the group “teachers”/);
+  world.must({ name: "set-payer", by: operator, owner: teachers });
+  assert.deepEqual(remove(), { done: true });
+  print(world, 1);
+  assert.deepEqual([...balancesOf(world), ...world.breaches()], [0, 9_500]);
+});
+
+function addUser(world: World, login: string, change: Command<"change-user">["change"]): UserId {
+  const user = `u-${login}` as UserId;
+  world.must({ name: "add-user", by: operator, user, login, displayName: login, limited: true });
+  world.must({ name: "change-user", by: operator, user, change });
+  return user;
+}
+
+test("the head is mailed once when a tenth is left, and again after the next allocation runs low", () => {
+  const world = createBudgetSchool();
+  const manager = addUser(world, "head", { email: "head@school.example" });
+  world.must({ name: "set-unit", by: operator, unit: { ...letters, manager } });
+  const mails = (): string[] =>
+    listMailOrders(world).flatMap((mail) =>
+      mail.kind === "message" && mail.user === manager ? messageSentence("en", mail.message, "EUR", "") : [],
+    );
+  print(world, 90);
+  assert.deepEqual(mails(), []);
+  print(world, 1);
+  print(world, 1);
+  assert.deepEqual(mails(), [
+    "The budget of “Lettres” has €0.45 left. Ask for an allocation before it runs out.",
+  ]);
+  allocate(world, letters, 46_000);
+  print(world, 95);
+  assert.equal(mails().length, 2);
+});
+
+const allocation = (
+  world: World,
+  name: string,
+  owner: BudgetOwner,
+  more: Partial<Command<"allocate-budget">> = {},
+) =>
+  world.execute({
+    name: "allocate-budget",
+    by: { kind: "operator", name },
+    id: `a-${world.revision}` as CommandId,
+    owner,
+    amount: money(600_000),
+    reason: "term",
+    ...more,
+  });
+
+test("an administrator of a department allocates only to it, and its head, a cashier and an operator not at all", () => {
+  const world = createBudgetSchool();
+  addUser(world, "of-letters", { roles: ["administrator"], scope: { departments: ["Lettres"] } });
+  addUser(world, "of-north", { roles: ["administrator"], scope: { sites: ["north"] } });
+  addUser(world, "staff", { roles: ["cashier", "operator"] });
+  const manager = addUser(world, "head", { roles: ["department-head"] });
+  world.must({ name: "set-unit", by: operator, unit: { ...letters, manager } });
+  for (const name of ["of-north", "staff", "head"])
+    assert.ok(isRefusal(allocation(world, name, letters)), name);
+  assert.ok(isRefusal(allocation(world, "of-letters", theatre)));
+  assert.deepEqual(allocation(world, "of-letters", letters), { balance: 650_000 });
+});
+
+test("large allocations and refills, and paying without limit, need a fresh proof and an approval", () => {
+  const world = createBudgetSchool();
+  for (const [safeguards, refused] of [
+    [{ lacksProof: true }, "proof-needed"],
+    [{ amount: money(500_000) }, "approval-separate"],
+  ] as const) {
+    const header = { by: operator, safeguards };
+    const outcomes = [
+      allocation(world, "cli", letters, { safeguards }),
+      world.execute({ name: "set-budget", ...header, owner: letters, change: { unlimited: true } }),
+      world.execute({
+        name: "set-budget",
+        ...header,
+        owner: letters,
+        change: { refill: monthly("add", 50_000) },
+      }),
+      world.execute({
+        name: "set-payer",
+        ...header,
+        owner: { kind: "group", name: "all" },
+        setting: { pays: "establishment" },
+      }),
+    ];
+    assert.deepEqual(
+      outcomes.map((outcome) => (outcome as Refusal).refused),
+      Array(4).fill(refused),
+    );
+    assert.ok(!isRefusal(allocation(world, "cli", letters, { safeguards, amount: money(500_000) })));
+  }
+});
+
+test("a key that manages people, but no money, cannot put anybody where a budget or the establishment pays", () => {
+  const world = createBudgetSchool();
+  allocate(world, theatre, 10_000);
+  setPayer(world, { kind: "group", name: "staff" }, { pays: "establishment" });
+  world.must({ name: "add-api-key", by: operator, key: { name: "sync", hash: "h", scopes: ["people"] } });
+  const user = addUser(world, "bob", {});
+  const change = (fields: Command<"change-user">["change"], of = user) =>
+    world.execute({
+      name: "change-user",
+      by: { kind: "operator", name: actorOfKey("sync") },
+      user: of,
+      change: fields,
+    });
+  for (const fields of [
+    { department: "lettres" },
+    { activities: ["theatre"] },
+    { activities: ["*"] },
+    { groups: ["staff"] },
+  ])
+    assert.match(sentenceOf(change(fields)), /would then pay for bob/, JSON.stringify(fields));
+  assert.ok(!isRefusal(change({ department: "Maths", activities: ["choir"] })));
+  assert.ok(!isRefusal(change({ name: "Amélie M." }, amelie)));
+});
+
+test("an erasure removes the payer set for the person, and leaves the budget's sums", () => {
+  const world = createBudgetSchool();
+  const user = addUser(world, "bob", {});
+  setPayer(world, { kind: "user", name: user }, { pays: "department:Lettres" });
+  world.must({ name: "close-user", by: operator, user, jobs: [], reason: "left" });
+  world.must({
+    name: "erase-user",
+    by: operator,
+    user,
+    marks: { salt: "s", hashes: [] },
+    tokens: [],
+    sessions: [],
+  });
+  assert.deepEqual([world.get(keys.payer(user)), ...balancesOf(world)], [undefined, 50_000, 10_000]);
+});

@@ -1,0 +1,181 @@
+// Tests the right `never`: it wins over every yes at every door, and clients that know only yes and no keep it.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  judgeRight,
+  mayOverrideBlackRule,
+  type Rights,
+} from "../../../../daemon/domain/limits/access-right.ts";
+import type { CopierName, JobId, OrderId } from "../../../../daemon/domain/ids.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { listScanTargets, noScanning } from "../../../../daemon/domain/jobs/scan.ts";
+import type { Command } from "../../../../daemon/state/commands.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { computeCopierTerms } from "../../../../daemon/state/queries/printers/copiers.ts";
+import type { StateReader } from "../../../../daemon/state/reader.ts";
+import { readAllRights } from "../../../../daemon/state/rights.ts";
+import {
+  acceptTestJob,
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  colorCapabilities,
+  createSchool,
+  hall,
+  jobOf,
+  operator as by,
+  pages,
+} from "../school.ts";
+import { box, type World } from "../world.ts";
+
+type Change = Omit<Command<"set-right">, "name" | "by" | "group">;
+
+const codeOf = (outcome: object): string => (isRefusal(outcome) ? outcome.refused : "done");
+const setRight = (world: World, group: string, change: Change): string =>
+  codeOf(world.execute({ name: "set-right", by, group, ...change }));
+const rightsOf = (world: World): Rights => readAllRights(world as never);
+
+/** Amélie is in 6A, which is in Sixièmes, and in the art club, which may do everything. */
+function createClass(): World {
+  const world = createSchool();
+  world.must({ name: "change-user", by, user: amelie, change: { groups: ["6A", "art"] } });
+  world.must({ name: "set-unit", by, unit: { kind: "group", name: "6A", parents: ["Sixièmes"] } });
+  setRight(world, "art", { ticks: { print: true, "print-color": true, "copy-color": true } });
+  return world;
+}
+
+test("another group's yes overrules a no at a release, and does not overrule a never", () => {
+  const world = createClass();
+  const release = (job: string) => {
+    acceptTestJob(world, jobOf(job, buildDocumentFacts(1)));
+    return world.execute({ name: "reserve", by: asAmelie, job: job as JobId, printer: hall, settler: box });
+  };
+  setRight(world, "Sixièmes", { ticks: { print: false } });
+  assert.equal(codeOf(release("j1")), "done");
+  setRight(world, "Sixièmes", { ticks: { print: "never" } });
+  setRight(world, "Sixièmes", { ticks: { print: true }, printer: hall });
+  assert.deepEqual(release("j2"), {
+    refused: "right-missing",
+    with: { function: "print", name: "hall", group: "Sixièmes", never: "never" },
+  });
+});
+
+for (const [mode, strength, afterNo] of [
+  ["direct", "proven", "right-missing"],
+  ["tracked", "proven", "done"],
+  ["tracked", "named", "done"],
+] as const)
+  test(`a never holds back the colour of a ${strength} sender on a ${mode} queue`, () => {
+    const world = createSchool(undefined, mode);
+    world.must({ name: "report-printer", by, printer: hall, capabilities: colorCapabilities });
+    world.must({ name: "change-user", by, user: amelie, change: { groups: ["6A"] } });
+    const release = (job: string, color: number): string => {
+      acceptTestJob(world, jobOf(job, buildDocumentFacts(1, color), strength));
+      return codeOf(
+        world.execute({ name: "reserve", by: byBox, job: job as JobId, printer: hall, settler: box }),
+      );
+    };
+    setRight(world, "6A", { ticks: { "print-color": false } });
+    assert.equal(release("j1", 1), afterNo);
+    setRight(world, "6A", { ticks: { "print-color": "never" } });
+    assert.deepEqual([release("j2", 1), release("j3", 0)], ["right-missing", "done"]);
+  });
+
+test("a file that cannot be read does not reach a colour printer for somebody who may never print in colour", () => {
+  const world = createClass();
+  world.must({
+    name: "set-queue",
+    by,
+    makeDefault: true,
+    queue: { name: pages, mode: "tracked", printers: [hall], raw: true },
+  });
+  const release = (id: string, color: boolean): string => {
+    world.must({ name: "report-printer", by, printer: hall, capabilities: { ...colorCapabilities, color } });
+    const document = { format: "application/octet-stream", bytes: 1, hash: "00" } as const;
+    const job = { ...jobOf(id, buildDocumentFacts(1)), document };
+    world.must({ name: "accept-job", by: byBox, job });
+    world.must({
+      name: "describe-document",
+      by: byBox,
+      job: job.id,
+      document: { ...document, problem: "document-unreadable" },
+    });
+    return codeOf(world.execute({ name: "reserve", by: byBox, job: job.id, printer: hall, settler: box }));
+  };
+  assert.equal(release("j1", true), "done");
+  setRight(world, "Sixièmes", { ticks: { "print-color": "never" } });
+  assert.deepEqual([release("j2", true), release("j3", false)], ["right-missing", "done"]);
+});
+
+test("a never closes a copier's colour, a scan's destination and the way around a black rule", () => {
+  const world = createClass();
+  const copier = "library" as CopierName;
+  world.must({
+    name: "set-copier",
+    by,
+    copier: { name: copier, address: "192.0.2.30", interface: "counters" },
+  });
+  const state = { get: (key) => world.get(key), at: world.now } as StateReader;
+  const groups = ["art", "Sixièmes"];
+  const open = () => [
+    computeCopierTerms(state, { name: "copier-terms", copier, user: amelie })?.functions.includes(
+      "copy-color",
+    ),
+    listScanTargets(noScanning, rightsOf(world), groups).includes("mail"),
+    mayOverrideBlackRule(rightsOf(world), groups),
+  ];
+  assert.deepEqual(open(), [true, true, true]);
+  setRight(world, "Sixièmes", {
+    ticks: { "copy-color": "never", "scan-mail": "never", "print-color": "never" },
+  });
+  assert.deepEqual(open(), [false, false, false]);
+});
+
+test("a never for a group of printers holds at each of them, whatever the printer's own tick says", () => {
+  const rights: Rights = {
+    pupils: { all: {}, printerGroups: { floor: { copy: "never" } }, printers: { hall: { copy: true } } },
+  };
+  const mayCopy = (groups: string[]) =>
+    judgeRight(rights, ["pupils"], "copy", { name: hall, groups }).allowed;
+  assert.deepEqual([mayCopy(["floor"]), mayCopy(["cellar"])], [false, true]);
+});
+
+test("the print room takes no colour order from somebody who may never print in colour", () => {
+  const world = createClass();
+  world.must({ name: "set-print-room", by, room: { open: true, papers: [], bindings: [] } });
+  setRight(world, "Sixièmes", { ticks: { "print-color": "never" } });
+  const place = (job: string, color: number): string => {
+    acceptTestJob(world, jobOf(job, buildDocumentFacts(1, color)));
+    const order = { user: amelie, order: job as OrderId, job: job as JobId, wish: { copies: 1 } };
+    return codeOf(world.execute({ name: "place-order", by: asAmelie, ...order }));
+  };
+  assert.deepEqual([place("j1", 1), place("j2", 0)], ["right-missing", "done"]);
+});
+
+test("a never does not free its group from what everybody else is forbidden, nor does lifting it", () => {
+  const world = createSchool();
+  const mayFax = (): boolean => judgeRight(rightsOf(world), ["6A"], "fax").allowed;
+  setRight(world, "*", { ticks: { fax: false } });
+  setRight(world, "6A", { ticks: { "print-color": "never" } });
+  assert.equal(mayFax(), false);
+  setRight(world, "6A", { ticks: { "print-color": null }, liftsNever: true });
+  assert.equal(mayFax(), false);
+});
+
+test("a client that knows only yes and no cannot erase a never", () => {
+  const world = createSchool();
+  setRight(world, "6A", { ticks: { fax: "never" } });
+  assert.equal(setRight(world, "6A", { ticks: { fax: false, copy: true } }), "done");
+  for (const fax of [true, null]) assert.equal(setRight(world, "6A", { ticks: { fax } }), "right-is-never");
+  assert.deepEqual(rightsOf(world), { "6A": { all: { fax: "never", copy: true }, isOnlyNever: false } });
+  setRight(world, "6A", { ticks: { fax: false }, liftsNever: true });
+  assert.equal(rightsOf(world)["6A"]?.all.fax, false);
+});
+
+test("never is refused until every box knows it", () => {
+  const world = createSchool();
+  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
+  assert.equal(setRight(world, "6A", { ticks: { fax: "never" } }), "upgrade-under-way");
+  assert.equal(setRight(world, "6A", { ticks: { fax: false } }), "done");
+});

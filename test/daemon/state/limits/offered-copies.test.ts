@@ -1,0 +1,203 @@
+// Tests what quotas offer of copies, scans and print-room orders.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Account } from "../../../../daemon/domain/money/account.ts";
+import type { CopierService, CopierTerms } from "../../../../daemon/domain/printers/copier.ts";
+import {
+  type BoxId,
+  type CopierName,
+  copyReservationId,
+  type JobId,
+  type OrderId,
+  type PriceName,
+  unreservedChargeId,
+  userAccount,
+} from "../../../../daemon/domain/ids.ts";
+import type { JobRow } from "../../../../daemon/domain/money/ledger.ts";
+import { money, zero } from "../../../../daemon/domain/money/money.ts";
+import { type BeyondQuota, type Quota, quotaAccount } from "../../../../daemon/domain/limits/quota.ts";
+import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
+import { listAffordableFunctions } from "../../../../daemon/features/copiers/allowed-functions.ts";
+import type { UnbookedPages } from "../../../../daemon/features/copiers/copier-state-file.ts";
+import type { Command } from "../../../../daemon/state/commands.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { answerQuery } from "../../../../daemon/state/queries.ts";
+import type { StateReader } from "../../../../daemon/state/reader.ts";
+import { formatQuotaUsage, person, refund, sendJob, setQuota, settle, tryRelease } from "./counted-jobs.ts";
+import { amelie, asAmelie, byBox, createSchool, operator } from "../school.ts";
+import { box, type World } from "../world.ts";
+
+const copier = "library" as CopierName;
+const order = "o1" as OrderId;
+
+/** A copy costs 0.05, or 0.20 in colour, and a scan 0.01. */
+function offering(limits: Quota["limits"], beyond: BeyondQuota, credit = 50_000): World {
+  const world = createSchool(money(credit));
+  const profile = { name: "default" as PriceName, copier: { scan: money(100) } };
+  world.must({ name: "set-price", by: operator, profile });
+  world.apply(new Map([[keys.copier(copier), { name: copier, address: "", interface: "coin-box" }]]));
+  setQuota(world, person, limits, { offered: { beyond } });
+  return world;
+}
+
+const reader = (world: World): StateReader =>
+  ({ at: world.now, get: world.get.bind(world), scan: world.scan.bind(world) }) as unknown as StateReader;
+const account = (world: World): Account => world.get(keys.account(userAccount(amelie))) as Account;
+const lastJobRow = (world: World): JobRow | undefined => world.rows.findLast((row) => row.kind === "job");
+
+const book = (world: World, mono: number, color = 0, more: Partial<Command<"book-copies">> = {}) =>
+  world.execute({
+    name: "book-copies",
+    by: byBox,
+    copier,
+    job: `c${world.rows.length}` as JobId,
+    number: 7,
+    service: "copy",
+    title: "Copies",
+    user: amelie,
+    sides: [
+      { color: false, size: "a4", count: mono },
+      { color: true, size: "a4", count: color },
+    ],
+    ...more,
+  });
+
+/** Lists the functions that are open after some copies that are not booked yet. */
+function openFunctions(world: World, mono = 0, color = 0): string {
+  const terms = answerQuery({ name: "copier-terms", copier, user: amelie }, reader(world)) as CopierTerms;
+  const service: CopierService = "copy";
+  const unbooked = { service, mono, color, at: world.now, user: amelie } as UnbookedPages;
+  return listAffordableFunctions(terms, [unbooked])
+    .filter((each) => each.startsWith("copy"))
+    .join(" ");
+}
+
+test("copies are offered, the dearest first, and the rest is paid", () => {
+  const world = offering({ pages: 5, color: 2 }, "credit");
+  assert.deepEqual(book(world, 4, 3), { impressions: 7, charged: 2_500 });
+  const row = lastJobRow(world);
+  assert.deepEqual([row?.offered, row?.price], [{ pages: 5, sheets: 5, color: 2, amount: 5_500 }, undefined]);
+  assert.equal(formatQuotaUsage(world, person), "5/5 pages a month, 2/2 color a month");
+  assert.ok(row && !isRefusal(refund(world, copyReservationId(row.job), 2_500)));
+  assert.deepEqual(
+    [account(world).balance, formatQuotaUsage(world, person)],
+    [50_000, "0/5 pages a month, 0/2 color a month"],
+  );
+});
+
+test("without credit, a copier is open for the offered pages and no further", () => {
+  const world = offering({ pages: 5, color: 2 }, "credit", 0);
+  assert.deepEqual(
+    [openFunctions(world), openFunctions(world, 0, 2), openFunctions(world, 3, 2)],
+    ["copy copy-color", "copy", ""],
+  );
+  assert.deepEqual(book(world, 6), { impressions: 6, charged: 0, review: "copied-beyond-credit" });
+  assert.equal(lastJobRow(world)?.price, 500);
+});
+
+test("with credit, a copier stays open beyond the offered pages only where paying is allowed", () => {
+  assert.equal(openFunctions(offering({ pages: 5 }, "credit"), 5), "copy copy-color");
+  assert.equal(openFunctions(offering({ pages: 5 }, "refuse"), 5), "");
+  assert.equal(openFunctions(offering({ color: 1 }, "refuse"), 0, 1), "copy");
+});
+
+test("copies that pages at a cut-off box would have covered are not charged, and the copier then closes", () => {
+  const world = offering({ pages: 20 }, "credit");
+  const lent = { by: byBox, box: box as BoxId, account: quotaAccount(person, "pages", "2026-01-01") };
+  world.must({ name: "grant-allowance", ...lent, wanted: zero });
+  assert.deepEqual(book(world, 22), refuse("quota-reached", { recall: lent.account }));
+  world.must({ name: "recall-allowance", ...lent });
+  assert.deepEqual(book(world, 22, 0, { recalled: true }), {
+    impressions: 22,
+    charged: 1_000,
+    review: "copied-beyond-credit",
+  });
+  assert.deepEqual([formatQuotaUsage(world, person), openFunctions(world)], ["10/20 pages a month", ""]);
+  assert.deepEqual(world.breaches(), []);
+});
+
+test("credit is recalled together with offered pages, and not for copies that are offered", () => {
+  const world = offering({ pages: 20 }, "credit", 10_000);
+  const accounts = [quotaAccount(person, "pages", "2026-01-01"), userAccount(amelie)];
+  for (const id of accounts)
+    world.must({ name: "grant-allowance", by: byBox, box, account: id, wanted: zero });
+  assert.deepEqual(book(world, 2), { impressions: 2, charged: 0 });
+  assert.partialDeepStrictEqual(book(world, 22), { with: { recall: accounts.join(" ") } });
+});
+
+test("scans are offered by a quota of money, and not by one of pages", () => {
+  for (const [limits, price] of [
+    [{ amount: 250 }, 100],
+    [{ pages: 10 }, 300],
+  ] as const) {
+    const world = offering(limits, "credit");
+    assert.equal(
+      answerQuery({ name: "scan-price", copier, user: amelie, pages: 3 }, reader(world)).price,
+      price,
+    );
+    assert.deepEqual(book(world, 3, 0, { service: "scan" }), { impressions: 3, charged: price });
+  }
+});
+
+/** Has the print room quote 2.00 for ten black pages. */
+function quoteOrder(world: World): JobId {
+  const job = sendJob(world, 10);
+  world.must({ name: "set-print-room", by: operator, room: { open: true, papers: [], bindings: [] } });
+  world.must({ name: "place-order", by: asAmelie, user: amelie, order, job, wish: { copies: 1 } });
+  world.must({ name: "quote-order", by: operator, user: amelie, order, price: money(20_000) });
+  return job;
+}
+
+const answer = (world: World, more: Partial<Command<"answer-order">>) =>
+  world.execute({ name: "answer-order", by: asAmelie, user: amelie, order, ...more });
+
+test("an order's offered pages take their share off its price, as shown before it is accepted", () => {
+  const world = offering({ pages: 6 }, "credit");
+  const job = quoteOrder(world);
+  const price = money(20_000);
+  assert.equal(answerQuery({ name: "order-offer", order }, reader(world))?.use.amount, 12_000);
+  assert.deepEqual(answer(world, { price, shown: zero }), refuse("price-changed", { total: 8_000 }));
+  answer(world, { price, shown: money(8_000) });
+  assert.deepEqual([account(world).reserved, world.breaches()], [8_000, []]);
+  world.must({ name: "finish-order", by: operator, user: amelie, order, state: "printed" });
+  assert.deepEqual(
+    [
+      account(world).balance,
+      lastJobRow(world)?.offered?.amount,
+      formatQuotaUsage(world, person),
+      world.breaches(),
+    ],
+    [42_000, 12_000, "6/6 pages a month", []],
+  );
+  assert.ok(!isRefusal(refund(world, unreservedChargeId(job), 8_000, { order })));
+  assert.deepEqual([account(world).balance, formatQuotaUsage(world, person)], [50_000, "0/6 pages a month"]);
+});
+
+test("an order beyond a quota that allows no paying is refused, and a canceled one frees its pages", () => {
+  const strict = offering({ pages: 6 }, "refuse");
+  quoteOrder(strict);
+  const refused = answer(strict, { price: money(20_000) });
+  assert.equal(isRefusal(refused) && refused.refused, "quota-reached");
+  const world = offering({ pages: 10 }, "refuse", 0);
+  quoteOrder(world);
+  assert.ok(!isRefusal(answer(world, { price: money(20_000), shown: zero })));
+  assert.equal(openFunctions(world), "");
+  answer(world, {});
+  assert.deepEqual([openFunctions(world), world.breaches()], ["copy copy-color", []]);
+});
+
+test("an offered order that is finished by hand after a jam has a row with its value, and can be refunded", () => {
+  const world = offering({ pages: 10 }, "refuse", 0);
+  const job = quoteOrder(world);
+  answer(world, { price: money(20_000) });
+  const held = tryRelease(world, job, { by: operator });
+  assert.ok(!isRefusal(held));
+  settle(world, held.id, 4);
+  world.must({ name: "finish-order", by: operator, user: amelie, order, state: "printed" });
+  assert.partialDeepStrictEqual(
+    world.rows.findLast(({ kind }) => kind === "charge"),
+    { standalone: true, counted: { offered: { pages: 10, amount: 20_000 } } },
+  );
+  assert.ok(!isRefusal(refund(world, unreservedChargeId(job), 0, { order })));
+  assert.deepEqual([formatQuotaUsage(world, person), world.breaches()], ["0/10 pages a month", []]);
+});

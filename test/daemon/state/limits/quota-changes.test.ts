@@ -1,0 +1,155 @@
+// Tests that a user's quota usage carries over when the quota changes. Changing the quota's period, unit or
+// size must never give the user a second allotment of pages for the same days.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
+import {
+  beforeUpgrade,
+  changeAmelie,
+  createQuotaSchool,
+  formatQuotaUsage,
+  group,
+  isRefused,
+  person,
+  physics,
+  print,
+  release,
+  sendJob,
+  setQuota,
+  settle,
+} from "./counted-jobs.ts";
+import { operator } from "../school.ts";
+
+const january = (day: number): number => Date.UTC(2026, 0, day, 8);
+
+test("a person who changes groups has the new group's quota at once, with what they used", () => {
+  const world = createQuotaSchool();
+  setQuota(world, group("pupils"), { pages: 5 }, { span: "year" });
+  setQuota(world, group("staff"), { pages: 500 });
+  changeAmelie(world, { groups: ["pupils"] });
+  print(world, 4);
+  changeAmelie(world, { groups: ["staff"] });
+  assert.equal(formatQuotaUsage(world, person), "4/500 pages a month");
+  print(world, 10);
+  changeAmelie(world, { groups: ["pupils"] });
+  assert.equal(formatQuotaUsage(world, person), "14/5 pages a year");
+  assert.ok(isRefused(world, 1));
+  assert.deepEqual(world.breaches(), []);
+});
+
+test("a personal quota that is set or removed, and a group's that is removed and set again, hold at once", () => {
+  const world = createQuotaSchool();
+  changeAmelie(world, { groups: ["pupils"] });
+  setQuota(world, group("pupils"), { pages: 5 });
+  print(world, 3);
+  setQuota(world, person, { pages: 50 });
+  assert.equal(formatQuotaUsage(world, person), "3/50 pages a month");
+  print(world, 1);
+  setQuota(world, person, {});
+  assert.equal(formatQuotaUsage(world, person), "4/5 pages a month");
+  print(world, 1);
+  setQuota(world, group("pupils"), {});
+  setQuota(world, group("pupils"), { pages: 9 });
+  assert.equal(formatQuotaUsage(world, person), "5/9 pages a month");
+});
+
+test("a change of period shows the new limit with the pages of the new period's days", () => {
+  const world = createQuotaSchool();
+  setQuota(world, physics, { pages: 10 });
+  print(world, 6);
+  world.now = january(13);
+  print(world, 3);
+  const after = (["year", "week", "day", "term", "month"] as const).map((span) => {
+    setQuota(world, physics, { pages: 20 }, { span });
+    return formatQuotaUsage(world, physics);
+  });
+  assert.deepEqual(after, [
+    "9/20 pages a year",
+    "3/20 pages a week",
+    "3/20 pages a day",
+    "9/20 pages a term",
+    "9/20 pages a month",
+  ]);
+  world.now = Date.UTC(2026, 2, 2);
+  print(world, 2);
+  setQuota(world, physics, { pages: 12 }, { span: "year" });
+  assert.equal(formatQuotaUsage(world, physics), "11/12 pages a year", "also those of months that are over");
+});
+
+test("pages on their way to a printer stay set aside through a change of period, and count once", () => {
+  const world = createQuotaSchool();
+  setQuota(world, person, { pages: 10 });
+  const printing = release(world, sendJob(world, 8));
+  setQuota(world, person, { pages: 10 }, { span: "year" });
+  assert.ok(isRefused(world, 3));
+  print(world, 2);
+  settle(world, printing, 8);
+  assert.equal(formatQuotaUsage(world, person), "10/10 pages a year");
+  assert.deepEqual(world.breaches(), []);
+});
+
+test("a change of unit counts what was printed in the new unit; sheets wait for the next period without `now`", () => {
+  const world = createQuotaSchool();
+  setQuota(world, person, { pages: 10 });
+  print(world, 4, 2, { ticket: { ...plainTicket, sides: "two-sided-long-edge" } });
+  setQuota(world, person, { pages: 5 }, { sheets: true });
+  assert.equal(formatQuotaUsage(world, person), "6/10 pages a month");
+  setQuota(world, person, { pages: 5 }, { sheets: true, now: true });
+  assert.equal(formatQuotaUsage(world, person), "3/5 sheets a month");
+  setQuota(world, person, { color: 2, amount: 10_000 });
+  assert.equal(formatQuotaUsage(world, person), "2/2 color a month, 6000/10000 amount a month");
+});
+
+test("a change for later periods does not undo the one that held at once before it", () => {
+  const world = createQuotaSchool();
+  setQuota(world, person, { pages: 100 });
+  print(world, 1);
+  setQuota(world, person, { pages: 10 }, { now: true });
+  setQuota(world, person, { pages: 20 });
+  assert.equal(formatQuotaUsage(world, person), "1/10 pages a month");
+  world.now = Date.UTC(2026, 1, 2);
+  assert.equal(formatQuotaUsage(world, person), "0/20 pages a month");
+});
+
+test("a reset forgives its own period only, also after a change to a longer one", () => {
+  const world = createQuotaSchool();
+  setQuota(world, person, { pages: 10 });
+  print(world, 7);
+  world.now = Date.UTC(2026, 1, 2);
+  print(world, 5);
+  world.must({ name: "reset-quota", by: operator, owner: person });
+  print(world, 1);
+  setQuota(world, person, { pages: 10 }, { span: "year" });
+  assert.equal(formatQuotaUsage(world, person), "8/10 pages a year");
+});
+
+test("what the release before counted goes on counting after a change of group and period", () => {
+  const world = createQuotaSchool();
+  const printing = beforeUpgrade(world, () => {
+    setQuota(world, group("pupils"), { pages: 5 });
+    setQuota(world, group("staff"), { pages: 500 }, { span: "year" });
+    changeAmelie(world, { groups: ["pupils"] });
+    print(world, 3);
+    assert.deepEqual([...world.scan("/q/usage/")], []);
+    return release(world, sendJob(world, 1));
+  });
+  assert.equal(formatQuotaUsage(world, person), "3/5 pages a month");
+  changeAmelie(world, { groups: ["staff"] });
+  settle(world, printing, 1);
+  assert.equal(formatQuotaUsage(world, person), "4/500 pages a year");
+  assert.deepEqual(world.breaches(), []);
+});
+
+test("before every box is upgraded a new size waits for the next period, and a new group holds at once", () => {
+  const world = createQuotaSchool();
+  beforeUpgrade(world, () => {
+    setQuota(world, group("pupils"), { pages: 5 });
+    setQuota(world, group("staff"), { pages: 500 });
+    changeAmelie(world, { groups: ["pupils"] });
+    print(world, 3);
+    setQuota(world, group("pupils"), { pages: 9 });
+    assert.equal(formatQuotaUsage(world, person), "3/5 pages a month");
+    changeAmelie(world, { groups: ["staff"] });
+    assert.equal(formatQuotaUsage(world, person), "3/500 pages a month");
+  });
+});

@@ -1,0 +1,312 @@
+// Tests quotas. The quotas of user, department and activity are debited atomically. They restart each month
+// and can be changed or reset. When one is used up, the refusal names it.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  type JobId,
+  type ReservationId,
+  refundCommandId,
+  type UserId,
+} from "../../../../daemon/domain/ids.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import {
+  type QuotaAccount,
+  type QuotaOwner,
+  type QuotaUnit,
+  quotaAccount,
+} from "../../../../daemon/domain/limits/quota.ts";
+import { isRefusal, type Refusal } from "../../../../daemon/domain/refusal.ts";
+import type { ReservationAnswer } from "../../../../daemon/domain/jobs/reservation.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { refusalSentence } from "../../../../daemon/words/refusal-sentence.ts";
+import {
+  acceptTestJob,
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+  printedEvidence,
+} from "../school.ts";
+import { box, type World } from "../world.ts";
+
+const by = operator;
+const person: QuotaOwner = { kind: "user", name: amelie };
+const department: QuotaOwner = { kind: "department", name: "physics" };
+const activity: QuotaOwner = { kind: "activity", name: "P-2026" };
+
+const limit = (
+  world: World,
+  owner: QuotaOwner,
+  limits: Partial<Record<QuotaUnit, number>>,
+  more: object = {},
+): void =>
+  void world.must({
+    name: "set-quota",
+    by,
+    quota: { owner, limits, span: "month", zone: "Europe/Paris", ...more },
+  });
+
+const remainingIn = (
+  world: World,
+  owner: QuotaOwner,
+  unit: QuotaUnit = "pages",
+  first = "2026-01-01",
+): number | undefined => {
+  const account = world.get(keys.account(quotaAccount(owner, unit, first))) as QuotaAccount | undefined;
+  return account && account.balance - account.reserved;
+};
+
+function reserve(world: World, id: string): ReservationAnswer | Refusal {
+  return world.execute({ name: "reserve", by: asAmelie, job: id as JobId, printer: hall, settler: box }) as
+    | ReservationAnswer
+    | Refusal;
+}
+
+const settle = (world: World, reservation: ReservationId, impressions: number): void =>
+  void world.must({ name: "settle", by: byBox, reservation, evidence: printedEvidence(impressions) });
+
+const send = (world: World, id: string, mono: number, color = 0): void =>
+  void acceptTestJob(world, { ...jobOf(id, buildDocumentFacts(mono, color)), activity: "P-2026" });
+
+/** Sets up quotas of 20 pages for Amélie, 50 for her department and 5 for the project. */
+function threeQuotas(): World {
+  const world = createSchool(money(1_000_000));
+  world.must({
+    name: "change-user",
+    by,
+    user: amelie,
+    change: { department: "physics", activities: ["P-2026"] },
+  });
+  limit(world, person, { pages: 20 });
+  limit(world, department, { pages: 50 });
+  limit(world, activity, { pages: 5 });
+  return world;
+}
+
+test("six pages are refused for the project that has five, and none of the three quotas moves; five are taken from all", () => {
+  const world = threeQuotas();
+  send(world, "j1", 6);
+  const refused = reserve(world, "j1");
+  assert.ok(isRefusal(refused));
+  assert.deepEqual(
+    [refused.refused, refused.with?.["name"], refused.with?.["pages"], refused.with?.["missing"]],
+    ["quota-reached", "P-2026", 5, 1],
+  );
+  assert.deepEqual(
+    [person, department, activity].map((owner) => remainingIn(world, owner)),
+    [undefined, undefined, undefined],
+  );
+  send(world, "j2", 5);
+  const held = reserve(world, "j2");
+  assert.ok(!isRefusal(held));
+  settle(world, held.id, 5);
+  assert.deepEqual(
+    [person, department, activity].map((owner) => remainingIn(world, owner)),
+    [15, 45, 0],
+  );
+  assert.deepEqual(world.breaches(), []);
+});
+
+test("whoever is refused for a unit's quota reads who may help", () => {
+  const world = threeQuotas();
+  const head = "u-marie" as UserId;
+  world.must({
+    name: "add-user",
+    by,
+    user: head,
+    login: "marie",
+    displayName: "Marie Curie",
+    limited: false,
+  });
+  world.must({
+    name: "set-unit",
+    by,
+    unit: { kind: "activity", name: "P-2026", title: "Radium", manager: head },
+  });
+  send(world, "j1", 6);
+  const refused = reserve(world, "j1");
+  assert.ok(isRefusal(refused));
+  assert.equal(
+    refusalSentence("en", refused, "EUR").replaceAll(/[\u2068\u2069]/g, ""),
+    "“Radium” has 5 pages left. Ask Marie Curie.",
+  );
+});
+
+test("after a jam only what came out counts, in the month that the pages were taken from", () => {
+  const world = threeQuotas();
+  send(world, "j1", 5);
+  const held = reserve(world, "j1");
+  assert.ok(!isRefusal(held));
+  world.now = Date.UTC(2026, 1, 2, 8);
+  world.must({ name: "settle", by: byBox, reservation: held.id, evidence: printedEvidence(2, "aborted") });
+  assert.deepEqual([remainingIn(world, person), remainingIn(world, activity)], [18, 3]);
+  assert.equal(remainingIn(world, person, "pages", "2026-02-01"), undefined);
+  assert.deepEqual(world.breaches(), []);
+});
+
+test("a new month begins at the place's midnight, with all pages again", () => {
+  const world = threeQuotas();
+  send(world, "j1", 5);
+  const first = reserve(world, "j1");
+  assert.ok(!isRefusal(first));
+  settle(world, first.id, 5);
+  send(world, "j2", 5);
+  world.now = Date.UTC(2026, 0, 31, 22, 59);
+  assert.ok(isRefusal(reserve(world, "j2")), "still January in Paris");
+  world.now = Date.UTC(2026, 0, 31, 23, 1);
+  const second = reserve(world, "j2");
+  assert.ok(!isRefusal(second));
+  assert.equal(remainingIn(world, activity, "pages", "2026-02-01"), 0);
+  assert.equal(remainingIn(world, activity), 0, "a clock that is put back gives nothing anew");
+});
+
+test("a clock that jumps a year ahead begins no period", () => {
+  const world = threeQuotas();
+  send(world, "j1", 5);
+  const first = reserve(world, "j1");
+  assert.ok(!isRefusal(first));
+  settle(world, first.id, 5);
+  const year = 365 * 86_400_000;
+  world.now += year;
+  world.skew = year;
+  send(world, "j2", 1);
+  const refused = reserve(world, "j2");
+  assert.ok(isRefusal(refused) && refused.with?.["name"] === "P-2026");
+  assert.equal(remainingIn(world, activity, "pages", "2027-01-01"), undefined);
+});
+
+test("colour has a part of its own: the twenty-first colour page is refused, and black still prints", () => {
+  const world = createSchool(money(1_000_000));
+  world.must({ name: "change-user", by, user: amelie, change: { groups: ["students"] } });
+  limit(world, { kind: "group", name: "students" }, { color: 20 });
+  send(world, "j1", 0, 20);
+  const held = reserve(world, "j1");
+  assert.ok(!isRefusal(held));
+  settle(world, held.id, 20);
+  send(world, "j2", 0, 1);
+  const refused = reserve(world, "j2");
+  assert.ok(isRefusal(refused) && refused.with?.["color"] === 0);
+  send(world, "j3", 30);
+  assert.ok(!isRefusal(reserve(world, "j3")));
+});
+
+test("of two groups the more generous counts, and a person's own quota alone where there is one", () => {
+  const world = createSchool(money(1_000_000));
+  world.must({ name: "change-user", by, user: amelie, change: { groups: ["students", "tutors"] } });
+  limit(world, { kind: "group", name: "students" }, { pages: 3 });
+  limit(world, { kind: "group", name: "tutors" }, { pages: 6 });
+  send(world, "j1", 6);
+  const held = reserve(world, "j1");
+  assert.ok(!isRefusal(held));
+  settle(world, held.id, 6);
+  limit(world, person, { pages: 2 });
+  send(world, "j2", 1);
+  assert.ok(isRefusal(reserve(world, "j2")), "what was printed this month counts on");
+  world.must({ name: "reset-quota", by, owner: person });
+  assert.ok(!isRefusal(reserve(world, "j2")));
+});
+
+test("a changed limit holds from the next month, or from now where that is said", () => {
+  const world = threeQuotas();
+  send(world, "j1", 5);
+  const held = reserve(world, "j1");
+  assert.ok(!isRefusal(held));
+  settle(world, held.id, 5);
+  limit(world, activity, { pages: 8 });
+  send(world, "j2", 3);
+  assert.ok(isRefusal(reserve(world, "j2")));
+  limit(world, activity, { pages: 8 }, { now: true });
+  assert.ok(!isRefusal(reserve(world, "j2")));
+  assert.equal(remainingIn(world, activity), 0);
+});
+
+test("a quota of sheets counts paper, and one of money what was paid", () => {
+  const world = createSchool(money(1_000_000));
+  limit(world, person, { pages: 3, amount: 2_000 }, { sheets: true });
+  const job = jobOf("j1", buildDocumentFacts(6));
+  acceptTestJob(world, { ...job, ticket: { ...job.ticket, sides: "two-sided-long-edge" } });
+  const refused = reserve(world, "j1");
+  assert.ok(isRefusal(refused) && refused.with?.["unit"] === "amount" && refused.with?.["missing"] === 1_000);
+  limit(world, person, { pages: 3, amount: 3_000 }, { sheets: true, now: true });
+  assert.ok(!isRefusal(reserve(world, "j1")));
+});
+
+test("a group is the same however it is written, and a project's pages are its own people's", () => {
+  const world = createSchool(money(1_000_000));
+  world.must({ name: "change-user", by, user: amelie, change: { groups: ["Élèves"] } });
+  limit(world, { kind: "group", name: "eleves" }, { pages: 3 });
+  limit(world, activity, { pages: 0 });
+  send(world, "j1", 3);
+  const held = reserve(world, "j1");
+  assert.ok(!isRefusal(held));
+  settle(world, held.id, 3);
+  send(world, "j2", 1);
+  assert.ok(isRefusal(reserve(world, "j2")));
+});
+
+test("a print that is given back whole counts no more", () => {
+  const world = threeQuotas();
+  send(world, "j1", 5);
+  const held = reserve(world, "j1");
+  assert.ok(!isRefusal(held));
+  settle(world, held.id, 5);
+  world.must({
+    name: "refund",
+    by,
+    id: refundCommandId(held.id),
+    user: amelie,
+    reservation: held.id,
+    amount: money(2_500),
+    reason: "blank",
+  });
+  assert.deepEqual(
+    [person, department, activity].map((owner) => remainingIn(world, owner)),
+    [20, 50, 5],
+  );
+});
+
+test("a tracked queue holds nothing back and counts all the same", () => {
+  const world = createSchool(money(1_000_000), "tracked");
+  limit(world, person, { pages: 5 });
+  acceptTestJob(world, jobOf("j1", buildDocumentFacts(6), "bound"));
+  const held = world.execute({
+    name: "reserve",
+    by: byBox,
+    job: "j1" as JobId,
+    printer: hall,
+    settler: box,
+  }) as ReservationAnswer | Refusal;
+  assert.ok(!isRefusal(held));
+  settle(world, held.id, 6);
+  assert.equal(remainingIn(world, person), -1);
+  assert.deepEqual(world.breaches(), []);
+});
+
+test("thirty people at once never print more than their department has", () => {
+  const world = createSchool(money(1_000_000));
+  limit(world, department, { pages: 100 });
+  let taken = 0;
+  for (let n = 0; n < 30; n++) {
+    const user = `u-${n}` as UserId;
+    world.must({
+      name: "add-user",
+      by,
+      user,
+      login: `person${n}`,
+      displayName: "P",
+      limited: false,
+      department: "physics",
+    });
+    acceptTestJob(world, jobOf(`j${n}`, buildDocumentFacts(7), "named", user));
+    const held = world.execute({ name: "reserve", by, job: `j${n}` as JobId, printer: hall, settler: box }) as
+      | ReservationAnswer
+      | Refusal;
+    if (!isRefusal(held)) taken += 7;
+  }
+  assert.equal(taken, 98);
+  assert.deepEqual(world.breaches(), []);
+});

@@ -1,0 +1,214 @@
+// Tests moving a charge to another payer: money, VAT, quotas, offered pages and reports end up as if the new payer
+// had paid from the start.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { BooksFile } from "../../../../daemon/books/ledger-database.ts";
+import { verifyLedger } from "../../../../daemon/books/ledger-verification.ts";
+import { sumTakings } from "../../../../daemon/books/period-totals.ts";
+import { sumUserUsage } from "../../../../daemon/books/queries.ts";
+import { computeReport } from "../../../../daemon/books/report-queries.ts";
+import { type ReservationId, refundCommandId } from "../../../../daemon/domain/ids.ts";
+import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import { movedChargeId } from "../../../../daemon/domain/money/moved-charge.ts";
+import type { Purse } from "../../../../daemon/domain/limits/purse.ts";
+import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { rowsOfCommand } from "../../../fakes/api-books.ts";
+import {
+  accountOf,
+  allocate,
+  balancesOf,
+  createBudgetSchool,
+  lastMoneyRow,
+  letters,
+  setPayer,
+  theatre,
+} from "../limits/budget-fixtures.ts";
+import { changeAmelie, formatQuotaUsage, person, print, refund, setQuota } from "../limits/counted-jobs.ts";
+import { amelie, asAmelie, hall, operator } from "../school.ts";
+import type { World } from "../world.ts";
+
+const budget = "department:Lettres";
+const ownCredit = { purse: "credit" } as const;
+
+const tryMove = (world: World, reservation: ReservationId, purse: Purse) =>
+  world.execute({
+    name: "move-charge",
+    by: operator,
+    id: refundCommandId(reservation),
+    user: amelie,
+    reservation,
+    purse,
+    reason: "wrong payer",
+  });
+
+function move(world: World, reservation: ReservationId, purse: Purse): ReservationId {
+  const outcome = tryMove(world, reservation, purse);
+  assert.ok(!isRefusal(outcome), JSON.stringify(outcome));
+  return movedChargeId(reservation);
+}
+
+/** Verifies the ledger, and returns what people, budgets and the establishment paid according to the reports. */
+function reportPayers(world: World): readonly number[] {
+  const books = new BooksFile(":memory:");
+  books.append(world.rows, { incarnation: "i", revision: 1 });
+  assert.partialDeepStrictEqual(verifyLedger(books), { ok: true });
+  const period = { from: 0, to: world.now + 1 };
+  const { charged, budgets, establishment } = computeReport(books, { by: "user", ...period }).total;
+  assert.equal(sumTakings(books, period.from, period.to).charged, charged);
+  assert.equal(sumUserUsage(books, amelie, 0).charged, charged - budgets);
+  books.close();
+  return [charged - budgets, budgets, establishment];
+}
+
+test("a charge goes from a person to a budget, to another and back, and its refund goes to the last payer", () => {
+  const world = createBudgetSchool(50_000);
+  changeAmelie(world, { activities: [theatre.name] });
+  allocate(world, theatre, 5_000);
+  const own = print(world, 4, 0, ownCredit);
+  const first = move(world, own, "department:lettres");
+  assert.deepEqual(balancesOf(world), [48_000, 10_000]);
+  assert.partialDeepStrictEqual(world.rows.slice(-2), [
+    { kind: "refund", movedTo: budget, reason: "wrong payer" },
+    { kind: "charge", movedFrom: "credit", purse: budget, reason: "wrong payer" },
+  ]);
+  assert.deepEqual(reportPayers(world), [0, 2_000, 0]);
+  const second = move(world, first, "activity:theatre");
+  assert.deepEqual([...balancesOf(world), accountOf(world, theatre).balance], [50_000, 10_000, 3_000]);
+  const third = move(world, second, "credit");
+  assert.deepEqual([...balancesOf(world), accountOf(world, theatre).balance], [50_000, 8_000, 5_000]);
+  assert.deepEqual(reportPayers(world), [2_000, 0, 0]);
+
+  const last = move(world, third, budget);
+  for (const gone of [own, first, second, third])
+    assert.deepEqual(refund(world, gone, 500), refuse("command-conflict"));
+  assert.partialDeepStrictEqual(refund(world, last, 2_001), { refused: "bad-input" });
+  refund(world, last, 500);
+  assert.deepEqual(balancesOf(world), [48_500, 10_000]);
+  assert.deepEqual(tryMove(world, last, "credit"), refuse("command-conflict"));
+  assert.deepEqual(reportPayers(world), [0, 1_500, 0]);
+});
+
+test("a repeat moves nothing, also once its stored answer is gone", () => {
+  const world = createBudgetSchool(50_000);
+  const own = print(world, 4, 0, ownCredit);
+  move(world, own, budget);
+  const count = world.rows.length;
+  move(world, own, budget);
+  world.past = (id) => rowsOfCommand(world.rows, id);
+  world.records.delete(keys.receipt(refundCommandId(own)));
+  move(world, own, budget);
+  assert.deepEqual(refund(world, own, 2_000), refuse("command-conflict"));
+  assert.equal(world.rows.length, count);
+});
+
+test("a payer without the money, a stranger's budget and the present payer are refused, and nothing changes", () => {
+  const world = createBudgetSchool(15_000);
+  allocate(world, theatre, 50_000);
+  const large = print(world, 24);
+  const own = print(world, 8, 0, ownCredit);
+  const count = world.rows.length;
+  for (const [charge, purse, expected] of [
+    [large, "credit", { refused: "account-limit-reached", with: { missing: 6_000 } }],
+    [own, budget, { refused: "budget-reached", with: { missing: 1_000 } }],
+    [own, "activity:theatre", { refused: "purse-not-allowed" }],
+    [own, "credit", { refused: "charge-not-movable", with: { same: 1 } }],
+    [own, "establishment", { refused: "charge-not-movable", with: { establishment: 1 } }],
+  ] as const)
+    assert.partialDeepStrictEqual(tryMove(world, charge, purse), expected);
+  assert.equal(world.rows.length, count);
+  allocate(world, letters, 1_000);
+  move(world, own, budget);
+  assert.deepEqual(balancesOf(world), [0, 10_000]);
+});
+
+test("VAT is reversed when a budget takes over, and due when the person does", () => {
+  const world = createBudgetSchool(50_000);
+  const { price } = world.get(keys.printer(hall)) as { price: never };
+  world.apply(new Map([[keys.price(price), { ...(world.get(keys.price(price)) as object), vat: 250 }]]));
+  const sumVat = (): number =>
+    world.rows.filter(isMoneyRow).reduce((sum, { vat }) => sum + (vat?.amount ?? 0), 0);
+  const own = print(world, 10, 0, ownCredit);
+  assert.equal(sumVat(), 1_000);
+  const moved = move(world, own, budget);
+  assert.equal(sumVat(), 0);
+  const back = move(world, moved, "credit");
+  assert.equal(sumVat(), 1_000);
+  refund(world, back, 5_000);
+  assert.equal(sumVat(), 0);
+});
+
+test("offered pages go back when a budget takes over at list price, and are used when the person does", () => {
+  const world = createBudgetSchool(50_000);
+  setQuota(world, person, { pages: 6 }, { offered: { beyond: "credit" } });
+  const standing = (): unknown[] => [formatQuotaUsage(world, person), ...reportPayers(world)];
+  const whole = print(world, 2, 0, ownCredit);
+  const partly = print(world, 10, 0, ownCredit);
+  assert.deepEqual(standing(), ["6/6 pages a month", 3_000, 0, 3_000]);
+  const moved = [partly, whole].map((charge) => move(world, charge, budget));
+  assert.deepEqual(standing(), ["0/6 pages a month", 0, 6_000, 0]);
+  assert.deepEqual(balancesOf(world), [44_000, 10_000]);
+
+  const [offeredAgain, paidAgain] = moved.toReversed().map((each) => move(world, each, "credit"));
+  assert.deepEqual(standing(), ["6/6 pages a month", 3_000, 0, 3_000]);
+  assert.deepEqual(balancesOf(world), [50_000, 7_000]);
+  assert.ok(offeredAgain && paidAgain);
+  assert.partialDeepStrictEqual(refund(world, offeredAgain, 1), { refused: "bad-input" });
+  refund(world, offeredAgain, 0, { pages: 2 });
+  refund(world, paidAgain, 3_000);
+  assert.deepEqual(standing(), ["0/6 pages a month", 0, 0, 0]);
+});
+
+test("a charge that is moved away and back costs the person no more than at first", () => {
+  const world = createBudgetSchool(50_000);
+  setQuota(world, person, { pages: 5, color: 1 }, { offered: { beyond: "credit" } });
+  const charge = print(world, 5, 1, ownCredit);
+  move(world, move(world, charge, budget), "credit");
+  assert.deepEqual(balancesOf(world), [50_000, 9_500], "the colour page is offered, and a black one paid");
+});
+
+test("a job of last month uses none of this month's offered pages", () => {
+  const world = createBudgetSchool(50_000);
+  setQuota(world, person, { pages: 6 }, { offered: { beyond: "refuse" } });
+  const charge = print(world, 4);
+  world.now = Date.UTC(2026, 1, 3);
+  move(world, charge, "credit");
+  assert.deepEqual([formatQuotaUsage(world, person), accountOf(world).balance], ["0/6 pages a month", 8_000]);
+});
+
+test("a quota that caps counts the job once, and an activity's quota follows its budget", () => {
+  const world = createBudgetSchool(50_000);
+  changeAmelie(world, { activities: [theatre.name, "choir"] });
+  const choir = { kind: "activity", name: "choir" } as const;
+  for (const owner of [person, theatre, choir]) setQuota(world, owner, { pages: 10 });
+  allocate(world, theatre, 5_000);
+  const usage = (): string[] => [person, choir, theatre].map((owner) => formatQuotaUsage(world, owner));
+  const moved = move(world, print(world, 4, 0, { activity: "choir" }), "activity:theatre");
+  assert.deepEqual(usage(), ["4/10 pages a month", "0/10 pages a month", "4/10 pages a month"]);
+  assert.equal(lastMoneyRow(world)?.activity, "theatre");
+  refund(world, moved, 1_000);
+  assert.deepEqual(usage(), ["2/10 pages a month", "0/10 pages a month", "2/10 pages a month"]);
+});
+
+test("what the establishment paid is reported at list price, less what is refunded or moved", () => {
+  const world = createBudgetSchool(50_000);
+  setPayer(world, { kind: "user", name: amelie }, { pays: "establishment" });
+  const [first, second] = [print(world, 4), print(world, 2)];
+  assert.deepEqual(reportPayers(world), [0, 0, 3_000]);
+  refund(world, first, 0, { pages: 1 });
+  move(world, second, budget);
+  assert.deepEqual(reportPayers(world), [0, 1_000, 1_500]);
+});
+
+test("a request for a refund follows its charge to the new payer", () => {
+  const world = createBudgetSchool(50_000);
+  const reservation = print(world, 4, 0, ownCredit);
+  const request = { reservation, job: "j", pages: 4, printed: 4, amount: money(2_000), reason: "streaks" };
+  world.must({ name: "request-refund", by: asAmelie, user: amelie, request });
+  const moved = move(world, reservation, budget);
+  const decision = { user: amelie, reservation: moved, amount: money(2_000), reason: "yes" };
+  world.must({ name: "decide-refund", by: operator, ...decision });
+  assert.deepEqual(balancesOf(world), [50_000, 10_000]);
+  assert.equal(world.get(keys.refundRequest(reservation)), undefined);
+});

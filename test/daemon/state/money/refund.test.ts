@@ -1,0 +1,138 @@
+// Tests refunds: never more than was charged, never twice, and with the charge's VAT.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  type CommandId,
+  type JobId,
+  type PriceName,
+  type ReservationId,
+  refundCommandId,
+  type UserId,
+} from "../../../../daemon/domain/ids.ts";
+import type { MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import { refuse } from "../../../../daemon/domain/refusal.ts";
+import type { Command } from "../../../../daemon/state/commands.ts";
+import { decide } from "../../../../daemon/state/decide/index.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { View } from "../../../../daemon/state/transaction-view.ts";
+import {
+  acceptTestJob,
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+  printedEvidence,
+} from "../school.ts";
+import { box, type World } from "../world.ts";
+
+/** Sets up a charge of 0.0999 for three pages, including 20 % VAT. */
+function setUpCharge(): { world: World; charge: MoneyRow; asked: Command<"refund"> } {
+  const world = createSchool();
+  world.must({
+    name: "set-price",
+    by: operator,
+    profile: { name: "default" as PriceName, mono: money(333), color: money(1), sizes: {}, vat: 200 },
+  });
+  acceptTestJob(world, jobOf("j1", buildDocumentFacts(3)));
+  const { id: reservation } = world.must({
+    name: "reserve",
+    by: asAmelie,
+    job: "j1" as JobId,
+    printer: hall,
+    settler: box,
+  });
+  world.must({ name: "settle", by: byBox, reservation, evidence: printedEvidence(3) });
+  const charge =
+    world.rows.find((row): row is MoneyRow => row.kind === "charge") ?? assert.fail("nothing was charged");
+  const command = {
+    name: "refund",
+    by: operator,
+    id: refundCommandId(reservation),
+    user: amelie,
+    reservation,
+    amount: money(999),
+    reason: "a stain",
+  } as const;
+  return { world, charge, asked: command };
+}
+
+test("all of it: the row names the charge, and of both together no VAT is left", () => {
+  const { world, charge, asked: command } = setUpCharge();
+  assert.deepEqual(world.must(command), { balance: 50_000 });
+  const refund = world.rows.at(-1) as MoneyRow;
+  assert.deepEqual([refund.kind, refund.corrects, refund.job], ["refund", charge.id, "j1"]);
+  assert.deepEqual(charge.vat, { permille: 200, net: 832, amount: 167 });
+  assert.deepEqual(refund.vat, { permille: 200, net: -832, amount: -167 });
+  assert.deepEqual(world.breaches(), []);
+});
+
+test("once: asked again it answers the same, and another amount, reason or key gives nothing more, also when its row is in the books", () => {
+  const { world, asked: command } = setUpCharge();
+  const first = world.must({ ...command, amount: money(333) });
+  assert.deepEqual(world.must({ ...command, amount: money(333) }), first);
+  assert.deepEqual(world.execute(command), refuse("command-conflict"));
+  assert.deepEqual(world.execute({ ...command, id: "another-key" as CommandId }), refuse("job-not-possible"));
+  const books = [...world.rows];
+  for (const { id } of books) world.records.delete(keys.row(id));
+  world.records.delete(keys.receipt(refundCommandId(command.reservation)));
+  const stamp = { at: world.now, box, order: 0 };
+  const later = (command: Command<"refund">) => {
+    const view = new View((key) => world.records.get(key) ?? { value: undefined, revision: 0 }, stamp);
+    return decide(command, view, stamp, (act) => books.filter(({ id }) => id.startsWith(`${act}/`)));
+  };
+  assert.deepEqual(later({ ...command, amount: money(333) }), first);
+  assert.deepEqual(later(command), refuse("command-conflict"));
+});
+
+test("what was refused after its answer was lost can be asked for again, with another amount", () => {
+  const { world, asked: command } = setUpCharge();
+  const stamp = { at: world.now, box, order: 0, again: true };
+  const view = new View((key) => world.records.get(key) ?? { value: undefined, revision: 0 }, stamp);
+  assert.partialDeepStrictEqual(decide({ ...command, amount: money(9_990) }, view, stamp), {
+    refused: "bad-input",
+  });
+  world.apply(view.writes);
+  assert.deepEqual(world.must(command), { balance: 50_000 });
+});
+
+test("no more than was charged, to nobody else, and for no print that was not", () => {
+  const { world, asked: command } = setUpCharge();
+  const most = refuse("bad-input", { field: "amount", detail: "most-money", total: 999 });
+  assert.deepEqual(world.execute({ ...command, amount: money(1000) }), most);
+  assert.deepEqual(
+    world.execute({ ...command, amount: money(-1) }),
+    refuse("bad-input", { field: "amount", detail: "positive" }),
+  );
+  const ben = { ...most, with: { ...most.with, total: 0 } };
+  assert.deepEqual(world.execute({ ...command, user: "u-ben" as UserId }), ben);
+  const none = "none" as ReservationId;
+  assert.deepEqual(
+    world.execute({ ...command, reservation: none, id: refundCommandId(none) }),
+    refuse("job-not-possible"),
+  );
+});
+
+test("a charge that nothing proved is found right once, by a row that says who did; one that was proved needs no word", () => {
+  const { world } = setUpCharge();
+  const approve = { name: "approve-charge", by: operator, job: "j1" as JobId } as const;
+  assert.deepEqual(world.execute(approve), refuse("job-not-possible"));
+  acceptTestJob(world, jobOf("j2", buildDocumentFacts(3)));
+  const { id: reservation } = world.must({
+    name: "reserve",
+    by: asAmelie,
+    job: "j2" as JobId,
+    printer: hall,
+    settler: box,
+  });
+  world.must({ name: "settle", by: byBox, reservation, evidence: printedEvidence(undefined) });
+  for (const _ of [1, 2]) assert.deepEqual(world.must({ ...approve, job: "j2" as JobId }), { done: true });
+  const approvals = world.rows.flatMap((row) =>
+    row.kind === "audit" && row.act === "charge approved" ? [[row.by, row.detail]] : [],
+  );
+  assert.deepEqual(approvals, [[operator, "amelie"]]);
+});

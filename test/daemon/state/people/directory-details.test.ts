@@ -1,0 +1,101 @@
+// Tests what the state keeps of a directory: ends that are lifted, unusual logins, long runs, and where its secrets go.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { SourceName, UserId } from "../../../../daemon/domain/ids.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { minuteMs } from "../../../../daemon/domain/time-units.ts";
+import type { Source } from "../../../../daemon/domain/people/user-source.ts";
+import { keepRunAlive } from "../../../../daemon/features/directories/sources/run-heartbeat.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
+import type { Command } from "../../../../daemon/state/commands.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { createSchool, operator as by } from "../school.ts";
+import { box, type World } from "../world.ts";
+
+const source = "school" as SourceName;
+const user = "u-jean" as UserId;
+const june = Date.UTC(2031, 5, 30);
+
+function createWithRun(): World {
+  const world = createSchool();
+  world.must({ name: "set-source", by, source: { name: source, kind: "directory" } });
+  world.must({ name: "begin-run", by, source, run: 1, box, full: true });
+  return world;
+}
+
+const syncJean = (more: Partial<Command<"sync-person">>): Command<"sync-person"> => ({
+  ...{ name: "sync-person", by, source, run: 1, user, personId: "1", returning: user, digest: "1" },
+  ...{ login: "jean", fields: {}, adopts: true, ...more },
+});
+const describe = (outcome: object): string => (isRefusal(outcome) ? outcome.refused : "done");
+
+test("an end that the directory lifts is gone, and one that an operator set stays", () => {
+  const world = createWithRun();
+  assert.equal(world.must(syncJean({ fields: { endsAt: june } })).user.endsAt, june);
+  assert.equal(world.must(syncJean({})).user.endsAt, undefined);
+  world.must({ name: "change-user", by, user, change: { endsAt: june } });
+  assert.equal(world.must(syncJean({ fields: { name: "Jean" } })).user.endsAt, june);
+});
+
+test("what older boxes cannot read waits for the end of an upgrade", () => {
+  const world = createWithRun();
+  const options = { address: "ldaps://dc1", fallbacks: [{ address: "ldaps://dc2" }] };
+  const folder = { path: "{home}", servers: ["files"], user: "scan" };
+  const commands: readonly Command[] = [
+    syncJean({ login: "jean dupont" }),
+    { name: "set-source", by, source: { name: source, kind: "directory", options } },
+    { name: "set-scanning", by, scanning: { scanners: [], to: "folder", mailBytes: 1, folder } },
+  ];
+  const runAll = (level: number): string[] => {
+    world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level }]]));
+    return commands.map((command) => describe(world.execute(command)));
+  };
+  assert.deepEqual(runAll(2), ["upgrade-under-way", "upgrade-under-way", "upgrade-under-way"]);
+  assert.deepEqual(runAll(3), ["done", "done", "done"]);
+});
+
+test("a run of an hour is not replaced while it gives signs of life, and is once its box falls silent", async () => {
+  const world = createSchool();
+  world.must({ name: "set-source", by, source: { name: source, kind: "directory" } });
+  const run = world.must({ name: "begin-run", by, source, run: 1, box, full: true });
+  const clock = new ManualClock();
+  const log = createLog({ level: "error", sink: { write: () => undefined } });
+  const accounting = { execute: async (command: Command) => world.execute(command) } as never;
+  const work = Promise.withResolvers<void>();
+  const kept = keepRunAlive({ accounting, clock, log }, run, work.promise);
+  const beginAfter = (minutes: number): string => {
+    for (let minute = 0; minute < minutes; minute++) {
+      world.now += minuteMs;
+      clock.advance(minuteMs);
+    }
+    return describe(world.execute({ name: "begin-run", by, source, run: 2, box, full: true }));
+  };
+  assert.equal(beginAfter(60), "run-under-way");
+  work.resolve();
+  await kept;
+  assert.deepEqual([beginAfter(14), beginAfter(2)], ["run-under-way", "done"]);
+});
+
+test("a saved password and key go to no server that is added later, and the key ends with its certificate", () => {
+  const world = createSchool();
+  const set = (options: Source["options"], secrets: Partial<Source> = {}): unknown => {
+    const saved = world.execute({
+      name: "set-source",
+      by,
+      source: { name: source, kind: "directory", options, ...secrets },
+    });
+    return isRefusal(saved) ? saved.with?.["field"] : [saved.secret, saved.sealedKey];
+  };
+  const both = { address: "ldaps://dc1", fallbacks: [{ address: "ldaps://dc2" }], clientCertificate: "pem" };
+  const another = { ...both, fallbacks: [{ address: "ldaps://dc3" }] };
+  set(both, { secret: "s", sealedKey: "k" });
+  assert.equal(set(another), "password");
+  assert.equal(set(another, { secret: "s" }), "clientKey");
+  assert.equal(set({ ...both, fallbacks: [{ address: "ldap://dc2" }], startTls: false }), "password");
+  assert.deepEqual(set({ ...both, address: "ldaps://dc2", fallbacks: [{ address: "ldaps://dc1" }] }), [
+    "s",
+    "k",
+  ]);
+  assert.deepEqual(set({ address: "ldaps://dc2" }), ["s", undefined]);
+});

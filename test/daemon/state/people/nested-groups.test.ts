@@ -1,0 +1,192 @@
+// Tests groups in groups in the state: what a person inherits, and which nesting is refused.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { storeLimits } from "../../../../cluster/store.ts";
+import type { Actor } from "../../../../daemon/domain/access/actor.ts";
+import type { CopierName, JobId, PriceName, UserId } from "../../../../daemon/domain/ids.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import type { Unit } from "../../../../daemon/domain/people/organisational-unit.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import type { Command } from "../../../../daemon/state/commands.ts";
+import { computeCurrentCredit } from "../../../../daemon/state/current-credit.ts";
+import { hasAdminRightAt } from "../../../../daemon/state/decide/jobs/delegations.ts";
+import { groupsOf } from "../../../../daemon/state/groups.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import type { StateReader } from "../../../../daemon/state/reader.ts";
+import { quotaLimitsFor } from "../../../../daemon/state/remaining-quota.ts";
+import {
+  acceptTestJob,
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+  operator as by,
+} from "../school.ts";
+import { decideAside } from "../stored-world.ts";
+import { box, type World } from "../world.ts";
+
+type GroupChange = Pick<Unit, "parents" | "department" | "title"> & { readonly closed?: boolean };
+
+const setGroup = (name: string, change: GroupChange, actor: Actor = by): Command<"set-unit"> => ({
+  name: "set-unit",
+  by: actor,
+  unit: { kind: "group", name, ...change },
+});
+const codeOf = (outcome: object): string =>
+  isRefusal(outcome) ? [outcome.refused, ...Object.keys(outcome.with ?? {})].join(" ") : "done";
+const stateOf = (world: World) => ({ get: (key) => world.get(key) }) as StateReader;
+const amelieIn = (world: World) => stateOf(world).get(keys.user(amelie)) ?? assert.fail();
+const release = { name: "reserve", by: asAmelie, job: "j1" as JobId, printer: hall, settler: box } as const;
+
+/** Amélie's class 6A came in as a department. It is in Sixièmes, which is in Élèves. */
+function createClasses(): World {
+  const world = createSchool(money(0));
+  world.must({ name: "change-user", by, user: amelie, change: { department: "6A", groups: ["chess"] } });
+  world.must(setGroup("Class 6A", { department: "6a", parents: ["Sixièmes"] }));
+  world.must(setGroup("SIXIEMES", { parents: ["Élèves"] }));
+  return world;
+}
+
+test("a person is in their class's group and all above it, and their record is not rewritten", () => {
+  const world = createClasses();
+  const before = world.records.get(keys.user(amelie));
+  assert.deepEqual(groupsOf(stateOf(world), amelieIn(world)), ["chess", "Class 6A", "Sixièmes", "Élèves"]);
+  world.must(setGroup("SIXIEMES", { title: "Year 7", closed: true }));
+  assert.ok(
+    groupsOf(stateOf(world), amelieIn(world)).includes("Élèves"),
+    "a title or closing changes nothing",
+  );
+  world.must(setGroup("Class 6A", { department: "" }));
+  assert.deepEqual(groupsOf(stateOf(world), amelieIn(world)), ["chess"]);
+  assert.equal(world.records.get(keys.user(amelie)), before);
+  assert.deepEqual(world.breaches(), []);
+});
+
+test("the outermost group's grant, price, rule, right and quota reach the pupil, and the department's quota stays shared", () => {
+  const world = createClasses();
+  const plan = { amount: money(20_000), span: "month", zone: "UTC" } as const;
+  world.must({ name: "set-grant-plan", by, group: "Élèves", plan });
+  world.must({ name: "set-price", by, profile: { name: "default" as PriceName, groups: { Élèves: 500 } } });
+  world.must({ name: "set-right", by, group: "Élèves", ticks: { admin: true } });
+  const rule = { id: "r1", when: { groups: ["Élèves"] }, action: { do: "price", permille: 500 } } as const;
+  world.must({ name: "set-rules", by, zone: "UTC", rules: [rule] });
+  for (const owner of [
+    { kind: "group", name: "Élèves" },
+    { kind: "department", name: "6A" },
+  ] as const)
+    world.must({
+      name: "set-quota",
+      by,
+      quota: { owner, limits: { pages: 10 }, span: "month", zone: "UTC" },
+    });
+  const state = stateOf(world);
+  assert.equal(computeCurrentCredit(state, amelie, world.now)?.account.balance, 20_000);
+  assert.ok(hasAdminRightAt(state, amelieIn(world), hall));
+  assert.deepEqual(
+    quotaLimitsFor(state, amelieIn(world), undefined).map(({ owner, quota }) => [
+      owner.kind,
+      quota.owner.name,
+    ]),
+    [
+      ["user", "Élèves"],
+      ["department", "6A"],
+    ],
+  );
+  acceptTestJob(world, jobOf("j1", buildDocumentFacts(4)));
+  world.must(release);
+  assert.equal(computeCurrentCredit(state, amelie, world.now)?.account.reserved, 500);
+});
+
+test("a row of copies names the inherited groups, for the reports", () => {
+  const world = createClasses();
+  const copies = { copier: "library" as CopierName, job: "c1" as JobId, number: 1, title: "Copies" };
+  const sides = [{ color: false, size: "a4", count: 1 }] as const;
+  world.must({ name: "book-copies", by: byBox, ...copies, service: "copy", sides, user: amelie });
+  const row = world.rows.find((each) => each.kind === "job");
+  assert.deepEqual(row?.report?.groups, ["chess", "Class 6A", "Sixièmes", "Élèves"]);
+});
+
+test("a circle, a ninth level and a closed parent are refused", () => {
+  const world = createSchool();
+  for (let level = 1; level < 8; level++) world.must(setGroup(`g${level}`, { parents: [`g${level + 1}`] }));
+  assert.equal(groupsOf(stateOf(world), { groups: ["g1"] }).at(-1), "g8");
+  world.must(setGroup("old", { closed: true }));
+  const nest = (name: string, parent: string): string =>
+    codeOf(world.execute(setGroup(name, { parents: [parent] })));
+  assert.deepEqual(
+    [nest("g8", "G1"), nest("x", "x"), nest("g8", "g9"), nest("g0", "g1"), nest("x", "old"), nest("x", "g2")],
+    [...["circle", "circle", "n", "n", "closed"].map((why) => `nesting-impossible ${why}`), "done"],
+  );
+});
+
+test("of two changes that make a circle together, each depends on what the other writes", () => {
+  const world = createSchool();
+  const one = decideAside(world, setGroup("a", { parents: ["b"] }));
+  const other = decideAside(world, setGroup("b", { parents: ["a"] }));
+  for (const [first, second] of [
+    [one, other],
+    [other, one],
+  ] as const)
+    assert.ok([...first.writes.keys()].some((key) => key.startsWith("/q/table/") && second.reads.has(key)));
+});
+
+test("a group that holds groups is not removed, and a removed group is in none", () => {
+  const world = createClasses();
+  const remove = (unit: string): string =>
+    codeOf(world.execute({ name: "remove-unit", by, kind: "group", unit }));
+  assert.equal(remove("SIXIEMES"), "still-in-use kind name");
+  assert.deepEqual([remove("Class 6A"), remove("SIXIEMES")], ["done", "done"]);
+  assert.deepEqual(groupsOf(stateOf(world), { groups: ["Sixièmes"], department: "6A" }), ["Sixièmes"]);
+  assert.deepEqual(world.breaches(), []);
+});
+
+test("a person with 1,000 groups is changed and prints within the limits of one transaction", () => {
+  const world = createSchool();
+  const namesOf = (stem: string, length: number): string[] =>
+    Array.from({ length }, (_, i) => `${stem} ${i}`);
+  const change = (groups: string[]) =>
+    ({ name: "change-user", by, user: amelie, change: { groups } }) as const;
+  world.must(change(namesOf("a course with quite a long name last year", 1000)));
+  const groups = namesOf("a course with quite a long name this year", 1000);
+  const changed = decideAside(world, change(groups));
+  assert.ok([...changed.writes.values()].every((value = "") => value.length <= storeLimits.valueLength));
+  world.must(change(groups));
+  assert.equal(codeOf(world.execute(change(namesOf("g", 1001)))), "bad-input field detail n");
+  world.must(setGroup(groups[999] ?? "", { parents: ["students"] }));
+  world.must({ name: "set-right", by, group: "students", ticks: { free: true } });
+  acceptTestJob(world);
+  assert.ok(decideAside(world, release).reads.size < 100);
+  world.must(release);
+  assert.equal(computeCurrentCredit(stateOf(world), amelie, world.now)?.account.reserved, 0);
+});
+
+test("a site's administrator nests nothing, and gains no right through a class", () => {
+  const world = createClasses();
+  const paul = { user: "u-paul" as UserId, login: "paul", displayName: "Paul", limited: true, site: "lyon" };
+  world.must({ name: "add-user", by, ...paul });
+  const role = { roles: ["administrator"], scope: { sites: ["lyon"] } } as const;
+  world.must({ name: "change-user", by, user: paul.user, change: role });
+  world.must({ name: "set-right", by, group: "Élèves", ticks: { admin: true } });
+  const asPaul = { kind: "operator", name: "paul" } as const;
+  for (const links of [{ parents: ["Élèves"] }, { department: "6A" }])
+    assert.equal(codeOf(world.execute(setGroup("mine", links, asPaul))), "account-authorization-failed");
+  for (const change of [{ department: "6A" }, { groups: ["Sixièmes"] }])
+    assert.equal(
+      codeOf(world.execute({ name: "change-user", by: asPaul, user: paul.user, change })),
+      "account-authorization-failed groups",
+    );
+});
+
+test("nesting is refused until every box knows it", () => {
+  const world = createSchool();
+  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
+  assert.deepEqual(
+    [{ parents: ["b"] }, { department: "6A" }, { title: "A" }].map((change) =>
+      codeOf(world.execute(setGroup("a", change))),
+    ),
+    ["upgrade-under-way", "upgrade-under-way", "done"],
+  );
+});

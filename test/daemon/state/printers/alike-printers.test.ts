@@ -1,0 +1,154 @@
+// A job is decided once for each kind of printer. The answers have to be those of deciding at every printer.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { JobId, PrinterName } from "../../../../daemon/domain/ids.ts";
+import type { Job } from "../../../../daemon/domain/jobs/job.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import type { Rule } from "../../../../daemon/domain/limits/print-rule.ts";
+import type { Printer, Queue } from "../../../../daemon/domain/printers/printing.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { answerQuery } from "../../../../daemon/state/queries.ts";
+import type { StateReader } from "../../../../daemon/state/reader.ts";
+import { changeAmelie, sendJob } from "../limits/counted-jobs.ts";
+import { operator as by, colorCapabilities, createSchool, hall } from "../school.ts";
+import type { World } from "../world.ts";
+
+type Pick = <T>(...choices: readonly T[]) => T;
+
+function createPicker(seed: number): Pick {
+  let state = seed * 7_919;
+  return (...choices) => {
+    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+    return choices[Math.floor((state / 2 ** 32) * choices.length)] as (typeof choices)[number];
+  };
+}
+
+const nameOf = (n: number) => `p${n}` as PrinterName;
+
+/** Adds printers like the hall's to the job's queue. */
+function addPrinters(world: World, job: JobId, changes: readonly Partial<Printer>[]): readonly PrinterName[] {
+  for (const [n, { capabilities: _, ...change }] of changes.entries())
+    world.must({
+      name: "set-printer",
+      by,
+      ...change,
+      printer: nameOf(n),
+      uri: `folder:/paper/${n}`,
+    } as never);
+  for (const [n, { capabilities = colorCapabilities }] of changes.entries())
+    world.must({
+      name: "report-printer",
+      by,
+      printer: nameOf(n),
+      capabilities: { ...capabilities, askedAt: n },
+    });
+  const queue = world.get(keys.queue((world.get(keys.job(job)) as Job).queue)) as Queue;
+  const printers = changes.map((_, n) => nameOf(n));
+  world.must({ name: "set-queue", by, queue: { ...queue, printers }, makeDefault: true });
+  return printers;
+}
+
+const toReader = (world: World, onRead: (key: string) => void = () => undefined): StateReader =>
+  ({
+    get: (key: string) => {
+      onRead(key);
+      return world.get(key);
+    },
+    scan: world.scan.bind(world),
+    at: world.now,
+    jobs: { job: (id: JobId) => world.get(keys.job(id)) },
+  }) as unknown as StateReader;
+
+const explain = (state: StateReader, job: JobId, printers: readonly PrinterName[]) =>
+  answerQuery({ name: "explain-releases", jobs: [{ job, printers }], depth: "verdict" }, state).flat();
+
+function setRandomLimits(world: World, pick: Pick, printers: readonly PrinterName[]): void {
+  const ticks = () =>
+    pick({ print: false }, { "print-color": "never" } as const, { free: true }, { print: true });
+  for (const group of ["*", "club", "others"]) {
+    const place = pick({}, { printer: pick(...printers) }, { printerGroup: "library" });
+    if (pick(true, true, false)) world.must({ name: "set-right", by, group, ticks: ticks(), ...place });
+  }
+  const rules = ["a", "b"].map(
+    (id): Rule => ({
+      id,
+      when: pick({}, { color: true }, { printers: [pick(...printers), pick(...printers)] }),
+      action: pick<Rule["action"]>(
+        { do: "black" },
+        { do: "confidential" },
+        { do: "price", permille: 500 },
+        { do: pick("suggest", "redirect"), printer: pick(...printers) },
+        { do: "ask" },
+      ),
+    }),
+  );
+  world.must({ name: "set-rules", by, zone: "UTC", rules: rules.slice(pick(0, 1, 2)) });
+}
+
+test("a job gets the same answer at a printer, whether it is decided there or at one that is alike", () => {
+  const seen = new Set<string>();
+  for (let seed = 1; seed <= 60; seed++) {
+    const pick = createPicker(seed);
+    const world = createSchool(money(pick(0, 90_000, 90_000)));
+    changeAmelie(world, { groups: ["club"] });
+    const job = sendJob(world, pick(1, 4), pick(0, 1));
+    const change = (n: number): Partial<Printer> => ({
+      ...pick({}, { title: `Room ${n}` }),
+      ...pick({}, { groups: ["library"] }),
+      ...pick<Partial<Printer>>(
+        {},
+        {},
+        { cleared: true },
+        { open: { zone: "UTC", hours: [{ from: "00:00", to: "00:01", days: [7] }] } },
+        { capabilities: { ...colorCapabilities, formats: ["text/plain"] } },
+      ),
+    });
+    const printers = addPrinters(
+      world,
+      job,
+      Array.from({ length: 16 }, (_, n) => change(n)),
+    );
+    setRandomLimits(world, pick, printers);
+    const state = toReader(world);
+    const asked = [...printers, hall];
+    const together = explain(state, job, asked);
+    assert.deepEqual(
+      together,
+      asked.flatMap((printer) => explain(state, job, [printer])),
+      `seed ${seed}`,
+    );
+    for (const { refusal } of together) seen.add(refusal?.refused ?? "allowed");
+    const quotes = printers.map((printer) => answerQuery({ name: "quote", job, printer }, state));
+    const [cheapest] = quotes
+      .flatMap((each) => (isRefusal(each) ? [] : [each]))
+      .sort((a, b) => a.total - b.total);
+    assert.deepEqual(answerQuery({ name: "quote", job }, state), cheapest ?? quotes.at(-1), `seed ${seed}`);
+  }
+  for (const code of [
+    "allowed",
+    "right-missing",
+    "printer-closed",
+    "printer-not-cleared",
+    "document-format-not-supported",
+  ])
+    assert.ok(seen.has(code), code);
+});
+
+test("a job is priced as often at 200 printers of one kind as at 20", () => {
+  const countPricings = (printerCount: number): number => {
+    const world = createSchool(money(90_000));
+    const job = sendJob(world, 2, 0);
+    const printers = addPrinters(
+      world,
+      job,
+      Array.from({ length: printerCount }, () => ({})),
+    );
+    let pricings = 0;
+    const state = toReader(world, (key) => void (pricings += Number(key.startsWith("/q/price/"))));
+    assert.equal(explain(state, job, printers).filter(({ quote }) => quote).length, printerCount);
+    answerQuery({ name: "quote", job }, state);
+    return pricings;
+  };
+  assert.equal(countPricings(200), countPricings(20));
+});

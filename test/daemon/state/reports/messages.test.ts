@@ -1,0 +1,215 @@
+// Tests messages to users. A message is stored together with the event that it reports, follows the user's
+// preferences, and is deleted once confirmed. The number of messages is limited.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { storeLimits } from "../../../../cluster/store.ts";
+import type { CommandId, JobId, UserId } from "../../../../daemon/domain/ids.ts";
+import type { MailOrder } from "../../../../daemon/domain/reports/mail-queue.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { type Message, withMessage } from "../../../../daemon/domain/reports/user-notification.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { messageSentence } from "../../../../daemon/words/messages.ts";
+import { acceptTestJob, amelie, byBox, createSchool, hall, operator } from "../school.ts";
+import { setFeatureLevel } from "../stored-world.ts";
+import { box, type World } from "../world.ts";
+
+const notices = {
+  events: { printed: "info", refunded: "confirm", expired: "info", "credit-low": "info", refused: "info" },
+  lowCredit: money(5_000),
+} as const;
+
+const messagesOf = (world: World): readonly Message[] =>
+  (world.get(keys.messages(amelie)) ?? []) as readonly Message[];
+const message = (id: string, notice: Message["notice"], at: number): Message => ({
+  id,
+  at,
+  event: "printed",
+  notice,
+});
+
+test("whoever chose nothing is told as the box is set, and their own choice goes before", () => {
+  const world = createSchool();
+  world.must({ name: "set-notices", by: operator, notices });
+  const { revision } = world;
+  world.must({ name: "set-notices", by: operator, notices });
+  assert.equal(world.revision, revision, "the same again changes nothing");
+  world.must({ name: "choose-notice", by: operator, user: amelie, event: "printed", notice: "none" });
+  assert.deepEqual(
+    world.must({ name: "choose-notice", by: operator, user: amelie, event: "expired", notice: "confirm" })
+      .notices,
+    {
+      printed: "none",
+      expired: "confirm",
+    },
+  );
+  assert.deepEqual(
+    world.must({ name: "choose-notice", by: operator, user: amelie, event: "expired" }).notices,
+    { printed: "none" },
+  );
+});
+
+test("a message is confirmed once, from any device, and the others stay", () => {
+  const world = createSchool();
+  world.apply(
+    new Map([
+      [keys.messages(amelie), [message("a", "confirm", world.now), message("b", "confirm", world.now)]],
+    ]),
+  );
+  for (const _ of ["here", "there"])
+    world.must({ name: "confirm-message", by: operator, user: amelie, message: "a" });
+  assert.deepEqual(
+    messagesOf(world).map(({ id }) => id),
+    ["b"],
+  );
+});
+
+test("few are kept: of those that ask for nothing the newest, for an hour; those to be confirmed longest", () => {
+  let messages: readonly Message[] = [];
+  for (let n = 0; n < 40; n++)
+    messages = withMessage(messages, message(`m${n}`, n % 2 ? "confirm" : "info", n), n);
+  assert.equal(messages.filter(({ notice }) => notice === "info").length, 5);
+  assert.equal(messages.length, 20);
+  const later = withMessage(messages, message("later", "info", 4_000_000), 4_000_000);
+  assert.deepEqual(
+    later.filter(({ notice }) => notice === "info").map(({ id }) => id),
+    ["later"],
+  );
+  const long = withMessage([], { ...message("long", "info", 0), title: "x".repeat(10_000) }, 0);
+  assert.equal(long[0]?.title?.length, 80);
+  assert.equal(withMessage(long, message("long", "info", 1), 1).length, 1, "one deed is told once");
+});
+
+test("a job that was refused is told once a minute, however often its client tries, with the facts of its sentence", () => {
+  const world = createSchool();
+  world.must({ name: "set-notices", by: operator, notices });
+  const refusal = { refused: "account-limit-reached", with: { missing: 4_000 } } as const;
+  const refused = (title: string) =>
+    world.must({ name: "tell-refusal", by: operator, user: amelie, title, refusal });
+  for (const title of ["Essay", "Essay", "Plan"]) refused(title);
+  assert.deepEqual(
+    messagesOf(world).map(({ title, problem, facts }) => [title, problem, facts]),
+    [
+      ["Essay", "account-limit-reached", { missing: 4_000 }],
+      ["Plan", "account-limit-reached", { missing: 4_000 }],
+    ],
+  );
+  world.now += 60_000;
+  refused("Essay");
+  assert.equal(messagesOf(world).length, 3);
+});
+
+test("whoever adds credit is not told afterwards to add some; the rest stays", () => {
+  const world = createSchool();
+  const low = { ...message("low", "confirm", world.now), event: "credit-low" } as const;
+  world.apply(new Map([[keys.messages(amelie), [low, message("printed", "info", world.now)]]]));
+  world.must({ name: "set-notices", by: operator, notices });
+  const refusal = { refused: "account-limit-reached", with: { missing: 4_000 } } as const;
+  world.must({ name: "tell-refusal", by: operator, user: amelie, title: "Essay", refusal });
+  const move = { by: operator, user: amelie, reason: "cash desk" };
+  world.must({ name: "adjust", id: "less" as CommandId, ...move, amount: money(-100) });
+  assert.equal(messagesOf(world).length, 3);
+  world.must({ name: "top-up", id: "more" as CommandId, ...move, amount: money(10_000) });
+  assert.deepEqual(
+    messagesOf(world).map(({ id }) => id),
+    ["printed"],
+  );
+});
+
+test("a job that lacked credit is told to wait still once credit came, and no more once it is gone", () => {
+  const world = acceptTestJob(createSchool());
+  world.must({ name: "set-notices", by: operator, notices });
+  const job = "j1" as JobId;
+  const refusal = { refused: "account-limit-reached", with: { missing: 4_000 } } as const;
+  world.must({ name: "tell-refusal", by: operator, user: amelie, title: "Essay", job, refusal });
+  const says = (): string[] =>
+    messagesOf(world).map((one) => messageSentence("en", one, "EUR", one.title ?? ""));
+  assert.match(
+    says().join(),
+    /^Not enough credit for “Essay”: you need €0\.40 more\. Add credit, then print it/,
+  );
+  world.must({
+    name: "top-up",
+    id: "more" as CommandId,
+    by: operator,
+    user: amelie,
+    reason: "cash desk",
+    amount: money(10_000),
+  });
+  assert.match(says().join(), /^“Essay” is ready/);
+  world.must({ name: "cancel-job", by: { kind: "user", name: "amelie" }, job, reason: "unwanted" });
+  assert.deepEqual(says(), []);
+});
+
+test("whoever is known by a name alone hears why nothing came out, and what to do, not that they lack a right", () => {
+  const world = acceptTestJob(createSchool(money(50_000), "direct"));
+  world.must({ name: "set-notices", by: operator, notices });
+  const job = "j1" as JobId;
+  const refusal = world.execute({ name: "reserve", job, printer: hall, settler: box, by: byBox });
+  assert.ok(isRefusal(refusal));
+  world.must({ name: "tell-refusal", by: operator, user: amelie, title: "Essay", job, refusal });
+  const [message] = messagesOf(world);
+  assert.match(
+    message ? messageSentence("en", message, "EUR", "Essay") : "",
+    /^“Essay” is ready\. Confirm it here or at the printer\.$/,
+  );
+  const bob = "u-bob" as UserId;
+  world.must({ name: "add-user", by: operator, user: bob, login: "bob", displayName: "Bob", limited: true });
+  world.must({ name: "assign-job", by: operator, job, user: bob, reason: "his" });
+  assert.deepEqual(messagesOf(world), [], "it waits for somebody else");
+});
+
+test("a document that will soon be deleted is told of until it goes, and then with the paper it saved", () => {
+  const world = acceptTestJob(createSchool());
+  world.must({
+    name: "set-notices",
+    by: operator,
+    notices: { ...notices, events: { ...notices.events, expired: "info" } },
+  });
+  const job = "j1" as JobId;
+  const until = Date.UTC(2026, 0, 9, 14, 30);
+  for (let n = 0; n < 2; n++) world.must({ name: "warn-expiry", by: byBox, job, until });
+  const says = (): string[] =>
+    messagesOf(world).map((one) => messageSentence("en", one, "EUR", one.title ?? "", "Europe/Paris"));
+  assert.deepEqual(says(), ["“title of j1” will be deleted at 15:30. Print it before."]);
+  world.must({ name: "cancel-job", by: byBox, job, reason: "retention" });
+  assert.match(
+    says().join(),
+    /^“title of j1” expired, and \d+ sheets? of paper w\w+ saved\. Send it again to print it\.$/,
+  );
+});
+
+test("mails that no box can send yet fit into their record, whatever the documents are called, and the newest stay", () => {
+  const world = createSchool();
+  world.must({ name: "set-notices", by: operator, notices });
+  world.must({ name: "change-user", by: operator, user: amelie, change: { email: "amelie@school.example" } });
+  world.must({
+    name: "choose-notice",
+    by: operator,
+    user: amelie,
+    event: "refused",
+    notice: "info",
+    mail: true,
+  });
+  // Only older boxes keep all queued mails in one record.
+  setFeatureLevel(world, 2);
+  const refusal = { refused: "spool-full" } as const;
+  for (let n = 0; n < 250; n++)
+    world.must({
+      name: "tell-refusal",
+      by: operator,
+      user: amelie,
+      title: `${n} ${"é".repeat(200)}`,
+      refusal,
+    });
+  const orders = (world.get(keys.mailOrders) ?? []) as readonly MailOrder[];
+  const titles = orders.map((order) => ("message" in order ? (order.message.title ?? "") : ""));
+  // An encrypted title takes four characters for every three bytes, plus 44 characters for the encryption
+  // overhead and the field that holds it.
+  const sealed = titles.reduce(
+    (sum, title) => sum - title.length + 44 + (4 * Buffer.byteLength(title)) / 3,
+    JSON.stringify(orders).length,
+  );
+  assert.ok(sealed < storeLimits.valueLength, `${orders.length} orders: ${sealed}`);
+  assert.match(titles.at(-1) ?? "", /^249 /);
+});

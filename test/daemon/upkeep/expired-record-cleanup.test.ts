@@ -1,0 +1,433 @@
+// Tests removing old records from the store. The records that remember which commands have already run
+// (idempotency records) are deleted after a day. If a command is repeated after that, the ledger still keeps
+// it from running twice.
+import assert from "node:assert/strict";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, describe, test } from "node:test";
+import { Keeper } from "../../../daemon/books/index.ts";
+import { packFacts, plainTicket } from "../../../daemon/domain/jobs/document.ts";
+import {
+  type AccountId,
+  type BoxId,
+  type CommandId,
+  type JobId,
+  type PrinterName,
+  type QueueName,
+  userAccount,
+} from "../../../daemon/domain/ids.ts";
+import type { Actor } from "../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
+import { openAllowance } from "../../../daemon/domain/boxes/offline-allowance.ts";
+import { isRefusal } from "../../../daemon/domain/refusal.ts";
+import { triesPerReader } from "../../../daemon/domain/access/sign-in-lockout.ts";
+import { trimStore } from "../../../daemon/upkeep/expired-record-cleanup.ts";
+import { findStateContradictions } from "../../../daemon/upkeep/maintenance.ts";
+import { Releases } from "../../../daemon/printing/jobs/release.ts";
+import type { Log } from "../../../daemon/runtime/log.ts";
+import type { Command } from "../../../daemon/state/commands.ts";
+import { ManualClock } from "../../fakes/clock.ts";
+import { ann, type BooksFixture, incarnation, openBooksFixture } from "../books/books-fixture.ts";
+
+const root = mkdtempSync(join(tmpdir(), "quoin-trimming-"));
+after(() => rmSync(root, { recursive: true }));
+
+const hour = 60 * 60_000;
+/** The time on the test store's clock when its first command runs. */
+const start = 1_750_000_000_000;
+const by: Actor = { kind: "operator", name: "cli" };
+const log: Log = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {}, child: () => log };
+
+const topUp = (id: string, more: { amount?: number; reason?: string } = {}): Command<"top-up"> => ({
+  name: "top-up",
+  by,
+  id: id as CommandId,
+  user: ann,
+  amount: money(more.amount ?? 500),
+  reason: more.reason ?? "cash",
+});
+
+async function runKeeper({ accounting, books }: BooksFixture): Promise<void> {
+  const keeper = new Keeper({
+    books: books.file,
+    outbox: accounting,
+    incarnation,
+    clock: new ManualClock(),
+    log,
+  });
+  await keeper.settled();
+  await keeper.close();
+}
+
+const countIdempotencyRecords = async ({ store }: BooksFixture): Promise<number> =>
+  (await store.range("/k/receipt/")).items.length;
+const balance = ({ accounting }: BooksFixture): number | undefined =>
+  accounting.query({ name: "user-credit", user: ann })?.balance;
+
+const trimAt = (place: BooksFixture, at: number) =>
+  trimStore({ ...place, clock: { now: () => at, sleep: async () => {} } });
+
+describe("idempotency records", () => {
+  test("a repeated payment is recognised from the ledger, even with an erased reason or an old-style id", async () => {
+    const place = await openBooksFixture(join(root, "nameless"));
+    const { level: _level, ...meta } = JSON.parse((await place.store.get("/q/meta"))?.value ?? "{}") as {
+      level: number;
+    };
+    const atLevel = (level: number) =>
+      place.store.commit({
+        compares: [],
+        writes: [{ key: "/q/meta", value: JSON.stringify({ ...meta, level }) }],
+      });
+    await atLevel(1);
+    await place.accounting.execute(topUp("http.test.before"));
+    await runKeeper(place);
+    await atLevel(2);
+    await place.accounting.execute(topUp("http.test.since"));
+    await runKeeper(place);
+    const ids = [...place.books.rowsAfter(0)].flatMap(({ id, kind }) => (kind === "top-up" ? [id] : []));
+    assert.equal(ids[0], "http.test.before/0");
+    assert.match(ids[1] ?? "", /^http\.[\w-]{43}\.since\/0$/);
+    const named = await place.accounting.execute(topUp("http.test.cash-for-ann"));
+    await runKeeper(place);
+    assert.match(
+      [...place.books.rowsAfter(0)].at(-1)?.id ?? "",
+      /^http\.[\w-]{43}\/0$/,
+      "a key that names the person",
+    );
+    place.books.file.deleteWords([place.books.rows], ["reason", "by"]);
+    assert.equal((await trimAt(place, start + 25 * hour)).receipts, 3);
+    assert.deepEqual(await place.accounting.execute(topUp("http.test.cash-for-ann")), named);
+    assert.deepEqual(await place.accounting.execute(topUp("http.test.before")), { balance: 500 });
+    assert.deepEqual(await place.accounting.execute(topUp("http.test.since")), { balance: 1_000 });
+    assert.deepEqual(await place.accounting.execute(topUp("http.test.since", { amount: 600 })), {
+      refused: "command-conflict",
+    });
+    assert.equal(balance(place), 1_500);
+    await place.close();
+  });
+
+  test("an idempotency record expires after a day, and the ledger then prevents a double payment", async () => {
+    const place = await openBooksFixture(join(root, "day"));
+    const first = await place.accounting.execute(topUp("http.test.a-key-of-ours"));
+    await place.accounting.execute({
+      ...topUp("http.test.another-key", { amount: -100, reason: "put right" }),
+      name: "adjust",
+    });
+    await runKeeper(place);
+    assert.deepEqual(await trimAt(place, start + 23 * hour), { receipts: 0, locks: 0, sessions: 0 });
+    assert.deepEqual(await trimAt(place, start + 25 * hour), { receipts: 2, locks: 0, sessions: 0 });
+    assert.equal(await countIdempotencyRecords(place), 0);
+
+    assert.deepEqual(
+      await place.accounting.execute(topUp("http.test.a-key-of-ours")),
+      first,
+      "the answer it had",
+    );
+    assert.deepEqual(
+      await place.accounting.execute({
+        ...topUp("http.test.another-key", { amount: -100, reason: "put right" }),
+        name: "adjust",
+      }),
+      { balance: 400 },
+    );
+    assert.equal(balance(place), 400);
+    await runKeeper(place);
+    assert.equal(place.books.statement(userAccount(ann), { limit: 10 }).length, 2);
+
+    for (const other of [{ amount: 600 }, { reason: "another" }])
+      assert.deepEqual(await place.accounting.execute(topUp("http.test.a-key-of-ours", other)), {
+        refused: "command-conflict",
+      });
+    assert.deepEqual(
+      await place.accounting.execute({ ...topUp("http.test.a-key-of-ours"), name: "adjust" }),
+      {
+        refused: "command-conflict",
+      },
+    );
+    assert.equal(balance(place), 400);
+    await place.close();
+  });
+
+  test("an idempotency record is kept until its row is in the ledger, whatever the clock says", async () => {
+    const place = await openBooksFixture(join(root, "behind"));
+    await place.accounting.execute(topUp("http.test.waiting"));
+    assert.deepEqual(await trimAt(place, start + 1_000 * hour), { receipts: 0, locks: 0, sessions: 0 });
+    await place.accounting.execute(topUp("http.test.waiting"));
+    assert.equal(balance(place), 500);
+    await place.close();
+  });
+
+  test("a wrong clock that expires an idempotency record early or late does no harm", async () => {
+    const place = await openBooksFixture(join(root, "clock"));
+    await place.accounting.execute(topUp("http.test.stepping"));
+    await runKeeper(place);
+    assert.equal((await trimAt(place, start - 23 * hour)).receipts, 0);
+    assert.equal(
+      (await trimAt(place, start - 30 * hour)).receipts,
+      1,
+      "made by a clock that was set back since",
+    );
+    assert.deepEqual(await place.accounting.execute(topUp("http.test.stepping")), { balance: 500 });
+    assert.equal(balance(place), 500);
+    await place.close();
+  });
+
+  test("a command id that shares a prefix with another is not treated as a repeat", async () => {
+    const place = await openBooksFixture(join(root, "prefix"));
+    await place.accounting.execute(topUp("http.test.key/0", { amount: 100 }));
+    await runKeeper(place);
+    assert.equal((await trimAt(place, start + 25 * hour)).receipts, 1);
+    assert.deepEqual(await place.accounting.execute(topUp("http.test.key", { amount: 200 })), {
+      balance: 300,
+    });
+    assert.deepEqual(await place.accounting.execute(topUp("http.test.key/0", { amount: 100 })), {
+      balance: 100,
+    });
+    await place.close();
+  });
+});
+
+test("failed attempts are kept for two days, so moving the clock by one day does not clear them", async () => {
+  const place = await openBooksFixture(join(root, "tries"));
+  const subject = "place.hall";
+  await place.accounting.execute({
+    name: "count-wrong-try",
+    by,
+    subjects: [{ subject, limit: triesPerReader }],
+  });
+  assert.equal((await trimAt(place, start + 25 * hour)).locks, 0);
+  assert.equal(place.accounting.query({ name: "lock", subject })?.tries.length, 1);
+  assert.equal((await trimAt(place, start + 49 * hour)).locks, 1);
+  assert.equal((await place.store.range("/q/lock/")).items.length, 0);
+  await place.close();
+});
+
+/** Sets up a held letter of Ann's, at 5.00 per side. */
+async function addHeldLetter({
+  accounting,
+  topUp,
+}: BooksFixture): Promise<{ job: JobId; printer: PrinterName }> {
+  const job = "j-1" as JobId;
+  const printer = "hall" as PrinterName;
+  const name = "main" as QueueName;
+  const document = { format: "application/pdf", bytes: 1, hash: "00" } as const;
+  const facts = packFacts({ pages: [{ color: false, size: "a4" }], copiesInside: 1, engine: "test" });
+  await topUp("http.test.userCredit", 2_000);
+  for (const command of [
+    {
+      name: "set-price",
+      by,
+      profile: { name: "default" as never, mono: money(500), color: money(500), sizes: {} },
+    },
+    { name: "set-printer", by, printer, uri: "folder:/paper" },
+    { name: "set-queue", by, makeDefault: true, queue: { name, mode: "pull", printers: [printer] } },
+    {
+      name: "accept-job",
+      by,
+      job: {
+        id: job,
+        number: 1,
+        queue: name,
+        title: "letter",
+        ticket: plainTicket,
+        spoolBox: "box" as BoxId,
+        attempt: 0,
+        resolved: [],
+        sender: { strength: "proven", user: ann, named: "ann", address: "192.0.2.7" },
+        state: "pending-held",
+        reasons: [],
+        createdAt: start,
+        heldByClient: false,
+        document: { ...document, facts },
+      },
+    },
+  ] satisfies Command[]) {
+    const outcome = await accounting.execute(command as Command);
+    assert.ok(!isRefusal(outcome), JSON.stringify(outcome));
+  }
+  return { job, printer };
+}
+
+test("a release's idempotency record outlives its job by a day, and a later repeat prints nothing", async () => {
+  const place = await openBooksFixture(join(root, "release"));
+  const { accounting } = place;
+  const request = { id: "http.test.release" as CommandId, by, ...(await addHeldLetter(place)) };
+  const releases = new Releases({
+    accounting,
+    spool: { read: () => assert.fail("nothing is read"), clearDelivery: async () => {} },
+    deliver: () => assert.fail("nothing is printed"),
+    clock: new ManualClock(),
+    log,
+    box: "box" as BoxId,
+  });
+  await runKeeper(place);
+  const made = await accounting.execute({ name: "reserve", settler: "box" as BoxId, ...request });
+  assert.ok(!isRefusal(made));
+  assert.ok(
+    !place.store.projection.get(`/k/receipt/${request.id}`)?.value.includes("facts"),
+    "only what the answer needs is kept",
+  );
+  const settle = (reservation: typeof made.id, impressions: number) =>
+    accounting.execute({
+      name: "settle",
+      by,
+      reservation,
+      evidence: {
+        source: "paper-log",
+        final: impressions > 0 ? "completed" : "aborted",
+        impressions,
+        sent: true,
+      },
+    });
+  await settle(made.id, 0);
+  assert.equal(accounting.query({ name: "job", id: request.job })?.state, "pending-held", "nothing came out");
+  assert.equal((await trimAt(place, start + 25 * hour)).receipts, 1, "the userCredit's alone");
+  const spent = { refused: "job-not-possible", with: { reservation: made.id } };
+  assert.deepEqual(await releases.releaseOnce(request), spent, "it is not released a second time");
+
+  const second = await accounting.execute({
+    name: "reserve",
+    settler: "box" as BoxId,
+    ...request,
+    id: "http.test.once-more" as CommandId,
+  });
+  assert.ok(!isRefusal(second));
+  assert.equal((await trimAt(place, start + 25 * hour)).receipts, 0, "it prints");
+  await settle(second.id, 1);
+  assert.equal((await trimAt(place, start + 23 * hour)).receipts, 0);
+  assert.equal((await trimAt(place, start + 25 * hour)).receipts, 2);
+  assert.equal(await countIdempotencyRecords(place), 0);
+  assert.deepEqual(await releases.releaseOnce(request), { refused: "job-not-found" });
+  assert.deepEqual(await accounting.execute({ name: "reserve", settler: "box" as BoxId, ...request }), {
+    refused: "job-not-found",
+  });
+  assert.deepEqual(
+    [balance(place), accounting.query({ name: "reservations" }), await countIdempotencyRecords(place)],
+    [1_500, [], 0],
+  );
+  await place.close();
+});
+
+test("the cleanup yields to other work every thousand records", async () => {
+  const place = await openBooksFixture(join(root, "many"));
+  const receipt = (at: number) =>
+    JSON.stringify({ fingerprint: JSON.stringify(topUp("x")), outcome: { balance: 1 }, at });
+  for (let i = 0; i < 2_500; i += 250) {
+    const keys = Array.from({ length: 250 }, (_, n) => `/k/receipt/http.test.${10_000 + i + n}`);
+    const compares = keys.map((key) => ({ key, revision: 0 }));
+    await place.store.commit({ compares, writes: keys.map((key) => ({ key, value: receipt(start) })) });
+  }
+  let turns = 0;
+  let looked = 0;
+  const findCommand = () => {
+    looked++;
+    return [];
+  };
+  const clock = { now: () => start + 25 * hour, sleep: async () => void turns++ };
+  assert.deepEqual(await trimStore({ accounting: place.accounting, books: { findCommand }, clock }), {
+    receipts: 0,
+    locks: 0,
+    sessions: 0,
+  });
+  assert.deepEqual([turns, looked], [2, 2_500]);
+  await place.close();
+});
+
+test("finished orders and refund requests are not cleaned up after a clock jump", async () => {
+  const listTrimmed = async (isClockRight: boolean): Promise<string[]> => {
+    const trimmed: string[] = [];
+    const accounting = {
+      trim: async (prefix: string) => trimmed.push(prefix),
+      query: () => undefined,
+    } as never;
+    const clock = { now: () => 0, sleep: async () => {} };
+    await trimStore({ accounting, books: { findCommand: () => [] }, clock, isClockRight });
+    return trimmed.filter((prefix) => prefix === "/q/order/" || prefix === "/q/refund/");
+  };
+  assert.deepEqual([await listTrimmed(true), await listTrimmed(false)], [["/q/refund/", "/q/order/"], []]);
+});
+
+test("a clock that is known to be years ahead resets no quota", async () => {
+  const account = { id: "quota.user.ann.pages.2029-09-01", next: "2030-09-01", reserved: 0, allowances: 0 };
+  const isDeleted = async (isClockRight: boolean): Promise<boolean> => {
+    let deleted = false;
+    const accounting = {
+      trim: async (prefix: string, isStale: (record: object) => boolean) => {
+        if (prefix === "/q/account/") deleted ||= isStale(account);
+      },
+      query: () => undefined,
+    } as never;
+    const clock = { now: () => Date.UTC(2040, 0, 1), sleep: async () => {} };
+    await trimStore({ accounting, books: { findCommand: () => [] }, clock, isClockRight });
+    return deleted;
+  };
+  assert.deepEqual([await isDeleted(true), await isDeleted(false)], [true, false]);
+});
+
+describe("stored results of commands that write no ledger row", () => {
+  const day = 24 * hour;
+  const id = "http.ann.a-key" as CommandId;
+  const command = { name: "record-acts", by, id, acts: [{ act: "network set", subject: "" }] } as const;
+  const listActs = ({ books }: BooksFixture): string[] =>
+    [...books.rowsAfter(0)].flatMap((row) =>
+      row.kind === "audit" && row.act !== "user added" ? [row.act] : [],
+    );
+  const trimAfter = async (place: BooksFixture, days: number, more = {}): Promise<number> => {
+    const clock = { now: () => start + days * day, sleep: async () => {} };
+    return (await trimStore({ ...place, clock, ...more })).receipts;
+  };
+
+  test("a repeated command gets its stored result for two months, and is refused after that", async () => {
+    const place = await openBooksFixture(join(root, "rowless"));
+    const { accounting, books } = place;
+    await accounting.execute(command);
+    await runKeeper(place);
+    assert.equal(await trimAfter(place, 59), 0);
+    assert.equal(await trimAfter(place, 61, { isClockRight: false }), 0);
+    assert.equal(accounting.rowsWaiting, 0);
+
+    const allHave = accounting.revision;
+    for (const _ of [1, 2]) assert.equal(await trimAfter(place, 61), 0, "the row is on its way");
+    await accounting.execute({ name: "record-executed", by, commands: [id, id] });
+    await runKeeper(place);
+    assert.equal(await trimAfter(place, 61, { allHave }), 0, "another box lacks the row");
+    assert.deepEqual(await accounting.execute(command), { done: true });
+
+    assert.equal(await trimAfter(place, 61), 1);
+    assert.deepEqual(await accounting.execute(command), { refused: "command-conflict" });
+    await runKeeper(place);
+    assert.deepEqual(listActs(place), ["network set", "request remembered"]);
+    assert.equal(await countIdempotencyRecords(place), 0);
+    assert.match([...books.rowsAfter(0)].at(-1)?.id ?? "", /^executed\.[\w-]{43}\/0$/, "it names nobody");
+    await place.close();
+  });
+
+  test("stored command results are kept until every box in the cluster is upgraded", async () => {
+    const place = await openBooksFixture(join(root, "rowless-level"));
+    await place.accounting.execute(command);
+    const meta = JSON.parse((await place.store.get("/q/meta"))?.value ?? "{}") as object;
+    const writes = [{ key: "/q/meta", value: JSON.stringify({ ...meta, level: 2 }) }];
+    await place.store.commit({ compares: [], writes });
+    for (const _ of [1, 2]) {
+      assert.equal(await trimAfter(place, 61), 0);
+      await runKeeper(place);
+    }
+    assert.deepEqual(listActs(place), ["network set"]);
+    await place.close();
+  });
+});
+
+test("pages reserved on a deleted quota account count as an inconsistency only until cleanup is due", () => {
+  const findAfter = (hours: number, account: string): readonly string[] => {
+    const allowance = { ...openAllowance("box" as BoxId, account as AccountId, 1, start), granted: 100 };
+    const record = { key: `/q/allowance/box/${account}`, value: JSON.stringify(allowance) };
+    const scan = (prefix: string) => (record.key.startsWith(prefix) ? [record] : []);
+    return findStateContradictions({ get: () => undefined, scan, revision: 1 }, start + hours * hour, log);
+  };
+  const quota = "quota.user.ann.pages.2025-06-01";
+  assert.deepEqual(
+    [findAfter(1, quota).length, findAfter(400, quota).length, findAfter(400, "user.ann").length],
+    [1, 0, 1],
+  );
+});

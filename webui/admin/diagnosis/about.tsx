@@ -1,0 +1,119 @@
+// Page "About": the running version and its packages.
+import { Button, SimpleGrid, Skeleton, Stack, Text } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { useMemo, useState } from "react";
+import type { AboutView, PackageView } from "../../../daemon/features/diagnosis/routes/about.ts";
+import { formatBytes, formatDuration } from "../../../daemon/words/format.ts";
+import { callApi } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { type Column, DataTable } from "../../shared/table.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Facts } from "../parts/facts.tsx";
+import { LoadError } from "../parts/load-error.tsx";
+import { PageHead } from "../parts/page-head.tsx";
+import { Section } from "../parts/section.tsx";
+import { aboutQuery } from "./queries.ts";
+
+export function AboutPage() {
+  const { say } = useWords();
+  const { data: about, error, refetch } = useQuery(aboutQuery);
+  if (error && !about) return <LoadError error={error} again={() => void refetch()} />;
+  return (
+    <>
+      <PageHead title={say("admin.page.about")} hint={say("about.hint")} />
+      <Stack>
+        <SimpleGrid cols={{ base: 1, lg: 2 }}>
+          <Section title={say("about.quoin")}>
+            {about ? <VersionFacts about={about} /> : <Skeleton h={260} />}
+          </Section>
+          <Section title={say("about.place")}>
+            {about ? <InstallationFacts about={about} /> : <Skeleton h={260} />}
+          </Section>
+        </SimpleGrid>
+        <Packages />
+      </Stack>
+    </>
+  );
+}
+
+function VersionFacts({ about }: { readonly about: AboutView }) {
+  const { say, when, language } = useWords();
+  return (
+    <Facts
+      facts={[
+        [say("admin.box.version"), about.version],
+        [say("admin.box.name"), about.name],
+        [say("about.id"), about.box],
+        ["Node", about.node],
+        [
+          say("admin.box.started"),
+          `${when(about.startedAt)} · ${formatDuration(language, about.now - about.startedAt)}`,
+        ],
+        [say("about.license"), about.license],
+      ]}
+    />
+  );
+}
+
+function InstallationFacts({ about }: { readonly about: AboutView }) {
+  const { say, language } = useWords();
+  const free = formatBytes(language, about.disk.free);
+  const total = formatBytes(language, about.disk.total);
+  return (
+    <Facts
+      facts={[
+        [say("admin.box.http"), about.http],
+        [say("about.https"), about.https],
+        [say("admin.box.ipp"), about.ipp],
+        [say("admin.box.ipps"), about.ipps],
+        [say("about.data"), about.data],
+        [say("about.disk"), say("about.disk.of", { free, total })],
+      ]}
+    />
+  );
+}
+
+/** Loads the package list only on request, because the box reads hundreds of files to build it. */
+function Packages() {
+  const words = useWords();
+  const { say } = words;
+  const [isRequested, setRequested] = useState(false);
+  const { data, error } = useQuery({
+    queryKey: ["packages"],
+    queryFn: () => callApi("GET /api/v1/about/packages"),
+    enabled: isRequested,
+    staleTime: Number.POSITIVE_INFINITY,
+  });
+  const columns = useMemo(
+    (): Column<PackageView>[] => [
+      { key: "package", head: say("about.package"), text: ({ name }) => name },
+      { key: "version", head: say("about.package.version"), text: ({ version }) => version },
+      {
+        key: "license",
+        head: say("about.license"),
+        text: ({ license }) => license || say("about.package.unsaid"),
+      },
+    ],
+    [say],
+  );
+  return (
+    <Section title={say("about.packages")}>
+      <Text>{say("about.packages.what")}</Text>
+      {!isRequested && (
+        <Button variant="default" style={{ alignSelf: "flex-start" }} onClick={() => setRequested(true)}>
+          {say("about.packages.show")}
+        </Button>
+      )}
+      <ProblemNotice error={error} />
+      {isRequested && !error && (
+        <DataTable
+          name={say("about.packages")}
+          columns={columns}
+          rows={data?.packages}
+          keyOf={({ name, version }) => `${name}@${version}`}
+          empty={{ title: say("about.packages.none"), hint: say("about.packages.none.hint") }}
+        />
+      )}
+    </Section>
+  );
+}

@@ -1,0 +1,58 @@
+// Shows in plain words whether the box is working, with its detailed status figures.
+import { Text } from "@mantine/core";
+import type { StatusView } from "../../../daemon/features/diagnosis/routes/status.ts";
+import { formatBytes } from "../../../daemon/words/format.ts";
+import { StatusBadge } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Facts } from "../parts/facts.tsx";
+
+/** Shows the condition of the box. */
+export function BoxFacts({ status }: { readonly status: StatusView }) {
+  const { say, date, when, language } = useWords();
+  const { store, books, spool } = status;
+  const formatSize = (bytes: number): string => formatBytes(language, bytes);
+  const isLedgerHealthy = books.verified?.ok !== false && books.problem === undefined;
+  const verificationText = books.verified
+    ? say("admin.box.verified", { at: when(books.verified.at) })
+    : say("admin.box.unverified");
+  const accounts =
+    store.breaches.length === 0 ? (
+      <StatusBadge tone="ready">{say("admin.box.accounts.well")}</StatusBadge>
+    ) : (
+      <StatusBadge tone="needs">{say("admin.box.accounts.ill", { n: store.breaches.length })}</StatusBadge>
+    );
+  const ledger = (
+    <>
+      <StatusBadge tone={isLedgerHealthy ? "ready" : "needs"}>
+        {say(isLedgerHealthy ? "admin.box.books.well" : "admin.box.books.ill")}
+      </StatusBadge>
+      <Text size="sm" c="dimmed">
+        {books.problem ?? (books.verified?.ok === false ? books.verified.sentence : verificationText)}
+      </Text>
+    </>
+  );
+  const documents = say("admin.box.spool", {
+    n: spool.jobs,
+    size: formatSize(spool.bytes),
+    free: formatSize(spool.free),
+  });
+  return (
+    <Facts
+      facts={[
+        [say("admin.box.name"), status.name],
+        [say("admin.box.version"), status.version],
+        [say("admin.box.started"), when(status.startedAt)],
+        [say("admin.box.now"), date(status.now)],
+        [say("admin.box.accounts"), accounts],
+        [say("admin.box.store"), say("admin.box.entries", { n: store.keys, size: formatSize(store.bytes) })],
+        [say("admin.box.books"), ledger],
+        [say("admin.box.rows"), say("admin.box.rows.of", { n: books.rows, behind: books.behind })],
+        [say("admin.box.documents"), documents],
+        [say("admin.box.memory"), formatSize(status.memoryBytes)],
+        [say("admin.box.http"), status.http],
+        [say("admin.box.ipp"), status.ipp],
+        [say("admin.box.ipps"), status.ipps ?? say("admin.box.no-ipps")],
+      ]}
+    />
+  );
+}

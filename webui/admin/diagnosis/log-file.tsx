@@ -1,0 +1,100 @@
+// Saves all matching log lines as a CSV or text file.
+import { Button, Group } from "@mantine/core";
+import { IconFileText, IconTableDown } from "@tabler/icons-react";
+import { useMutation } from "@tanstack/react-query";
+import type { LogLine } from "../../../daemon/features/diagnosis/routes/log.ts";
+import { apiHeaders, apiUrl, readApiResponse, UnreachableError } from "../../shared/api.ts";
+import { toCsv } from "../../shared/csv.ts";
+import { downloadBlob, downloadCsv } from "../../shared/download.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords, type Words } from "../../shared/words.tsx";
+
+/** Filter for log lines. `since` and `before` are in ms since 1970. */
+export interface LogFilter {
+  readonly level: LogLine["level"];
+  readonly part?: string;
+  readonly text?: string;
+  readonly since?: number;
+  readonly before?: number;
+}
+
+export function LogExportButtons({ wanted }: { readonly wanted: LogFilter }) {
+  const words = useWords();
+  const { say } = words;
+  const { mutate, error, isPending } = useMutation({
+    mutationFn: async (format: "csv" | "text") => {
+      const lines = await fetchAllLines(wanted);
+      if (format === "csv") downloadCsv("quoin-log.csv", toCsv(words.language, toTable(words, lines)));
+      else
+        downloadBlob("quoin-log.txt", new Blob([toText(words, lines)], { type: "text/plain;charset=utf-8" }));
+    },
+  });
+  return (
+    <>
+      <Group gap="xs">
+        <Button
+          size="xs"
+          variant="default"
+          loading={isPending}
+          leftSection={<IconTableDown size={16} aria-hidden />}
+          onClick={() => mutate("csv")}
+        >
+          {say("log.csv")}
+        </Button>
+        <Button
+          size="xs"
+          variant="default"
+          loading={isPending}
+          leftSection={<IconFileText size={16} aria-hidden />}
+          onClick={() => mutate("text")}
+        >
+          {say("log.as-text")}
+        </Button>
+      </Group>
+      <ProblemNotice error={error} />
+    </>
+  );
+}
+
+async function fetchAllLines(filter: LogFilter): Promise<LogLine[]> {
+  const response = await fetch(apiUrl("GET /api/v1/log/lines", {}, { ...filter }), {
+    credentials: "same-origin",
+    headers: apiHeaders(),
+  }).catch((cause: unknown) => {
+    throw new UnreachableError("no answer", { cause });
+  });
+  if (!response.ok) await readApiResponse(response);
+  const text = await response.text();
+  return text
+    .split("\n")
+    .filter((line) => line !== "")
+    .map((line) => JSON.parse(line) as LogLine);
+}
+
+const formatFacts = ({ facts }: LogLine): string =>
+  Object.entries(facts)
+    .map(([name, fact]) => `${name}=${fact}`)
+    .join(" ");
+
+const toTable = ({ say, date }: Words, lines: readonly LogLine[]): string[][] => [
+  [say("admin.statement.at"), say("log.level.head"), say("log.part"), say("log.event"), say("log.facts")],
+  ...lines.map((line) => [
+    date(line.at),
+    say(`log.level.${line.level}`),
+    line.part,
+    line.event,
+    formatFacts(line),
+  ]),
+];
+
+/** Formats the log as text, one entry per line, oldest first. */
+const toText = ({ say, date }: Words, lines: readonly LogLine[]): string =>
+  lines
+    .toReversed()
+    .map((line) =>
+      [date(line.at), say(`log.level.${line.level}`), line.part, line.event, formatFacts(line)]
+        .filter((part) => part !== "")
+        .join("  ")
+        .replaceAll(/\s*\n\s*/g, " | "),
+    )
+    .join("\n") + "\n";

@@ -1,0 +1,242 @@
+// Log page: shows the newest lines first, with filters and a live mode.
+import { Badge, Button, Group, NativeSelect, Stack, Switch, Text, TextInput } from "@mantine/core";
+import { useDebouncedValue } from "@mantine/hooks";
+import { IconDownload, IconSearch } from "@tabler/icons-react";
+import { keepPreviousData, useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import { useSearchParams } from "wouter";
+import type { LogLine, LogView } from "../../../daemon/features/diagnosis/routes/log.ts";
+import { apiUrl, callApi } from "../../shared/api.ts";
+import { EmptyState } from "../../shared/empty.tsx";
+import { StatusBadge } from "../../shared/states.tsx";
+import { parseLocalTime } from "../../shared/time-zone.ts";
+import { useWords, useZone } from "../../shared/words.tsx";
+import { LoadError } from "../parts/load-error.tsx";
+import { PageHead } from "../parts/page-head.tsx";
+import { Allowed } from "../parts/permissions.tsx";
+import { Section } from "../parts/section.tsx";
+import classes from "./log.module.css";
+import { LogExportButtons, type LogFilter } from "./log-file.tsx";
+
+const levels = ["debug", "info", "warn", "error"] as const;
+type Level = (typeof levels)[number];
+const defaultLevel: Level = "info";
+/** Polling interval in live mode. Each poll fetches only the new lines. */
+const livePollMs = 1_500;
+const pageSize = 200;
+const maxLines = 1_000;
+
+export function LogPage() {
+  const { say, date } = useWords();
+  const zone = useZone();
+  const { chosen, choose } = useLogSelection();
+  const [live, setLive] = useState(true);
+  const [limit, setLimit] = useState(pageSize);
+  const [debouncedSelection] = useDebouncedValue(chosen, 200);
+  const filter = toLogFilter(debouncedSelection, zone);
+  const query = { ...filter, limit };
+  const { data, error, refetch } = useQuery({
+    queryKey: ["log", query],
+    queryFn: async ({ signal, client, queryKey }) => {
+      const cached = client.getQueryData<LogView>(queryKey);
+      if (!cached) return callApi("GET /api/v1/log", { query, signal });
+      const { lines, more, ...view } = await callApi("GET /api/v1/log", {
+        query: { ...query, since: cached.at },
+        signal,
+      });
+      const all = more ? lines : [...lines, ...cached.lines.filter(({ at }) => at < cached.at)];
+      return { ...view, more: more || cached.more || all.length > limit, lines: all.slice(0, limit) };
+    },
+    refetchInterval: live ? livePollMs : false,
+    placeholderData: keepPreviousData,
+  });
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  return (
+    <>
+      <PageHead
+        title={say("admin.page.log")}
+        hint={data?.from === undefined ? say("log.hint") : say("log.from", { at: date(data.from) })}
+      >
+        <Allowed to="box.see">
+          <Button
+            component="a"
+            href={apiUrl("GET /api/v1/diagnostics")}
+            variant="default"
+            leftSection={<IconDownload size={18} aria-hidden />}
+          >
+            {say("log.diagnostics")}
+          </Button>
+        </Allowed>
+      </PageHead>
+      <Allowed to="box.see">
+        <Text c="dimmed" mb="md" maw={720}>
+          {say("log.diagnostics.hint")}
+        </Text>
+      </Allowed>
+      <Section
+        title={say("log.lines")}
+        aside={<Switch label={say("log.live")} checked={live} onChange={() => setLive(!live)} />}
+      >
+        <LogFilters chosen={chosen} choose={choose} />
+        <LogExportButtons wanted={filter} />
+        {data?.lines.length === 0 && (
+          <EmptyState title={say("table.none")}>{say("table.none.hint")}</EmptyState>
+        )}
+        <LogLines lines={data?.lines ?? []} />
+        {data?.more && limit < maxLines && (
+          <Button
+            variant="default"
+            style={{ alignSelf: "center" }}
+            onClick={() => setLimit(Math.min(maxLines, limit + pageSize))}
+          >
+            {say("page.more")}
+          </Button>
+        )}
+      </Section>
+    </>
+  );
+}
+
+/** The filter as it appears in the form and in the URL, so that a shared link opens the same lines. */
+interface LogSelection {
+  readonly level: Level;
+  readonly part: string;
+  readonly q: string;
+  readonly from: string;
+  readonly until: string;
+}
+
+function useLogSelection(): {
+  readonly chosen: LogSelection;
+  readonly choose: (change: Partial<LogSelection>) => void;
+} {
+  const [params, setParams] = useSearchParams();
+  const readParam = (name: string, maxLength: number): string => (params.get(name) ?? "").slice(0, maxLength);
+  const chosen: LogSelection = {
+    level: levels.find((each) => each === params.get("level")) ?? defaultLevel,
+    part: readParam("part", 40),
+    q: readParam("q", 100),
+    from: readParam("from", 16),
+    until: readParam("until", 16),
+  };
+  const choose = (change: Partial<LogSelection>): void =>
+    setParams(
+      (previous) => {
+        const next = new URLSearchParams(previous);
+        for (const [name, value] of Object.entries(change))
+          if (value === "" || (name === "level" && value === defaultLevel)) next.delete(name);
+          else next.set(name, value);
+        return next;
+      },
+      { replace: true },
+    );
+  return { chosen, choose };
+}
+
+/** Converts the form's values to an API filter. Times are in the site's time zone, like those in the log. */
+function toLogFilter({ level, part, q, from, until }: LogSelection, zone: string | undefined): LogFilter {
+  const since = parseLocalTime(zone, from);
+  const minute = parseLocalTime(zone, until);
+  return {
+    level,
+    ...(part === "" ? {} : { part }),
+    ...(q === "" ? {} : { text: q }),
+    ...(since === undefined ? {} : { since: Math.max(0, since) }),
+    // The end time is typed to the minute, so add 60 seconds to include that whole minute.
+    ...(minute === undefined ? {} : { before: Math.max(0, minute) + 60_000 }),
+  };
+}
+
+function LogFilters({
+  chosen,
+  choose,
+}: {
+  readonly chosen: LogSelection;
+  readonly choose: (change: Partial<LogSelection>) => void;
+}) {
+  const { say } = useWords();
+  return (
+    <Group align="flex-end">
+      <NativeSelect
+        w={130}
+        label={say("log.level")}
+        value={chosen.level}
+        data={levels.map((value) => ({ value, label: say(`log.level.${value}`) }))}
+        onChange={(event) =>
+          choose({ level: levels.find((each) => each === event.currentTarget.value) ?? "info" })
+        }
+      />
+      <TextInput
+        w={120}
+        label={say("log.part")}
+        placeholder="books"
+        maxLength={40}
+        value={chosen.part}
+        onChange={(event) => choose({ part: event.currentTarget.value.trim() })}
+      />
+      <TextInput
+        w={190}
+        type="search"
+        label={say("log.text")}
+        leftSection={<IconSearch size={18} aria-hidden />}
+        maxLength={100}
+        value={chosen.q}
+        onChange={(event) => choose({ q: event.currentTarget.value })}
+      />
+      <TextInput
+        w={215}
+        type="datetime-local"
+        label={say("log.since")}
+        value={chosen.from}
+        onChange={(event) => choose({ from: event.currentTarget.value })}
+      />
+      <TextInput
+        w={215}
+        type="datetime-local"
+        label={say("log.until")}
+        value={chosen.until}
+        onChange={(event) => choose({ until: event.currentTarget.value })}
+      />
+    </Group>
+  );
+}
+
+function LogLines({ lines }: { readonly lines: readonly LogLine[] }) {
+  const { say } = useWords();
+  if (lines.length === 0) return null;
+  return (
+    <ul className={classes.lines} aria-label={say("log.lines")}>
+      {lines.map((line, at) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: two lines may say the same at the same time
+        <LogEntry key={`${line.at} ${line.event} ${lines.length - at}`} line={line} />
+      ))}
+    </ul>
+  );
+}
+
+const tones = { debug: "unknown", info: "ready", warn: "waiting", error: "needs" } as const;
+
+function LogEntry({ line: { at, level, part, event, facts } }: { readonly line: LogLine }) {
+  const { say, date } = useWords();
+  return (
+    <li className={classes.line}>
+      <Text className="figures">{date(at)}</Text>
+      <StatusBadge tone={tones[level]}>{say(`log.level.${level}`)}</StatusBadge>
+      <Stack gap={2} className={classes.what}>
+        <Group gap="xs">
+          <Text>{event}</Text>
+          {part !== "" && (
+            <Badge variant="light" tt="none" c="var(--mantine-color-text)">
+              {part}
+            </Badge>
+          )}
+        </Group>
+        {Object.entries(facts).map(([name, fact]) => (
+          <Text key={name} size="sm" c="dimmed" style={{ whiteSpace: "pre-wrap" }} dir="auto">
+            {name} {fact}
+          </Text>
+        ))}
+      </Stack>
+    </li>
+  );
+}

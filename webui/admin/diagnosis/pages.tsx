@@ -1,0 +1,43 @@
+// Console pages for the services, the log and the box's version.
+import { lazySection } from "../../shared/lazy-section.tsx";
+import type { ConsolePage } from "../parts/console-page.ts";
+
+const AboutPage = lazySection(() => import("./about.tsx").then((file) => file.AboutPage));
+const LogPage = lazySection(() => import("./log.tsx").then((file) => file.LogPage), 640);
+const ServicesPage = lazySection(() => import("./services.tsx").then((file) => file.ServicesPage), 640);
+
+export const servicePages: readonly ConsolePage[] = [
+  {
+    at: "/admin/settings",
+    title: "admin.page.settings",
+    label: "admin.page.settings",
+    permissions: ["settings.change"],
+    help: "settings#services",
+    fixes: [{ codes: ["settings-wait", "settings-undone"], label: "admin.fix.settings" }],
+    Page: ServicesPage,
+  },
+];
+
+export const logPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/log",
+    title: "admin.page.log",
+    label: "admin.page.log",
+    permissions: ["log.see"],
+    help: "log#log",
+    fixes: [],
+    Page: LogPage,
+  },
+];
+
+export const aboutPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/about",
+    title: "admin.page.about",
+    label: "admin.page.about",
+    permissions: ["box.see"],
+    help: "log#bundle",
+    fixes: [],
+    Page: AboutPage,
+  },
+];

@@ -1,0 +1,126 @@
+// The card of one service: its state, three facts, and its test.
+import { Anchor, Button, Text } from "@mantine/core";
+import {
+  IconAddressBook,
+  IconArchive,
+  IconBook2,
+  IconCopy,
+  IconCreditCard,
+  IconIdBadge2,
+  IconKey,
+  IconLock,
+  IconMail,
+  IconMailForward,
+  IconRefresh,
+  IconScan,
+  IconTicket,
+} from "@tabler/icons-react";
+import { Link } from "wouter";
+import type { ServiceName, ServiceView } from "../../../daemon/features/diagnosis/routes/services.ts";
+import { formatRecent } from "../../../daemon/words/recent.ts";
+import { useAction } from "../../shared/actions.ts";
+import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { useWords, useZone } from "../../shared/words.tsx";
+import { findSettingLink } from "../parts/setting-links.ts";
+import { settingGroupUrl, settingUrl, thisBoxUrl } from "../parts/urls.ts";
+import classes from "./services.module.css";
+import { Glyph } from "../parts/marks.tsx";
+
+interface ServicePlace {
+  readonly Icon: typeof IconMail;
+  /** The page on which the service is set up. */
+  readonly at: string;
+  readonly turnOnAt?: string;
+}
+
+export const servicePlaces: Readonly<Record<ServiceName, ServicePlace>> = {
+  mail: { Icon: IconMail, at: "/admin/mail" },
+  directory: { Icon: IconAddressBook, at: "/admin/sources", turnOnAt: "/admin/sources?add=1" },
+  "sign-in": { Icon: IconKey, at: "/admin/sign-in" },
+  payment: {
+    Icon: IconCreditCard,
+    at: "/admin/payments/contracts",
+    turnOnAt: "/admin/payments/contracts?add=1",
+  },
+  backup: { Icon: IconArchive, at: "/admin/backup" },
+  network: { Icon: IconLock, at: "/admin/network" },
+  "mail-to-print": { Icon: IconMailForward, at: settingGroupUrl("mail-to-print") },
+  guests: { Icon: IconIdBadge2, at: settingGroupUrl("guests"), turnOnAt: settingUrl("visits.open") },
+  vouchers: { Icon: IconTicket, at: "/admin/vouchers", turnOnAt: "/admin/vouchers?add=1" },
+  copiers: { Icon: IconCopy, at: "/admin/copiers", turnOnAt: "/admin/copiers?add=1" },
+  scans: { Icon: IconScan, at: "/admin/scans", turnOnAt: "/admin/scans?add=1" },
+  "print-room": { Icon: IconBook2, at: "/admin/orders", turnOnAt: "/admin/orders?add=1" },
+  updates: { Icon: IconRefresh, at: thisBoxUrl },
+};
+
+const tones = { ready: "ready", advice: "waiting", needs: "needs", off: "unknown" } as const;
+
+export function ServiceCard({
+  service,
+  test,
+}: {
+  readonly service: ServiceView;
+  readonly test: () => Promise<unknown>;
+}) {
+  const { say } = useWords();
+  const { mutate, error, isPending } = useAction(test);
+  const { name, state, finding, canTest } = service;
+  const { Icon, at } = servicePlaces[name];
+  const fix =
+    finding &&
+    (findSettingLink(`doctor.${finding.code}`) ??
+      (finding.code.startsWith("certificate-") ? "/admin/certificate" : at));
+  return (
+    <article className={classes.card} data-state={state} aria-labelledby={`service-${name}`}>
+      <div className={classes.head}>
+        <Glyph Icon={Icon} />
+        <h2 id={`service-${name}`}>{say(`service.${name}`)}</h2>
+        <StatusBadge tone={tones[state]}>{say(`service.state.${state}`)}</StatusBadge>
+      </div>
+      <div className={classes.body}>
+        <Text c={finding ? "inherit" : "dimmed"}>{finding?.sentence ?? say(`service.${name}.what`)}</Text>
+        <ServiceFacts service={service} />
+        <ProblemNotice error={error} />
+      </div>
+      <div className={classes.foot}>
+        {fix && fix !== at && (
+          <Button component={Link} href={fix} size="xs" variant="default">
+            {say("service.fix")}
+          </Button>
+        )}
+        {canTest && name !== "print-room" && name !== "vouchers" && name !== "copiers" && (
+          <Button size="xs" variant="default" loading={isPending} onClick={() => mutate()}>
+            {say(`service.${name}.test`)}
+          </Button>
+        )}
+        <Anchor component={Link} href={at} size="sm" fw={500} ml="auto" aria-describedby={`service-${name}`}>
+          {say(fix === at ? "service.fix" : "service.change")}
+        </Anchor>
+      </div>
+    </article>
+  );
+}
+
+function ServiceFacts({ service: { facts, canTest, test } }: { readonly service: ServiceView }) {
+  const { say, language } = useWords();
+  const zone = useZone();
+  const outcome = test
+    ? `${say(test.passed ? "service.passed" : "service.failed")} · ${formatRecent(language, test.at, Math.max(test.at, Date.now()), zone)}`
+    : say("service.not-yet");
+  const shown = canTest ? [...facts.slice(0, 2), { label: say("service.last-test"), text: outcome }] : facts;
+  return (
+    <>
+      <dl className={classes.facts}>
+        {shown.map(({ label, text }) => (
+          <div key={label}>
+            <dt>{label}</dt>
+            <dd dir="auto">{text}</dd>
+          </div>
+        ))}
+      </dl>
+      <Text size="sm" role="status" c={test?.passed ? "dimmed" : "var(--quoin-danger)"}>
+        {test?.sentence}
+      </Text>
+    </>
+  );
+}

@@ -1,0 +1,103 @@
+// The first page of the settings: a card for each service that is on, and a line for each that is off.
+import { Anchor, Button, Skeleton, Text } from "@mantine/core";
+import { IconPlayerPlay } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { Link, Redirect, useSearchParams } from "wouter";
+import type { ServiceName, ServiceView } from "../../../daemon/features/diagnosis/routes/services.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { LoadError } from "../parts/load-error.tsx";
+import { PageHead } from "../parts/page-head.tsx";
+import { settingsQuery, slowPollMs } from "../parts/queries.ts";
+import { RestartOffer } from "../parts/restart.tsx";
+import { findSettingGroup } from "../parts/setting-groups.ts";
+import { settingUrl } from "../parts/urls.ts";
+import { ServiceCard, servicePlaces } from "./service-card.tsx";
+import classes from "./services.module.css";
+
+/**
+ * Shows the services. A URL with `?q=` is a search for a setting, and is redirected to that setting or its
+ * matches.
+ */
+export function ServicesPage() {
+  const filter = useSearchParams()[0].get("q");
+  if (filter === null) return <Services />;
+  const matches = `/admin/settings/advanced?${new URLSearchParams({ q: filter })}`;
+  return <Redirect to={findSettingGroup(filter) ? settingUrl(filter) : matches} replace />;
+}
+
+const testService = (name: ServiceName) => callApi("POST /api/v1/services/{name}/test", { params: { name } });
+
+function Services() {
+  const { say, language } = useWords();
+  const { data, error, refetch } = useQuery({
+    queryKey: ["services", language],
+    queryFn: () => callApi("GET /api/v1/services"),
+    refetchInterval: slowPollMs,
+  });
+  const { data: settings } = useQuery(settingsQuery(language));
+  const on = data?.services.filter(({ state }) => state !== "off") ?? [];
+  const testable = on.filter(({ canTest }) => canTest);
+  const testAll = useAction(() =>
+    Promise.all(testable.map(({ name }) => testService(name).finally(() => void refetch()))),
+  );
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  const n = on.filter(({ state }) => state !== "ready").length;
+  const count = say("service.count", { n: on.length });
+  return (
+    <>
+      <PageHead
+        title={say("admin.page.settings")}
+        {...(data && { beside: n === 0 ? count : say("service.count.troubled", { on: count, n }) })}
+      >
+        {testable.length > 0 && (
+          <Button
+            variant="default"
+            leftSection={<IconPlayerPlay size={16} aria-hidden />}
+            loading={testAll.isPending}
+            onClick={() => testAll.mutate()}
+          >
+            {say("service.test-all")}
+          </Button>
+        )}
+      </PageHead>
+      {settings?.waits && <RestartOffer />}
+      <ProblemNotice error={testAll.error} />
+      {!data && <Skeleton h={500} />}
+      <div className={classes.cards}>
+        {on.map((service) => (
+          <ServiceCard key={service.name} service={service} test={() => testService(service.name)} />
+        ))}
+      </div>
+      <ul className={classes.off}>
+        {data?.services
+          .filter(({ state }) => state === "off")
+          .map((service) => (
+            <OffLine key={service.name} service={service} />
+          ))}
+      </ul>
+    </>
+  );
+}
+
+function OffLine({ service: { name } }: { readonly service: ServiceView }) {
+  const { say } = useWords();
+  const { Icon, at, turnOnAt = at } = servicePlaces[name];
+  return (
+    <li>
+      <Icon size={16} aria-hidden />
+      <h2 id={`service-${name}`}>{say(`service.${name}`)}</h2>
+      <Text size="sm" flex={1} visibleFrom="sm">
+        {say(`service.${name}.what`)}
+      </Text>
+      <Text size="sm" ml="auto">
+        {say("service.state.off")}
+      </Text>
+      <Anchor component={Link} href={turnOnAt} size="sm" fw={500} aria-describedby={`service-${name}`}>
+        {say("service.turn-on")}
+      </Anchor>
+    </li>
+  );
+}

@@ -1,0 +1,91 @@
+// Setup wizard step that turns lists of pupils and staff into accounts and slips, one list after the other.
+import { Anchor, Button, Skeleton, Stack } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import { Link } from "wouter";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { PastImports } from "../lists/import-people.tsx";
+import { ModelListLink, peopleFileTypes } from "../lists/list-reading.tsx";
+import { Aside } from "../parts/drawer.tsx";
+import { RefusedRows } from "../parts/list-preview.tsx";
+import { ListUpload } from "../parts/list-upload.tsx";
+import { SlipsForm, SlipsGiven } from "../parts/slips-form.tsx";
+import { OnePersonForm } from "./one-person.tsx";
+import { schoolQuery } from "./school.ts";
+import { type ListOutcome, SchoolList } from "./school-list.tsx";
+import classes from "./step.module.css";
+import { WizardStep } from "./step.tsx";
+import { Section } from "../parts/section.tsx";
+import type { StepProps } from "./step-props.ts";
+
+export function PeopleStep({ run, isDone, next, back }: StepProps) {
+  const { say } = useWords();
+  const { data: school, error } = useQuery(schoolQuery);
+  const [list, setList] = useState<Blob>();
+  const [outcome, setOutcome] = useState<ListOutcome>();
+  const [isAddingOne, setAddingOne] = useState(false);
+  const startOver = (): void => {
+    setList(undefined);
+    setOutcome(undefined);
+  };
+  const nextButton = <Button onClick={next}>{say("first-run.next")}</Button>;
+  if (!school) return error ? <ProblemNotice error={error} /> : <Skeleton h={320} />;
+  if (outcome) {
+    const { imported, slips } = outcome;
+    return (
+      <WizardStep
+        title={say("first-run.list.done", { n: imported.logins.length })}
+        actions={
+          <>
+            <Button variant="default" onClick={startOver}>
+              {say("first-run.list.another")}
+            </Button>
+            {nextButton}
+          </>
+        }
+      >
+        <Stack maw={640}>
+          <RefusedRows rows={imported.refused} />
+          {slips ? (
+            <SlipsGiven {...slips} />
+          ) : (
+            imported.logins.length > 0 && <SlipsForm logins={imported.logins} />
+          )}
+        </Stack>
+      </WizardStep>
+    );
+  }
+  if (list)
+    return <SchoolList list={list} school={school} back={startOver} skip={next} finish={setOutcome} />;
+  return (
+    <WizardStep
+      title={say("first-run.person")}
+      hint={say("first-run.person.hint")}
+      back={back}
+      skip={isDone ? undefined : next}
+      actions={isDone && nextButton}
+    >
+      <div className={classes.columns}>
+        <Stack>
+          <ListUpload bring={setList} accept={peopleFileTypes} />
+          <ModelListLink />
+        </Stack>
+        <Stack gap="xl">
+          <PastImports />
+          <Section isBare title={say("first-run.person.else")}>
+            <Anchor component={Link} href="/admin/sources" size="sm">
+              {say("first-run.person.directory")}
+            </Anchor>
+            <Anchor component="button" type="button" size="sm" ta="left" onClick={() => setAddingOne(true)}>
+              {say("first-run.person.one")}
+            </Anchor>
+          </Section>
+        </Stack>
+      </div>
+      <Aside title={say("first-run.person.one")} opened={isAddingOne} close={() => setAddingOne(false)}>
+        {isAddingOne && <OnePersonForm reader={run.reader} done={next} />}
+      </Aside>
+    </WizardStep>
+  );
+}

@@ -1,0 +1,131 @@
+// Setup wizard step that adds printers, discovered on the network or entered by address, along with a queue and
+// a card reader.
+import { Anchor, Button, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { useQuery } from "@tanstack/react-query";
+import { Link } from "wouter";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { TitledNameInput, titleToStore } from "../parts/name-input.tsx";
+import { printersQuery } from "../parts/queries.ts";
+import { PrinterSearch } from "../printers/find-printer.tsx";
+import { PrinterContactNotice } from "../printers/printer-form.tsx";
+import { AddedPrinter } from "./calibration.tsx";
+import classes from "./step.module.css";
+import { WizardStep } from "./step.tsx";
+import { Section } from "../parts/section.tsx";
+import type { StepProps } from "./step-props.ts";
+
+const formId = "printer";
+const maxShownPrinters = 20;
+const noPrinter = { uri: "", name: "", title: "" };
+
+async function addPrinter(printer: typeof noPrinter, newQueue: string) {
+  const { name, uri } = printer;
+  const added = await callApi("PUT /api/v1/printers/{printer}", {
+    params: { printer: name },
+    body: { uri, title: titleToStore(printer) },
+  });
+  const { queues } = await callApi("GET /api/v1/queues");
+  // All printers share one queue that holds jobs until their owner releases them.
+  const shared = queues.find((queue) => queue.default && queue.mode === "pull");
+  await callApi("PUT /api/v1/queues/{queue}", {
+    params: { queue: shared?.name ?? newQueue },
+    body: { mode: "pull", printers: [...new Set([...(shared?.printers ?? []), name])], makeDefault: true },
+  });
+  // The box's own card reader stands beside one printer only.
+  if (!shared?.printers.length) await callApi("POST /api/v1/first-run/terminal", { body: { printer: name } });
+  return added;
+}
+
+export function PrinterStep({ isDone, next, back }: StepProps) {
+  const { say } = useWords();
+  const { data: printers = [] } = useQuery(printersQuery);
+  const form = useForm({
+    initialValues: noPrinter,
+    validate: {
+      name: (name, { uri }) =>
+        printers.some((other) => other.name === name && other.uri !== uri)
+          ? say("first-run.printer.taken")
+          : null,
+    },
+  });
+  const { mutate, data, error, isPending } = useAction(
+    (printer: typeof noPrinter) => addPrinter(printer, say("first-run.queue")),
+    () => form.reset(),
+  );
+  const isChosen = form.values.uri !== "";
+  return (
+    <WizardStep
+      title={say("first-run.printer")}
+      hint={say("first-run.printer.hint")}
+      back={back}
+      skip={isDone && !isChosen ? undefined : next}
+      actions={
+        isDone && !isChosen ? (
+          <Button key="next" onClick={next}>
+            {say("first-run.next")}
+          </Button>
+        ) : (
+          <Button key="add" type="submit" form={formId} loading={isPending} disabled={!isChosen}>
+            {say("first-run.printer.add")}
+          </Button>
+        )
+      }
+    >
+      <div className={classes.columns}>
+        <Stack>
+          <PrinterSearch
+            key={printers.length}
+            chosen={form.values.uri}
+            choose={({ uri, suggested, suggestedTitle }) =>
+              form.setValues({ uri, name: suggested, title: suggestedTitle ?? suggested })
+            }
+          />
+          <form id={formId} onSubmit={form.onSubmit((printer) => mutate(printer))}>
+            {isChosen && (
+              <TitledNameInput
+                value={form.values}
+                change={form.setValues}
+                hint={say("first-run.printer.name")}
+              />
+            )}
+          </form>
+          {form.errors["name"] && (
+            <Text role="alert" c="var(--quoin-danger)">
+              {form.errors["name"]}
+            </Text>
+          )}
+          <ProblemNotice error={error} />
+          {data && !data.reached && (
+            <>
+              <PrinterContactNotice {...data} />
+              <Text>{say("first-run.printer.anyway")}</Text>
+            </>
+          )}
+          <Anchor component={Link} href="/admin/queues/servers" size="sm">
+            {say("first-run.printer.server")}
+          </Anchor>
+        </Stack>
+        {printers.length > 0 && <AddedPrinters printers={printers} />}
+      </div>
+    </WizardStep>
+  );
+}
+
+function AddedPrinters({ printers }: { readonly printers: readonly PrinterView[] }) {
+  const { say } = useWords();
+  return (
+    <Section isBare title={say("first-run.printer.added")}>
+      {printers.slice(0, maxShownPrinters).map(({ name, title }) => (
+        <AddedPrinter key={name} name={name} title={title ?? name} />
+      ))}
+      <Text size="sm" c="dimmed">
+        {say("first-run.calibration.what")}
+      </Text>
+    </Section>
+  );
+}

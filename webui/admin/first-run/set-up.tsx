@@ -1,0 +1,131 @@
+// Creates the first administrator of a new box, using the setup code from the box's own console, then
+// continues to the setup wizard.
+import { Button, Group, PasswordInput, Stack, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { type ReactNode, useState } from "react";
+import { useLocation } from "wouter";
+import { callApi, setCsrfToken } from "../../shared/api.ts";
+import { LanguageChoice } from "../../shared/language-choice.tsx";
+import { PageSpinner, ProblemNotice, UnreachableNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { RecoveryKey } from "../updates/disk.tsx";
+import { PageHead } from "../parts/page-head.tsx";
+import classes from "./step.module.css";
+import { HelpLink } from "../../shared/help.tsx";
+import { Mark } from "../../shared/establishment-mark.tsx";
+
+const setupKey = ["setup"];
+
+/** Query for whether this box still needs its first administrator. */
+export const setupQuery = {
+  queryKey: setupKey,
+  queryFn: () => callApi("GET /api/v1/setup"),
+  staleTime: Number.POSITIVE_INFINITY,
+};
+
+/** Shows its children once the box has an administrator. */
+export function SetupGate({ children }: { readonly children: ReactNode }) {
+  const { data, isPending, refetch } = useQuery(setupQuery);
+  if (isPending) return <PageSpinner />;
+  if (!data) return <UnreachableNotice again={() => void refetch()} />;
+  return data.open ? <FirstAdminStep box={data.name} /> : children;
+}
+
+function FirstAdminStep({ box }: { readonly box: string }) {
+  const { say } = useWords();
+  const client = useQueryClient();
+  const [, navigate] = useLocation();
+  const [recoveryKey, setRecoveryKey] = useState<string>();
+  const openWizard = (): void => {
+    navigate("/admin/first-run", { replace: true });
+    void client.invalidateQueries({ queryKey: setupKey });
+  };
+  return (
+    <main className={classes.alone}>
+      <Group mb="xl" gap="sm">
+        <Mark establishment={{}} size={32} />
+        <Group ml="auto" gap="sm">
+          <HelpLink place="first-run#code" />
+          <LanguageChoice />
+        </Group>
+      </Group>
+      {recoveryKey === undefined ? (
+        <>
+          <PageHead title={say("setup.title", { box })} hint={say("setup.hint")} />
+          <FirstAdminForm
+            done={(diskKey) => (diskKey === undefined ? openWizard() : setRecoveryKey(diskKey))}
+          />
+        </>
+      ) : (
+        <>
+          <PageHead title={say("disk.recovery")} hint={say("disk.recovery.hint")} />
+          <RecoveryKey text={recoveryKey} done={openWizard} />
+        </>
+      )}
+    </main>
+  );
+}
+
+/** Reads the setup code from the URL fragment, where the QR code on the box's screen puts it. */
+const readCodeFromUrl = (): string => /^#code=([\w-]+)$/.exec(location.hash)?.[1] ?? "";
+
+/** Form for the first administrator. `done` receives the disk's recovery key if the box is an appliance. */
+function FirstAdminForm({ done }: { readonly done: (recoveryKey: string | undefined) => void }) {
+  const { say, language } = useWords();
+  const client = useQueryClient();
+  const form = useForm({ initialValues: { code: readCodeFromUrl(), name: "", login: "", password: "" } });
+  const { mutate, error, isPending } = useMutation({
+    mutationFn: () => callApi("POST /api/v1/setup", { body: { ...form.values, language } }),
+    onSuccess: async (session) => {
+      setCsrfToken(session.csrf);
+      client.setQueryData(["session"], session);
+      // Ignore a failure to fetch the recovery key: the box's status page also shows the key until an
+      // administrator confirms it.
+      done(
+        await callApi("GET /api/v1/box/disk").then(
+          ({ recoveryKey }) => recoveryKey,
+          () => undefined,
+        ),
+      );
+    },
+  });
+  const bindField = (field: keyof typeof form.values) => ({
+    ...form.getInputProps(field),
+    required: true,
+    withAsterisk: false,
+  });
+  return (
+    <form onSubmit={form.onSubmit(() => mutate())}>
+      <Stack>
+        <TextInput
+          label={say("setup.code")}
+          description={say("setup.code.where")}
+          placeholder="ABCDE-FGHJK"
+          autoComplete="off"
+          autoCapitalize="characters"
+          spellCheck={false}
+          {...bindField("code")}
+        />
+        <TextInput label={say("setup.name")} autoComplete="name" {...bindField("name")} />
+        <TextInput
+          label={say("sign-in.login")}
+          autoComplete="username"
+          autoCapitalize="none"
+          spellCheck={false}
+          {...bindField("login")}
+        />
+        <PasswordInput
+          label={say("setup.password")}
+          autoComplete="new-password"
+          minLength={8}
+          {...bindField("password")}
+        />
+        <ProblemNotice error={error} />
+        <Button type="submit" loading={isPending} w="fit-content">
+          {say("setup.begin")}
+        </Button>
+      </Stack>
+    </form>
+  );
+}

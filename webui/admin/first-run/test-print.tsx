@@ -1,0 +1,101 @@
+// Prints a test page as the administrator, through the normal path: the job is submitted, priced, released and
+// charged. The charge is then refunded.
+import { Alert, Button, Group, Stack, Text } from "@mantine/core";
+import { IconAlertTriangle, IconCircleCheck } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { useEffect, useRef, useState } from "react";
+import { useAction } from "../../shared/actions.ts";
+import { callApi, newIdempotencyKey } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+
+const pollMs = 500;
+
+export function TestPrint({
+  person,
+  printer,
+  title,
+}: {
+  readonly person: string;
+  readonly printer: string;
+  readonly title: string;
+}) {
+  const { say, money } = useWords();
+  const [job, setJob] = useState<string>();
+  const key = useRef(newIdempotencyKey());
+  const print = useAction(
+    () => callApi("POST /api/v1/first-run/test-print", { body: { login: person } }),
+    (submitted) => setJob(String(submitted.job)),
+  );
+  const { data: currentJob } = useQuery({
+    queryKey: ["test-print", job],
+    queryFn: () => callApi("GET /api/v1/jobs/{job}", { params: { job: job ?? "" }, query: { printer } }),
+    enabled: job !== undefined,
+    refetchInterval: ({ state }) => (state.data?.endedAt === undefined ? pollMs : false),
+  });
+  const release = useAction((shownPrice: number) =>
+    callApi("POST /api/v1/jobs/{job}/release", {
+      params: { job: job ?? "" },
+      key: key.current,
+      body: { printer, shown: shownPrice },
+    }),
+  );
+  const { mutate, isIdle } = release;
+  const price = currentJob?.held === true ? currentJob.price : undefined;
+  useEffect(() => {
+    if (price !== undefined && isIdle) mutate(price);
+  }, [price, isIdle, mutate]);
+  const refund = useAction((reason: string) =>
+    callApi("PUT /api/v1/jobs/{job}/refund", { params: { job: job ?? "" }, body: { reason } }),
+  );
+  const needsRefund = currentJob?.endedAt !== undefined && (currentJob.charged ?? 0) > 0 && refund.isIdle;
+  useEffect(() => {
+    if (needsRefund) refund.mutate(say("first-run.test.title"));
+  }, [needsRefund, refund.mutate, say]);
+  const problem = currentJob?.held === true ? currentJob.sentence : undefined;
+  const isOver = currentJob?.endedAt !== undefined || problem !== undefined;
+  const isUnderWay = print.isPending || (job !== undefined && !isOver && !release.error);
+  return (
+    <Stack gap="xs">
+      <Text>{say("first-run.test.hint", { printer: title })}</Text>
+      <Group>
+        <Button
+          variant="default"
+          loading={isUnderWay}
+          onClick={() => {
+            key.current = newIdempotencyKey();
+            release.reset();
+            refund.reset();
+            setJob(undefined);
+            print.mutate();
+          }}
+        >
+          {say("first-run.test.print")}
+        </Button>
+      </Group>
+      {isUnderWay && <Text role="status">{say("first-run.test.waits")}</Text>}
+      {currentJob?.endedAt !== undefined && (
+        <Alert
+          role="status"
+          color={(currentJob.impressions ?? 0) > 0 && currentJob.review === undefined ? "green" : "red"}
+          icon={
+            currentJob.review === undefined ? (
+              <IconCircleCheck aria-hidden />
+            ) : (
+              <IconAlertTriangle aria-hidden />
+            )
+          }
+        >
+          {currentJob.sentence ?? say("first-run.test.printed", { amount: money(currentJob.charged ?? 0) })}
+          {refund.isSuccess && ` ${say("first-run.test.refunded")}`}
+        </Alert>
+      )}
+      {problem !== undefined && (
+        <Alert role="status" color="red" icon={<IconAlertTriangle aria-hidden />}>
+          {say("first-run.test.not", { why: problem })}
+        </Alert>
+      )}
+      <ProblemNotice error={print.error ?? release.error ?? refund.error} />
+    </Stack>
+  );
+}

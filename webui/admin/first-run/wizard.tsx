@@ -1,0 +1,131 @@
+// Setup wizard that follows the creation of the first administrator. Each step has its own URL, and the box
+// stores the progress. Once the first run is over, the checklist of the home page opens single steps.
+import { Anchor, Text, VisuallyHidden } from "@mantine/core";
+import { IconCheck } from "@tabler/icons-react";
+import { useQuery, useQueryClient } from "@tanstack/react-query";
+import type { ComponentType } from "react";
+import { Link, Redirect, useLocation } from "wouter";
+import type { FirstRunView } from "../../../daemon/features/first-run/routes/first-run.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { ProofDialog } from "../../shared/reauthentication-dialog.tsx";
+import { PageSpinner, ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { LoadError } from "../parts/load-error.tsx";
+import { firstRunQuery, firstStepsQuery } from "../diagnosis/queries.ts";
+import { EstablishmentStep } from "./establishment.tsx";
+import { Shell } from "../parts/shell.tsx";
+import { helpByStep } from "./help.ts";
+import { MailStep } from "./mail.tsx";
+import { PeopleStep } from "./people.tsx";
+import { PrinterStep } from "./printer.tsx";
+import { ReadyStep } from "./ready.tsx";
+import classes from "./step.module.css";
+import { type StepName, type StepProps, stepNames, stepUrl, wizardUrl } from "./step-props.ts";
+import { WhoPaysStep } from "./who-pays.tsx";
+
+const pages: Readonly<Record<StepName, ComponentType<StepProps>>> = {
+  place: EstablishmentStep,
+  printer: PrinterStep,
+  prices: WhoPaysStep,
+  person: PeopleStep,
+  mail: MailStep,
+  ready: ReadyStep,
+};
+
+/**
+ * Finds a step by its name. Saved progress and bookmarks may name the network or the calibration, which are
+ * parts of other steps.
+ */
+const findStep = (name: string | undefined): StepName | undefined =>
+  name === "network" ? "place" : name === "calibration" ? "printer" : stepNames.find((each) => each === name);
+
+export function SetupWizard() {
+  const [path] = useLocation();
+  const { data: run, error, refetch } = useQuery(firstRunQuery);
+  const { data: steps, error: stepsError, refetch: refetchSteps } = useQuery(firstStepsQuery);
+  if (!run || !steps) {
+    const problem = error ?? stepsError;
+    const again = (): void => void Promise.all([refetch(), refetchSteps()]);
+    return problem ? <LoadError error={problem} again={again} /> : <PageSpinner />;
+  }
+  const current = findStep(path.slice(wizardUrl.length + 1));
+  if (!current) return <Redirect to={run.open ? stepUrl(findStep(run.step) ?? "place") : "/admin"} replace />;
+  const done = steps.flatMap(({ step, state }) => (state === "done" ? [step] : []));
+  return <CurrentStep run={run} current={current} done={done} />;
+}
+
+interface ProgressProps {
+  readonly current: StepName;
+  readonly done: readonly StepName[];
+}
+
+function CurrentStep({ run, current, done }: ProgressProps & { readonly run: FirstRunView }) {
+  const { say } = useWords();
+  const client = useQueryClient();
+  const [, navigate] = useLocation();
+  const index = stepNames.indexOf(current);
+  const [previous, following] = [stepNames[index - 1], stepNames[index + 1]];
+  const advance = useAction(
+    (step: StepName | "done") => callApi("PUT /api/v1/first-run", { body: { step } }),
+    (updated, step) => {
+      client.setQueryData(firstRunQuery.queryKey, updated);
+      navigate(step === "done" ? "/admin" : stepUrl(step));
+      scrollTo(0, 0);
+    },
+  );
+  const Page = pages[current];
+  return (
+    <Shell
+      help={helpByStep[index + 1] ?? "first-run"}
+      search={
+        <Text size="sm" hiddenFrom="sm">
+          {say("first-run.of", { step: index + 1, steps: stepNames.length })}
+        </Text>
+      }
+      menu={(close) => <StepList current={current} done={done} close={close} />}
+    >
+      <ProofDialog />
+      <ProblemNotice error={advance.error} />
+      <Page
+        key={current}
+        run={run}
+        isDone={done.includes(current)}
+        back={run.open && previous ? () => navigate(stepUrl(previous)) : undefined}
+        next={() => (run.open ? advance.mutate(following ?? "done") : navigate("/admin"))}
+      />
+    </Shell>
+  );
+}
+
+function StepList({ current, done, close }: ProgressProps & { readonly close: () => void }) {
+  const { say } = useWords();
+  return (
+    <>
+      <Text size="sm" c="dimmed" px={10} py={8}>
+        {say("first-run.heading")}
+      </Text>
+      <ol className={classes.steps} aria-label={say("first-run.steps")}>
+        {stepNames.map((name, index) => (
+          <li key={name}>
+            <Link
+              href={stepUrl(name)}
+              className={classes.step}
+              onClick={close}
+              aria-current={name === current ? "step" : undefined}
+            >
+              <span className={classes.dot} data-done={done.includes(name) || undefined} aria-hidden>
+                {done.includes(name) ? <IconCheck size={14} /> : index + 1}
+              </span>
+              <span>{say(`first-run.step.${name}`)}</span>
+              {done.includes(name) && <VisuallyHidden>{say("first-run.done")}</VisuallyHidden>}
+            </Link>
+          </li>
+        ))}
+      </ol>
+      <Anchor component={Link} href="/admin" size="sm" display="block" px={10} mt="md">
+        {say("first-run.leave")}
+      </Anchor>
+    </>
+  );
+}

@@ -1,0 +1,176 @@
+// Imports another product's shared accounts as departments or activities, with a preview of the columns and
+// an undo.
+import { Button, Group, Select, Stack, Text } from "@mantine/core";
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useState } from "react";
+import type { AccountFieldName, AccountsPreview } from "../../../daemon/features/lists/routes/imports.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useToast } from "../../shared/toast.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { quotaSpans } from "../who-may-what/quotas.tsx";
+import { ListColumns, RefusedRows } from "../parts/list-preview.tsx";
+import { ListUpload, uploadList } from "../parts/list-upload.tsx";
+
+const fields = [
+  ...([
+    "name",
+    "part",
+    "enabled",
+    "credit",
+    "limited",
+    "users",
+    "groups",
+    "comment",
+  ] as const satisfies readonly AccountFieldName[]),
+];
+
+type Fields = readonly (AccountFieldName | undefined)[];
+type Span = (typeof quotaSpans)[number];
+
+/** The uploaded list of departments or activities, and the options for reading it. */
+interface ListChoices {
+  readonly list: Blob;
+  readonly span?: Span | undefined;
+  /** The field chosen for each column. If omitted, the box guesses from the headers. */
+  readonly fields?: Fields;
+}
+
+interface ImportProps {
+  readonly kind: "activity" | "department";
+  readonly close: () => void;
+}
+
+const uploadWithChoices = (
+  url: string,
+  kind: ImportProps["kind"],
+  { list, span, fields: mapping }: ListChoices,
+): Promise<unknown> =>
+  uploadList(url, list, {
+    kind,
+    ...(span ? { span } : {}),
+    ...(mapping ? { columns: mapping.map((each) => each ?? "").join(",") } : {}),
+  });
+
+export function SharedAccountsImport({ kind, close }: ImportProps) {
+  const { say } = useWords();
+  const [choices, setChoices] = useState<ListChoices>();
+  const { mutate, data, error } = useMutation({
+    mutationFn: async (next: ListChoices) => {
+      const preview = (await uploadWithChoices(
+        "/api/v1/imports/accounts/preview",
+        kind,
+        next,
+      )) as AccountsPreview;
+      setChoices(next);
+      return preview;
+    },
+  });
+  return (
+    <Stack>
+      {!choices && <Text>{say("import.accounts.hint")}</Text>}
+      {!choices && <ListUpload bring={(list) => mutate({ list })} />}
+      <ProblemNotice error={error} />
+      {choices && data && (
+        <>
+          <ListColumns
+            columns={data.columns}
+            fields={fields}
+            labelOf={(field) => say(`import.account.${field}`)}
+            choose={(mapping) => mutate({ ...choices, fields: mapping })}
+          />
+          <Select
+            label={say("import.accounts.span")}
+            value={choices.span ?? "never"}
+            data={[
+              { value: "never", label: say("budget.refill.never") },
+              ...quotaSpans.map((value) => ({ value, label: say(`budget.each.${value}`) })),
+            ]}
+            onChange={(value) => mutate({ ...choices, span: quotaSpans.find((each) => each === value) })}
+            allowDeselect={false}
+          />
+          <BudgetTotals {...data} />
+          <ImportSummary preview={data} asked={choices} kind={kind} close={close} />
+        </>
+      )}
+    </Stack>
+  );
+}
+
+/**
+ * Shows the total credit in the imported file, and the sum of all budgets before and after the import. The
+ * difference between the two sums must equal the file's total.
+ */
+function BudgetTotals({ credit }: Pick<AccountsPreview, "credit">) {
+  const { say, money } = useWords();
+  return (
+    <Stack gap={4}>
+      {(
+        ["import.credit.listed", "import.accounts.credit.before", "import.accounts.credit.after"] as const
+      ).map((key) => (
+        <Group key={key} justify="space-between">
+          <Text>{say(key)}</Text>
+          <Text className="figures">{money(credit[key.replace(/.*\./, "") as keyof typeof credit])}</Text>
+        </Group>
+      ))}
+    </Stack>
+  );
+}
+
+function ImportSummary({
+  preview,
+  asked,
+  kind,
+  close,
+}: ImportProps & { readonly preview: AccountsPreview; readonly asked: ListChoices }) {
+  const { say } = useWords();
+  const { mutate, error, isPending } = useImport(asked, kind, close);
+  const { added, changed, members, unlimited, refused } = preview;
+  const counts = [
+    added > 0 && say("import.accounts.added", { n: added }),
+    changed > 0 && say("import.accounts.changed", { n: changed }),
+    members > 0 && say("import.accounts.members", { n: members }),
+    unlimited > 0 && say("import.accounts.unlimited", { n: unlimited }),
+  ].filter((each) => each !== false);
+  const hasNoChanges = added + changed + members === 0;
+  return (
+    <>
+      <Text fw={550} role="status">
+        {hasNoChanges ? say("import.accounts.nothing") : counts.join(" · ")}
+      </Text>
+      <RefusedRows rows={refused} />
+      <ProblemNotice error={error} />
+      <Group>
+        <Button disabled={hasNoChanges} loading={isPending} onClick={() => mutate()}>
+          {say("import.accounts.go", { n: added + changed + preview.unchanged })}
+        </Button>
+      </Group>
+    </>
+  );
+}
+
+function useImport(choices: ListChoices, kind: ImportProps["kind"], close: () => void) {
+  const { say } = useWords();
+  const client = useQueryClient();
+  const showToast = useToast();
+  const refresh = (): void => void client.invalidateQueries({ queryKey: ["units", kind] });
+  return useAction(
+    async () =>
+      (await uploadWithChoices("/api/v1/imports/accounts", kind, choices)) as AccountsPreview & {
+        readonly id: string;
+      },
+    ({ id, added, members }) => {
+      refresh();
+      showToast({
+        sentence: say("import.accounts.done", { added, n: members }),
+        undo: async () => {
+          const { kept } = await callApi("DELETE /api/v1/imports/{import}", { params: { import: id } });
+          refresh();
+          if (kept > 0) showToast({ sentence: say("import.accounts.undone", { n: kept }) });
+        },
+      });
+      close();
+    },
+  );
+}

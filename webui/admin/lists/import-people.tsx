@@ -1,0 +1,193 @@
+// Imports users from a dropped, chosen or pasted list, with a preview of the columns and an undo.
+import { Button, Group, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { IconUsersPlus } from "@tabler/icons-react";
+import { useQuery, useQueryClient } from "@tanstack/react-query";
+import { useState } from "react";
+import type { ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { RelativeTime } from "../../shared/relative-time.tsx";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useToast } from "../../shared/toast.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Aside } from "../parts/drawer.tsx";
+import { RefusedRows } from "../parts/list-preview.tsx";
+import { ListUpload } from "../parts/list-upload.tsx";
+import { SlipsForm } from "../parts/slips-form.tsx";
+import { GroupInput } from "../parts/unit-input.tsx";
+import { ChosenList } from "./chosen-list.tsx";
+import { type ListImporting, ListReview, useListImport } from "./list-import.tsx";
+import { ModelListLink, peopleFileTypes } from "./list-reading.tsx";
+
+/** Ends an import. With `logins`, their slips come next. */
+type Finish = (logins?: readonly string[]) => void;
+
+/** Drawer that holds the user import. */
+export function UserImportDrawer({
+  opened,
+  close,
+}: {
+  readonly opened: boolean;
+  readonly close: () => void;
+}) {
+  const { say } = useWords();
+  return (
+    <Aside title={say("import.open")} opened={opened} close={close} size={720}>
+      <UserImport close={close} />
+    </Aside>
+  );
+}
+
+function UserImport({ close }: { readonly close: () => void }) {
+  const [list, setList] = useState<Blob>();
+  const [slipsFor, setSlipsFor] = useState<readonly string[]>();
+  const finish: Finish = (logins) => (logins ? setSlipsFor(logins) : close());
+  if (slipsFor) return <SlipsForm logins={slipsFor} />;
+  if (list) return <ListImport list={list} back={() => setList(undefined)} finish={finish} />;
+  return (
+    <Stack>
+      <ListUpload bring={setList} accept={peopleFileTypes} />
+      <ModelListLink />
+      <PastImports />
+    </Stack>
+  );
+}
+
+function ListImport(props: { readonly list: Blob; readonly back: () => void; readonly finish: Finish }) {
+  const { list, back, finish } = props;
+  const { say } = useWords();
+  const form = useForm({ initialValues: { group: "" } });
+  const importing = useListImport(list, form.values.group);
+  const { preview, error } = importing;
+  return (
+    <Stack>
+      <ChosenList list={list} isReading={!preview && !error} back={back} />
+      <ListReview importing={importing}>
+        <GroupInput
+          label={say("import.group")}
+          description={say("import.group.hint")}
+          value={form.values.group}
+          change={(group) => form.setFieldValue("group", group)}
+        />
+      </ListReview>
+      {preview && !preview.needsColumns && (
+        <ImportSummary importing={importing} preview={preview} finish={finish} />
+      )}
+    </Stack>
+  );
+}
+
+/** Lists the imports that can still be undone, including those that were interrupted. */
+export function PastImports() {
+  const { say } = useWords();
+  const { data } = useQuery({
+    queryKey: ["imports"],
+    queryFn: () => callApi("GET /api/v1/imports", {}),
+    refetchInterval: 5_000,
+  });
+  const { mutate, error, isPending, variables } = useAction((id: string) =>
+    callApi("DELETE /api/v1/imports/{import}", { params: { import: id } }),
+  );
+  const { imports = [], pins = 0 } = data ?? {};
+  if (imports.length + pins === 0) return null;
+  return (
+    <Stack gap="xs" component="section" aria-label={say("import.past")}>
+      <Text fw={550}>{say("import.past")}</Text>
+      {pins > 0 && <Text role="status">{say("import.pins", { n: pins })}</Text>}
+      {imports.map(({ id, at, added, changed, units, partial }) => (
+        <Group key={id} justify="space-between" wrap="nowrap">
+          <div>
+            <RelativeTime at={at} />
+            <Text size="sm">
+              {units === undefined
+                ? say("import.past.counts", { added, changed })
+                : say("import.accounts.past", { n: units })}
+              {partial && ` · ${say("import.past.partial")}`}
+            </Text>
+          </div>
+          <Button variant="default" loading={isPending && variables === id} onClick={() => mutate(id)}>
+            {say("page.undo")}
+          </Button>
+        </Group>
+      ))}
+      <ProblemNotice error={error} />
+    </Stack>
+  );
+}
+
+function ImportSummary({
+  importing,
+  preview,
+  finish,
+}: {
+  readonly importing: ListImporting;
+  readonly preview: ImportPreview;
+  readonly finish: Finish;
+}) {
+  const { say, money } = useWords();
+  const client = useQueryClient();
+  const showToast = useToast();
+  const { added, changed, unchanged, refused, refusedInAll } = preview;
+  const { mutate, error, isPending, variables } = useAction(
+    (_withSlips: boolean) => importing.run(),
+    (result, withSlips) => {
+      void client.invalidateQueries({ queryKey: ["users"] });
+      showToast({
+        sentence: [
+          say("import.done", { added: result.added, changed: result.changed }),
+          result.credit &&
+            say("import.credit.done", {
+              before: money(result.credit.before),
+              after: money(result.credit.after),
+            }),
+          result.pins > 0 ? say("import.pins", { n: result.pins }) : undefined,
+        ]
+          .filter((part) => part !== undefined)
+          .join(" "),
+        undo: async () => {
+          const { kept } = await callApi("DELETE /api/v1/imports/{import}", {
+            params: { import: result.id },
+          });
+          void client.invalidateQueries({ queryKey: ["users"] });
+          if (kept > 0) showToast({ sentence: say("import.undone", { n: kept }) });
+        },
+      });
+      finish(withSlips ? result.logins : undefined);
+    },
+  );
+  const isReady = importing.isReady && !isPending;
+  const changesCredit = preview.credit !== undefined && preview.credit.after !== preview.credit.before;
+  const counts = [
+    added > 0 ? say("import.added", { n: added }) : undefined,
+    changed > 0 ? say("import.changed", { n: changed }) : undefined,
+    unchanged > 0 ? say("import.unchanged", { n: unchanged }) : undefined,
+  ].filter((each) => each !== undefined);
+  return (
+    <>
+      <Text fw={550} role="status">
+        {added + changed === 0 && refusedInAll === 0 ? say("import.nothing") : counts.join(" · ")}
+      </Text>
+      <RefusedRows rows={refused} count={refusedInAll} />
+      <ProblemNotice error={error} />
+      <Group>
+        <Button
+          leftSection={<IconUsersPlus size={18} aria-hidden />}
+          disabled={!isReady || (added + changed === 0 && !changesCredit)}
+          loading={isPending && !variables}
+          onClick={() => mutate(false)}
+        >
+          {say("import.go", { n: added + changed })}
+        </Button>
+        <Button
+          variant="default"
+          disabled={!isReady || added + changed + unchanged === 0}
+          loading={isPending && variables}
+          onClick={() => mutate(true)}
+        >
+          {say("slips.after-import")}
+        </Button>
+      </Group>
+    </>
+  );
+}

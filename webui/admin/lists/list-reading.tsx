@@ -1,0 +1,238 @@
+// Shows how a list of people is read, and lets the operator choose its sheet, its columns and the form of its logins.
+import { Alert, Anchor, Button, Group, Paper, Select, SimpleGrid, Table, Text } from "@mantine/core";
+import { useState } from "react";
+import type { ImportFieldName, ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
+import { freeTextFields } from "../../../daemon/words/person-fields.ts";
+import { downloadCsv } from "../../shared/download.ts";
+import { useWords } from "../../shared/words.tsx";
+
+const fields = [
+  "lastName",
+  "firstName",
+  "name",
+  "department",
+  "birthDate",
+  "id",
+  "login",
+  "email",
+  "address",
+  "groups",
+  "lastDay",
+  "active",
+  "off",
+  "card",
+  "code",
+  "pin",
+  "limited",
+  "credit",
+  "site",
+  "activities",
+  ...freeTextFields,
+  "logins",
+  "asksActivity",
+  "release",
+] as const;
+
+/** The operator's choices, as the fields of the request's query. What is absent is left to the box. */
+export type ReadingQuery = Readonly<
+  Partial<Record<"columns" | "headerRow" | "sheet" | "dates" | "logins" | "same", string>>
+>;
+
+export interface ReadingProps {
+  readonly preview: ImportPreview;
+  readonly query: ReadingQuery;
+  readonly change: (query: ReadingQuery) => void;
+}
+
+/** The file types that the file picker offers. SIECLE delivers XML in a ZIP archive. */
+export const peopleFileTypes = ".csv,.txt,.tsv,.xlsx,.xml,.zip,text/csv";
+
+/** With more columns than this, their choices are shown on request. */
+const maxOpenColumns = 8;
+const maxOfferedHeaderRow = 20;
+
+export function ModelListLink() {
+  const { say } = useWords();
+  return (
+    <Group>
+      <Anchor
+        component="button"
+        type="button"
+        onClick={() => downloadCsv(say("import.model.name"), `\ufeff${say("import.model.text")}\r\n`)}
+      >
+        {say("import.model")}
+      </Anchor>
+    </Group>
+  );
+}
+
+export function ListReading(props: ReadingProps) {
+  const { say } = useWords();
+  const { layout, needsColumns, unreadEnds, columns, ignored } = props.preview;
+  // The columns of a known product need no look, and would push the people out of sight.
+  const [isOpen, setOpen] = useState(!layout && columns.length <= maxOpenColumns);
+  const showsAll = isOpen || needsColumns || unreadEnds !== undefined || props.query.columns !== undefined;
+  return (
+    <>
+      {layout && <Text>{say("import.layout", { product: say(`import.layout.${layout}`) })}</Text>}
+      {needsColumns && <Alert color="yellow">{say("import.needs-columns")}</Alert>}
+      {unreadEnds && (
+        <Alert color="yellow">{say("import.unread-ends", { columns: unreadEnds.join(", ") })}</Alert>
+      )}
+      {showsAll ? (
+        <ColumnChoices {...props} />
+      ) : (
+        <div>
+          <Text size="sm">
+            {columns
+              .flatMap(({ head, field }) => (field ? `${head} → ${say(`import.field.${field}`)}` : []))
+              .join(" · ")}
+          </Text>
+          {ignored.length > 0 && (
+            <Text size="sm" c="dimmed" lineClamp={2}>
+              {say("import.ignored", { columns: ignored.join(", ") })}
+            </Text>
+          )}
+          <Button variant="default" size="xs" mt="xs" onClick={() => setOpen(true)}>
+            {say("import.columns.change")}
+          </Button>
+        </div>
+      )}
+      <ListOptions {...props} showsAll={showsAll} />
+    </>
+  );
+}
+
+/** The first rows of the list, with the choice of a field above each column. */
+function ColumnChoices({ preview: { columns, sample = [], loginsFrom }, query, change }: ReadingProps) {
+  const { say } = useWords();
+  const chosen = query.columns?.split(",") ?? columns.map(({ field = "" }) => field);
+  const choose = (column: number, field: string | null): void =>
+    change({
+      ...query,
+      columns: columns.map((_, at) => (at === column ? field : chosen[at]) ?? "").join(","),
+    });
+  const places = columns.map((_, place) => place);
+  return (
+    <div>
+      <Group gap="sm" align="baseline" mb={8}>
+        <Text fz={16} fw={600}>
+          {say("import.columns")}
+        </Text>
+        <Text size="sm" c="dimmed">
+          {say("import.columns.known", { known: chosen.filter(Boolean).length, all: columns.length })}
+        </Text>
+      </Group>
+      <Paper
+        withBorder
+        component="section"
+        aria-label={say("import.columns")}
+        tabIndex={0}
+        style={{ overflowX: "auto" }}
+      >
+        <Table fz={13} verticalSpacing={4} style={{ whiteSpace: "nowrap" }}>
+          <Table.Thead>
+            <Table.Tr>
+              {places.map((place) => (
+                <Table.Th key={place} miw={130}>
+                  <Select
+                    size="xs"
+                    styles={{ input: { fieldSizing: "content", minWidth: "100%" } }}
+                    label={columns[place]?.head || say("import.column", { n: place + 1 })}
+                    labelProps={{ fz: 13 }}
+                    value={chosen[place] ?? ""}
+                    onChange={(field) => choose(place, field)}
+                    data={[
+                      { value: "", label: say("import.column.none") },
+                      ...fields.map((value) => ({ value, label: say(`import.field.${value}`) })),
+                    ]}
+                    comboboxProps={{ width: 260, position: "bottom-start" }}
+                    allowDeselect={false}
+                  />
+                </Table.Th>
+              ))}
+              {loginsFrom && <Table.Th>{say("import.login-made")}</Table.Th>}
+            </Table.Tr>
+          </Table.Thead>
+          <Table.Tbody>
+            {sample.map(({ row, cells, login }) => (
+              <Table.Tr key={row}>
+                {places.map((place) => (
+                  <Table.Td key={place}>{cells[place]}</Table.Td>
+                ))}
+                {loginsFrom && <Table.Td fw={500}>{login}</Table.Td>}
+              </Table.Tr>
+            ))}
+          </Table.Tbody>
+        </Table>
+      </Paper>
+      {chosen.includes("pin") && (
+        <Text size="sm" c="dimmed">
+          {say("import.pin.hint")}
+        </Text>
+      )}
+    </div>
+  );
+}
+
+function ListOptions({ preview, query, change, showsAll }: ReadingProps & { readonly showsAll: boolean }) {
+  const { say } = useWords();
+  const { sheets, sheet, headerRow = 0, loginsFrom, columns, refusedInAll } = preview;
+  const has = (...wanted: readonly ImportFieldName[]): boolean =>
+    columns.some(({ field }) => field && wanted.includes(field));
+  const { logins: _logins, ...withoutLogins } = query;
+  const rows = Array.from({ length: Math.max(headerRow, maxOfferedHeaderRow) }, (_, i) => String(i + 1));
+  return (
+    <SimpleGrid cols={{ base: 1, xs: 2 }} style={{ alignItems: "end" }}>
+      {sheets && (
+        <Select
+          label={say("import.sheet")}
+          description={say("import.sheet.hint")}
+          value={query.sheet ?? String(sheet)}
+          data={sheets.map((label, i) => ({ value: String(i + 1), label }))}
+          // The other choices were made for the rows and columns of the former sheet.
+          onChange={(value) => value && change({ sheet: value })}
+          allowDeselect={false}
+        />
+      )}
+      {showsAll && (
+        <Select
+          label={say("import.header-row")}
+          value={query.headerRow ?? String(headerRow)}
+          data={[{ value: "0", label: say("import.header-row.none") }, ...rows]}
+          onChange={(value) => value && change({ ...query, headerRow: value })}
+          allowDeselect={false}
+        />
+      )}
+      {(loginsFrom || (has("login") && refusedInAll > 0)) && (
+        <Select
+          label={say("import.logins")}
+          value={query.logins ?? loginsFrom ?? "none"}
+          data={[...(has("login") ? (["none"] as const) : []), "name" as const, "email" as const].map(
+            (value) => ({
+              value,
+              label: say(`import.logins.${value}`),
+            }),
+          )}
+          onChange={(value) =>
+            change(value && value !== "none" ? { ...query, logins: value } : withoutLogins)
+          }
+          allowDeselect={false}
+        />
+      )}
+      {has("birthDate", "lastDay") && (showsAll || refusedInAll > 0) && (
+        <Select
+          label={say("import.voucher.dates")}
+          placeholder={say("import.voucher.dates.list")}
+          value={query.dates ?? null}
+          data={(["day-first", "month-first"] as const).map((value) => ({
+            value,
+            label: say(`import.voucher.dates.${value}`),
+          }))}
+          onChange={(value) => value && change({ ...query, dates: value })}
+          allowDeselect={false}
+        />
+      )}
+    </SimpleGrid>
+  );
+}

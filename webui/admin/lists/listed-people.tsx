@@ -1,0 +1,134 @@
+// Shows the people of a list before it is imported: namesakes and rows in doubt, the logins that are made, and the
+// accounts that end.
+import { Alert, NativeSelect, Stack, Table, Text } from "@mantine/core";
+import type { ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
+import { useWords } from "../../shared/words.tsx";
+import type { ReadingProps } from "./list-reading.tsx";
+
+type RowToCheck = NonNullable<ImportPreview["toCheck"]>[number];
+
+/** No login begins with these. */
+const newPerson = "+";
+const noAnswer = "?";
+const scrolling = { mah: 260, style: { overflowY: "auto" } } as const;
+
+const describePerson = ({ name, department }: Pick<RowToCheck, "name" | "department">): string =>
+  department ? `${name}, ${department}` : name;
+
+export function ListedPeople(props: ReadingProps) {
+  const { say, count } = useWords();
+  const { toCheck = [], made = [], added, ending, endingInAll = 0, keptEnds } = props.preview;
+  const ofKind = (...kinds: readonly RowToCheck["kind"][]): readonly RowToCheck[] =>
+    toCheck.filter(({ kind }) => kinds.includes(kind)).toSorted((a, b) => a.row - b.row);
+  const byName = ofKind("by-name");
+  return (
+    <>
+      {(
+        [
+          ["doubt", ofKind("doubt", "chosen")],
+          ["namesake", ofKind("namesake")],
+        ] as const
+      ).map(
+        ([kind, rows]) =>
+          rows.length > 0 && (
+            <Stack key={kind} gap={4} component="section" aria-label={say(`import.check.${kind}`)}>
+              <Text fw={550}>{say(`import.check.${kind}`)}</Text>
+              <RowsToCheck {...props} rows={rows} hint={say(`import.check.${kind}.hint`)} />
+            </Stack>
+          ),
+      )}
+      {byName.length > 0 && (
+        <details>
+          <summary>{`${say("import.check.by-name")} (${count(byName.length)})`}</summary>
+          <RowsToCheck {...props} rows={byName} hint={say("import.check.by-name.hint")} />
+        </details>
+      )}
+      {made.length > 0 && (
+        <details>
+          <summary>{`${say("import.made")} (${count(added)})`}</summary>
+          <Stack {...scrolling} mah={170} tabIndex={0} component="section" aria-label={say("import.made")}>
+            <Table verticalSpacing={4} horizontalSpacing={4}>
+              <Table.Tbody>
+                {made.map((person) => (
+                  <Table.Tr key={person.row}>
+                    <Table.Td>{describePerson(person)}</Table.Td>
+                    <Table.Td style={{ overflowWrap: "anywhere" }}>{person.login}</Table.Td>
+                  </Table.Tr>
+                ))}
+              </Table.Tbody>
+            </Table>
+          </Stack>
+        </details>
+      )}
+      {keptEnds && (
+        <Alert color="yellow">
+          <Text size="sm" {...scrolling} tabIndex={0}>
+            {say("import.kept-ends", { logins: keptEnds.join(", ") })}
+          </Text>
+        </Alert>
+      )}
+      {ending && (
+        <Alert
+          color="yellow"
+          title={say("import.ending", { n: endingInAll })}
+          styles={{ title: { color: "var(--mantine-color-text)" } }}
+        >
+          <Text size="sm" {...scrolling} tabIndex={0}>
+            {ending.map(({ name }) => name).join(", ")}. {say("import.ending.hint")}
+          </Text>
+        </Alert>
+      )}
+    </>
+  );
+}
+
+function RowsToCheck({
+  rows,
+  hint,
+  query,
+  change,
+}: ReadingProps & { readonly rows: readonly RowToCheck[]; readonly hint: string }) {
+  const { say } = useWords();
+  const answers = new Map(query.same?.split(",").map((answer) => answer.split("=") as [string, string]));
+  const answer = (row: number, value: string): void => {
+    const all = new Map([...answers, [String(row), value === newPerson ? "" : value]]);
+    change({ ...query, same: [...all].map((pair) => pair.join("=")).join(",") });
+  };
+  return (
+    <Stack gap="xs" {...scrolling}>
+      <Text size="sm" c="dimmed">
+        {hint}
+      </Text>
+      {rows.map(({ row, login, candidates, ...person }) => {
+        const isNew = login !== undefined && !candidates.some((account) => account.login === login);
+        const label = `${say("import.row", { row })} · ${describePerson(person)}`;
+        const newLabel = isNew ? say("import.check.new-as", { login }) : say("import.check.new");
+        if (candidates.length === 0 && isNew)
+          return (
+            <Text key={row} size="sm">
+              {label} → <b>{login}</b>
+            </Text>
+          );
+        const chosen = answers.get(String(row)) ?? (isNew ? "" : (login ?? noAnswer));
+        return (
+          <NativeSelect
+            key={row}
+            label={label}
+            value={chosen || newPerson}
+            onChange={(event) => answer(row, event.currentTarget.value)}
+            data={[
+              ...(chosen === noAnswer
+                ? [{ value: noAnswer, label: say("import.check.choose"), disabled: true }]
+                : []),
+              ...candidates.map((account) => ({
+                value: account.login,
+                label: `${describePerson(account)} (${account.login})`,
+              })),
+              { value: newPerson, label: newLabel },
+            ]}
+          />
+        );
+      })}
+    </Stack>
+  );
+}

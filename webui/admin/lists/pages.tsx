@@ -1,0 +1,17 @@
+// The console page for starting a school year.
+import { lazySection } from "../../shared/lazy-section.tsx";
+import type { ConsolePage } from "../parts/console-page.ts";
+
+const SchoolYearPage = lazySection(() => import("./school-year.tsx").then((file) => file.SchoolYearPage));
+
+export const listPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/school-year",
+    title: "admin.page.school-year",
+    label: "admin.page.school-year",
+    permissions: ["settings.change"],
+    help: "directories#school-year",
+    fixes: [],
+    Page: SchoolYearPage,
+  },
+];

@@ -1,0 +1,267 @@
+// Page that starts a new school year from a list of users, with a preview of the changes and totals, and an
+// undo.
+import { Button, Group, Loader, NumberInput, SimpleGrid, Stack, Table, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { useMutation } from "@tanstack/react-query";
+import { useState } from "react";
+import type {
+  SchoolYearPreview,
+  SchoolYearResult,
+} from "../../../daemon/features/lists/routes/school-year.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { MoneyInput } from "../../shared/money-input.tsx";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { ExpiryInput } from "../parts/expiry-input.tsx";
+import { RefusedRows } from "../parts/list-preview.tsx";
+import { ListUpload, uploadList } from "../parts/list-upload.tsx";
+import { PageHead } from "../parts/page-head.tsx";
+import { Section } from "../parts/section.tsx";
+import { SlipsButton } from "../parts/slips-form.tsx";
+import { GroupInput } from "../parts/unit-input.tsx";
+import { ChosenList } from "./chosen-list.tsx";
+import { PastImports } from "./import-people.tsx";
+import { ListReading, ModelListLink, peopleFileTypes, type ReadingQuery } from "./list-reading.tsx";
+import { ListedPeople } from "./listed-people.tsx";
+import { type CreditChoice, ListedCreditInput, toCreditQuery } from "./listed-credit.tsx";
+
+interface SchoolYearOptions {
+  readonly group: string;
+  readonly leave?: number | undefined;
+  readonly amount?: number | undefined;
+  readonly until?: string;
+  readonly pages?: number | string;
+}
+
+/** Says whether an amount of credit was entered without its expiry date. */
+const lacksExpiry = ({ amount, until = "" }: SchoolYearOptions): boolean => Boolean(amount) && until === "";
+
+/** Builds the query from the fields that are filled in. */
+const toQuery = ({ group, leave, amount, until = "", pages }: SchoolYearOptions): Record<string, string> => ({
+  group,
+  ...(leave === undefined ? {} : { leave: String(leave) }),
+  ...(amount && until !== "" ? { amount: String(amount), until } : {}),
+  ...(pages ? { pages: String(pages) } : {}),
+});
+
+export function SchoolYearPage() {
+  const { say } = useWords();
+  const form = useForm<SchoolYearOptions>({ initialValues: { group: "" } });
+  const choices = form.values;
+  const [list, setList] = useState<Blob>();
+  const [reading, setReading] = useState<ReadingQuery>({});
+  const [shown, setShown] = useState<SchoolYearPreview>();
+  const preview = useMutation({
+    mutationFn: async ({ file, query }: { readonly file: Blob; readonly query: ReadingQuery }) =>
+      (await uploadList("/api/v1/school-year/preview", file, {
+        ...query,
+        ...toQuery(choices),
+      })) as SchoolYearPreview,
+  });
+  const read = (query: ReadingQuery): void => {
+    setReading(query);
+    if (list) preview.mutate({ file: list, query }, { onSuccess: setShown });
+  };
+  const updateChoices = (part: Partial<SchoolYearOptions>): void => {
+    form.setValues(part);
+    setShown(undefined);
+    preview.reset();
+  };
+  const changeList = (next: Blob | undefined): void => {
+    setList(next);
+    setReading({});
+    updateChoices({});
+  };
+  return (
+    <>
+      <PageHead title={say("admin.page.school-year")} hint={say("year.hint")} />
+      <Stack>
+        <Section title={say("year.list")}>
+          <ListChoice list={list} change={changeList} />
+          <SimpleGrid cols={{ base: 1, sm: 3 }} style={{ alignItems: "end" }}>
+            <GroupInput
+              label={say("year.group")}
+              description={say("year.group.hint")}
+              value={choices.group}
+              change={(group) => updateChoices({ group })}
+            />
+            <ExpiryInput
+              label={say("year.leave")}
+              description={say("year.leave.hint")}
+              change={(leave) => updateChoices({ leave })}
+            />
+            <NumberInput
+              label={say("year.pages")}
+              min={1}
+              allowDecimal={false}
+              hideControls
+              onChange={(pages) => updateChoices({ pages })}
+            />
+            <MoneyInput label={say("year.amount")} onAmount={(amount) => updateChoices({ amount })} />
+            <TextInput
+              type="date"
+              label={say("year.until")}
+              required={Boolean(choices.amount)}
+              error={lacksExpiry(choices) && say("year.until.needed")}
+              onChange={(event) => updateChoices({ until: event.currentTarget.value })}
+            />
+          </SimpleGrid>
+          <Group>
+            <Button
+              disabled={!list || choices.group.trim() === "" || lacksExpiry(choices)}
+              loading={preview.isPending}
+              onClick={() => read(reading)}
+            >
+              {say("year.try")}
+            </Button>
+            {preview.isPending && <Loader size="xs" aria-hidden />}
+          </Group>
+          <ProblemNotice error={preview.error} />
+        </Section>
+        {list && shown && (
+          <ChangesPreview
+            list={list}
+            query={reading}
+            year={toQuery(choices)}
+            preview={shown}
+            change={read}
+            isCurrent={preview.isSuccess}
+          />
+        )}
+        {!shown && <PastImports />}
+      </Stack>
+    </>
+  );
+}
+
+function ListChoice({
+  list,
+  change,
+}: {
+  readonly list: Blob | undefined;
+  readonly change: (list?: Blob) => void;
+}) {
+  const { say } = useWords();
+  return (
+    <>
+      <Text c="dimmed">{say("year.list.hint")}</Text>
+      {list ? (
+        <ChosenList list={list} back={() => change()} />
+      ) : (
+        <>
+          <ListUpload bring={change} accept={peopleFileTypes} />
+          <ModelListLink />
+        </>
+      )}
+    </>
+  );
+}
+
+interface ChangesPreviewProps {
+  readonly change: (query: ReadingQuery) => void;
+  /** False while the preview is still that of earlier choices. */
+  readonly isCurrent: boolean;
+  readonly list: Blob;
+  readonly query: ReadingQuery;
+  readonly year: Readonly<Record<string, string>>;
+  readonly preview: SchoolYearPreview;
+}
+
+function ChangesPreview({ list, query, year, preview, change, isCurrent }: ChangesPreviewProps) {
+  const { say, count } = useWords();
+  const form = useForm({ initialValues: { choice: {} as CreditChoice } });
+  const { choice } = form.values;
+  const begin = useAction(
+    async () =>
+      (await uploadList("/api/v1/school-year", list, {
+        ...query,
+        ...year,
+        ...toCreditQuery(choice),
+      })) as SchoolYearResult,
+  );
+  const undo = useAction((id: string) =>
+    callApi("DELETE /api/v1/imports/{import}", { params: { import: id } }),
+  );
+  const { before, after, refused } = begin.data ?? preview;
+  const counts = [
+    [say("year.added"), preview.added],
+    [say("year.changed"), preview.changed],
+    [say("year.leavers"), preview.leavers],
+  ] as const;
+  return (
+    <Section title={say("year.changes")}>
+      {!begin.data && <ListReading preview={preview} query={query} change={change} />}
+      {!begin.data && <ListedPeople preview={preview} query={query} change={change} />}
+      <Text fw={550}>{counts.map(([name, n]) => `${name} : ${count(n)}`).join(" · ")}</Text>
+      <TotalsTable before={before} after={after} />
+      {preview.leaving.length > 0 && (
+        <Text size="sm" c="dimmed">
+          {say("year.leavers")} : {preview.leaving.map(({ name }) => name).join(", ")}
+          {preview.leavers > preview.leaving.length && " …"}
+        </Text>
+      )}
+      <RefusedRows rows={refused} count={Math.max(preview.refusedInAll, refused.length)} />
+      {preview.credit && !begin.data && (
+        <ListedCreditInput choice={choice} change={(value) => form.setValues({ choice: value })} />
+      )}
+      <Group>
+        {begin.data ? (
+          !undo.data && (
+            <Button
+              variant="default"
+              loading={undo.isPending}
+              onClick={() => begin.data && undo.mutate(begin.data.id)}
+            >
+              {say("year.undo")}
+            </Button>
+          )
+        ) : (
+          <Button
+            disabled={
+              !isCurrent || preview.needsColumns || (preview.credit !== undefined && !choice.creditAs)
+            }
+            loading={begin.isPending}
+            onClick={() => begin.mutate()}
+          >
+            {say("year.begin")}
+          </Button>
+        )}
+        {begin.data && !undo.data && <SlipsButton label={say("slips.title")} logins={begin.data.logins} />}
+        {(begin.data || undo.data) && (
+          <Text role="status">
+            {undo.data ? say("year.undone", undo.data) : `${say("year.done")} ${say("year.undo.hint")}`}
+          </Text>
+        )}
+      </Group>
+      <ProblemNotice error={begin.error ?? undo.error} />
+    </Section>
+  );
+}
+
+function TotalsTable({ before, after }: Pick<SchoolYearPreview, "before" | "after">) {
+  const { say, money, count } = useWords();
+  return (
+    <Table>
+      <Table.Thead>
+        <Table.Tr>
+          <Table.Td />
+          <Table.Th ta="right">{say("year.before")}</Table.Th>
+          <Table.Th ta="right">{say("year.after")}</Table.Th>
+        </Table.Tr>
+      </Table.Thead>
+      <Table.Tbody className="figures">
+        <Table.Tr>
+          <Table.Th>{say("year.people")}</Table.Th>
+          <Table.Td ta="right">{count(before.people)}</Table.Td>
+          <Table.Td ta="right">{count(after.people)}</Table.Td>
+        </Table.Tr>
+        <Table.Tr>
+          <Table.Th>{say("year.credit")}</Table.Th>
+          <Table.Td ta="right">{money(before.credit)}</Table.Td>
+          <Table.Td ta="right">{money(after.credit)}</Table.Td>
+        </Table.Tr>
+      </Table.Tbody>
+    </Table>
+  );
+}

@@ -1,0 +1,122 @@
+// The advanced settings: an index of groups, one group at a time, or the settings that match a search.
+import { Anchor, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
+import { IconSearch } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { Link, useSearchParams } from "wouter";
+import type { SettingView } from "../../../daemon/features/settings/routes/settings.ts";
+import { foldForSearch } from "../../../daemon/words/index.ts";
+import { EmptyState } from "../../shared/empty.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { PageHead } from "../parts/page-head.tsx";
+import { settingsQuery } from "../parts/queries.ts";
+import { RestartOffer } from "../parts/restart.tsx";
+import { Section } from "../parts/section.tsx";
+import { type SettingGroupName, settingGroupNames, settingGroups } from "../parts/setting-groups.ts";
+import { SettingList } from "../parts/setting-list.tsx";
+import { settingGroupUrl } from "../parts/urls.ts";
+
+export function AdvancedSettingsPage() {
+  const { say, language } = useWords();
+  const [search, setSearch] = useSearchParams();
+  const { data } = useQuery(settingsQuery(language));
+  const filter = search.get("q") ?? "";
+  const open = settingGroupNames.find((group) => group === search.get("group"));
+  return (
+    <>
+      <PageHead title={say("admin.page.advanced")} />
+      <Stack>
+        <TextInput
+          type="search"
+          maw={420}
+          leftSection={<IconSearch size={16} aria-hidden />}
+          aria-label={say("settings.find")}
+          placeholder={say("settings.find")}
+          value={filter}
+          onChange={(event) => setSearch({ q: event.currentTarget.value }, { replace: true })}
+        />
+        {filter !== "" && data && (
+          <Matches names={data.settings.filter(matchesFilter(filter)).map(({ name }) => name)} />
+        )}
+        {filter === "" && open && (
+          <Section
+            title={say(`settings.group.${open}`)}
+            aside={
+              <Anchor component={Link} href="/admin/settings/advanced" size="sm">
+                {say("settings.all-groups")}
+              </Anchor>
+            }
+          >
+            <SettingList names={settingGroups[open].names} />
+          </Section>
+        )}
+        {filter === "" && !open && (
+          <>
+            {data?.waits && <RestartOffer />}
+            <GroupIndex
+              title={say("settings.of-box")}
+              groups={settingGroupNames.filter((group) => !isOfService(group))}
+            />
+            <GroupIndex title={say("settings.of-services")} groups={settingGroupNames.filter(isOfService)} />
+          </>
+        )}
+      </Stack>
+    </>
+  );
+}
+
+const isOfService = (group: SettingGroupName): boolean => settingGroups[group].service !== undefined;
+
+function GroupIndex({
+  title,
+  groups,
+}: {
+  readonly title: string;
+  readonly groups: readonly SettingGroupName[];
+}) {
+  const { say, language } = useWords();
+  const { data } = useQuery(settingsQuery(language));
+  const listLabels = (group: SettingGroupName): string =>
+    settingGroups[group].names
+      .flatMap((name) => data?.settings.find((setting) => setting.name === name)?.label ?? [])
+      .join(" · ");
+  return (
+    <Section title={title}>
+      <SimpleGrid cols={{ base: 1, sm: 2, lg: 3 }} spacing="xl" verticalSpacing="sm">
+        {groups.map((group) => (
+          <div key={group}>
+            <Anchor component={Link} href={settingGroupUrl(group)} fw={500}>
+              {say(`settings.group.${group}`)}
+            </Anchor>
+            <Text size="sm" c="dimmed" lineClamp={1} mih="1lh">
+              {listLabels(group)}
+            </Text>
+          </div>
+        ))}
+      </SimpleGrid>
+    </Section>
+  );
+}
+
+function Matches({ names }: { readonly names: readonly string[] }) {
+  const { say } = useWords();
+  if (names.length === 0) return <EmptyState title={say("table.none")}>{say("table.none.hint")}</EmptyState>;
+  return settingGroupNames.map((group) => {
+    const found = settingGroups[group].names.filter((name) => names.includes(name));
+    return (
+      found.length > 0 && (
+        <Section key={group} title={say(`settings.group.${group}`)}>
+          <SettingList names={found} />
+        </Section>
+      )
+    );
+  });
+}
+
+const matchesFilter =
+  (filter: string) =>
+  ({ name, label, what, section }: SettingView): boolean => {
+    const text = foldForSearch(`${name} ${label} ${what} ${section}`);
+    return foldForSearch(filter)
+      .split(" ")
+      .every((word) => text.includes(word));
+  };

@@ -1,0 +1,135 @@
+// Form for the establishment's name and logo, in the settings and in the first run.
+import { Button, FileButton, Group, Input, Paper, Skeleton, Stack, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useRef } from "react";
+import type { EstablishmentView } from "../../../daemon/features/settings/routes/establishment.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { establishmentQuery, Mark } from "../../shared/establishment-mark.tsx";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { maxLogoFileMegabytes, type ScaledLogo, scaleLogoFile } from "./logo-file.ts";
+
+const maxLineLength = 80;
+
+interface Props {
+  /** If set, the form has no submit button. The page provides one whose `form` attribute is this id. */
+  readonly id?: string;
+  readonly onSaved?: () => void;
+}
+
+interface Values {
+  readonly name: string;
+  readonly subtitle: string;
+  /** Undefined keeps the saved logo, and null removes it. */
+  readonly logo: ScaledLogo | null | undefined;
+  readonly version: number;
+}
+
+const toValues = ({ name = "", subtitle = "", version }: EstablishmentView): Values => ({
+  name,
+  subtitle,
+  logo: undefined,
+  version,
+});
+
+export function EstablishmentForm(props: Props) {
+  const { data, error, isFetchedAfterMount } = useQuery({ ...establishmentQuery, refetchOnMount: "always" });
+  if (data && isFetchedAfterMount) return <LoadedForm {...props} saved={data} />;
+  return error ? <ProblemNotice error={error} /> : <Skeleton h={320} maw={520} />;
+}
+
+function LoadedForm({ saved, id, onSaved }: Props & { readonly saved: EstablishmentView }) {
+  const { say } = useWords();
+  const client = useQueryClient();
+  const resetFile = useRef<() => void>(null);
+  const form = useForm<Values>({
+    initialValues: toValues(saved),
+    validate: { name: (name) => (name.trim() === "" ? say("establishment.name.needed") : null) },
+  });
+  const save = useAction(
+    ({ logo, ...rest }: Values) =>
+      callApi("PUT /api/v1/establishment", {
+        body: { ...rest, ...(logo === undefined ? {} : { logo: logo?.url.split(",")[1] ?? null }) },
+      }),
+    (establishment) => {
+      client.setQueryData(establishmentQuery.queryKey, establishment);
+      form.setValues(toValues(establishment));
+      form.resetDirty(toValues(establishment));
+      onSaved?.();
+    },
+  );
+  const scaling = useMutation({
+    mutationFn: scaleLogoFile,
+    networkMode: "always",
+    onSuccess: (logo) => form.setFieldValue("logo", logo),
+    onError: () => form.setFieldError("logo", say("establishment.logo.unreadable")),
+  });
+  const chooseFile = (file: File | null): void => {
+    resetFile.current?.();
+    if (!file) return;
+    if (file.size <= maxLogoFileMegabytes * 1_000_000) scaling.mutate(file);
+    else form.setFieldError("logo", say("establishment.logo.too-large", { n: maxLogoFileMegabytes }));
+  };
+  const { name, subtitle, logo: newLogo } = form.values;
+  const logo = newLogo === undefined ? saved.logo : (newLogo ?? undefined);
+  return (
+    <form id={id} onSubmit={form.onSubmit((values) => save.mutate(values))}>
+      <Stack maw={520}>
+        <TextInput
+          label={say("establishment.name")}
+          placeholder={say("establishment.name.example")}
+          maxLength={maxLineLength}
+          autoComplete="organization"
+          {...form.getInputProps("name")}
+        />
+        <TextInput
+          label={say("establishment.subtitle")}
+          placeholder={say("establishment.subtitle.example")}
+          maxLength={maxLineLength}
+          {...form.getInputProps("subtitle")}
+        />
+        <Input.Wrapper
+          label={say("establishment.logo")}
+          labelElement="div"
+          description={say("establishment.logo.hint")}
+          error={form.errors["logo"]}
+          errorProps={{ role: "alert" }}
+        >
+          <Group gap="xs" my={4}>
+            <FileButton onChange={chooseFile} resetRef={resetFile} accept="image/*">
+              {(button) => (
+                <Button variant="default" loading={scaling.isPending} {...button}>
+                  {say(logo ? "establishment.logo.replace" : "establishment.logo.choose")}
+                </Button>
+              )}
+            </FileButton>
+            {logo && (
+              <Button variant="subtle" onClick={() => form.setFieldValue("logo", null)}>
+                {say("establishment.logo.remove")}
+              </Button>
+            )}
+          </Group>
+        </Input.Wrapper>
+        {(name.trim() !== "" || logo) && (
+          <Paper withBorder p="md" role="group" aria-label={say("establishment.preview")}>
+            <Mark establishment={{ name, subtitle, ...omitUndefined({ logo }) }} size={56} isStacked />
+          </Paper>
+        )}
+        <ProblemNotice error={save.error} />
+        {id === undefined && (
+          <Group gap="sm">
+            <Button type="submit" loading={save.isPending} disabled={scaling.isPending}>
+              {say("page.save")}
+            </Button>
+            <Text role="status" c="dimmed">
+              {save.isSuccess && !form.isDirty() && say("establishment.saved")}
+            </Text>
+          </Group>
+        )}
+      </Stack>
+    </form>
+  );
+}

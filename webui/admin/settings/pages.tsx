@@ -1,0 +1,35 @@
+// Console pages for the establishment and for all settings.
+import { lazySection } from "../../shared/lazy-section.tsx";
+import type { ConsolePage } from "../parts/console-page.ts";
+
+const EstablishmentPage = lazySection(() =>
+  import("./establishment.tsx").then((file) => file.EstablishmentPage),
+);
+const AdvancedSettingsPage = lazySection(
+  () => import("./advanced-settings.tsx").then((file) => file.AdvancedSettingsPage),
+  640,
+);
+
+export const establishmentPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/establishment",
+    title: "admin.page.establishment",
+    label: "admin.page.establishment",
+    permissions: ["settings.change"],
+    help: "settings#establishment",
+    fixes: [],
+    Page: EstablishmentPage,
+  },
+];
+
+export const advancedPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/settings/advanced",
+    title: "admin.page.advanced",
+    label: "menu.advanced",
+    permissions: ["settings.change"],
+    help: "settings#change",
+    fixes: [],
+    Page: AdvancedSettingsPage,
+  },
+];

@@ -1,0 +1,95 @@
+// Shows the appliance's software version and installs an update file.
+import { Button, FileInput, Group, Progress, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { IconFileImport } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import type { UpdateView } from "../../../daemon/features/updates/routes/updates.ts";
+import { useAction } from "../../shared/actions.ts";
+import { apiUrl, callApi } from "../../shared/api.ts";
+import { sendFile } from "../../shared/send-file.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Facts } from "../parts/facts.tsx";
+import { Section } from "../parts/section.tsx";
+
+/** Polling interval while the box installs an update or restarts. */
+const pollMs = 5_000;
+
+export function UpdateSection() {
+  const { say, when } = useWords();
+  const { data } = useQuery({
+    queryKey: ["update"],
+    queryFn: () => callApi("GET /api/v1/update"),
+    refetchInterval: ({ state }) => (isInstalling(state.data) ? pollMs : false),
+  });
+  if (data === undefined) return null;
+  const { running, last } = data;
+  return (
+    <Section title={say("update.title")} id="update">
+      {running === undefined ? (
+        <Text>{say("update.by-system")}</Text>
+      ) : (
+        <>
+          <Facts
+            facts={[
+              [say("update.running"), `${running.version} (${when(running.built)})`],
+              ...(last === undefined ? [] : [[say("update.last"), last.sentence] as const]),
+            ]}
+          />
+          {!isInstalling(data) && <UpdateUploadForm />}
+        </>
+      )}
+    </Section>
+  );
+}
+
+const isInstalling = (update: UpdateView | undefined): boolean =>
+  update?.last?.state === "writing" || update?.last?.state === "trying";
+
+function UpdateUploadForm() {
+  const { say } = useWords();
+  const form = useForm({ initialValues: { file: null as File | null } });
+  const { file } = form.values;
+  const [percent, setPercent] = useState(0);
+  const { mutate, data, error, isPending } = useAction(
+    (chosen: File) =>
+      sendFile(new XMLHttpRequest(), apiUrl("POST /api/v1/update"), chosen, setPercent) as Promise<{
+        readonly version: string;
+      }>,
+  );
+  if (data) return <Text role="status">{say("update.taken", { version: data.version })}</Text>;
+  return (
+    <form
+      onSubmit={form.onSubmit(() => {
+        if (file) mutate(file);
+      })}
+    >
+      <Stack gap="sm">
+        <FileInput
+          clearable
+          label={say("update.file")}
+          description={say("update.file.hint")}
+          placeholder={say("update.file.choose")}
+          leftSection={<IconFileImport size={18} aria-hidden />}
+          clearButtonProps={{ "aria-label": say("page.close") }}
+          styles={{ placeholder: { color: "var(--mantine-color-dimmed)" } }}
+          {...form.getInputProps("file")}
+          disabled={isPending}
+        />
+        {isPending && (
+          <div role="status">
+            <Progress value={percent} aria-label={say("update.file")} mb={4} />
+            <Text size="sm">{say("update.sending", { percent })}</Text>
+          </div>
+        )}
+        <ProblemNotice error={error} />
+        <Group>
+          <Button type="submit" variant="default" loading={isPending} disabled={file === null}>
+            {say("update.install")}
+          </Button>
+        </Group>
+      </Stack>
+    </form>
+  );
+}

@@ -1,0 +1,103 @@
+// The two ways to a budget, anew or from a quota of money, and the section that offers them on the page of a
+// department or an activity.
+import { Anchor, Button, Group, Text } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { Link, useLocation } from "wouter";
+import type {
+  BudgetView,
+  ConvertibleQuotaView,
+} from "../../../daemon/features/who-may-what/routes/budgets.ts";
+import { foldForSearch } from "../../../daemon/words/index.ts";
+import { useAction, useIdempotentAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { BudgetBalance } from "../../shared/budget-balance.tsx";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useToast } from "../../shared/toast.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Allowed } from "../parts/permissions.tsx";
+import { Section } from "../parts/section.tsx";
+import { budgetUrl } from "./budget-queries.ts";
+
+type Owner = Pick<BudgetView, "kind" | "name">;
+
+export function OpenBudgetButton({ kind, name }: Owner) {
+  const { say } = useWords();
+  const [, navigate] = useLocation();
+  const { mutate, error, isPending } = useAction(
+    () =>
+      callApi("PATCH /api/v1/budgets/{kind}/{name}", {
+        params: { kind, name },
+        body: { pays: true, version: 0 },
+      }),
+    ({ purse }) => navigate(budgetUrl(purse)),
+  );
+  return (
+    <>
+      <Text size="sm">{say("budget.open.effect")}</Text>
+      <Group>
+        <Button variant="default" loading={isPending} onClick={() => mutate()}>
+          {say("budget.open.go")}
+        </Button>
+      </Group>
+      <ProblemNotice error={error} />
+    </>
+  );
+}
+
+export function ConvertOffer({ quota }: { readonly quota: ConvertibleQuotaView }) {
+  const { say, money } = useWords();
+  const showToast = useToast();
+  const { kind, name, title, left, limit, span } = quota;
+  const { mutate, error, isPending } = useIdempotentAction(
+    (params: Owner, key) => callApi("POST /api/v1/budgets/{kind}/{name}/from-quota", { params, key }),
+    () => showToast({ sentence: say("budget.converted", { name: title }) }),
+  );
+  return (
+    <>
+      <Group justify="space-between" gap="xs">
+        <Text size="sm">
+          {say("budget.convert.offer", {
+            name: title,
+            left: money(left),
+            limit: money(limit),
+            period: say(`budget.each.${span}`),
+          })}
+        </Text>
+        <Button variant="default" loading={isPending} onClick={() => mutate({ kind, name })}>
+          {say("budget.convert")}
+        </Button>
+      </Group>
+      <ProblemNotice error={error} />
+    </>
+  );
+}
+
+export function UnitBudget({ kind, name }: Owner) {
+  const { say } = useWords();
+  const { data } = useQuery({
+    queryKey: ["budgets", "search", name],
+    queryFn: () => callApi("GET /api/v1/budgets", { query: { search: name.slice(0, 64) } }),
+  });
+  if (!data) return null;
+  const isOwn = (other: Owner): boolean =>
+    other.kind === kind && foldForSearch(other.name) === foldForSearch(name);
+  const budget = data.budgets.find(isOwn);
+  const quota = data.convertible.find(isOwn);
+  if (budget)
+    return (
+      <Section title={say("budget.title")}>
+        <BudgetBalance budget={budget} />
+        <Anchor component={Link} href={budgetUrl(budget.purse)}>
+          {say("budget.manage")}
+        </Anchor>
+      </Section>
+    );
+  return (
+    <Allowed to="prices.change">
+      <Section title={say("budget.title")}>
+        {quota && <Text size="sm">{say("budget.convert.hint")}</Text>}
+        {quota ? <ConvertOffer quota={quota} /> : <OpenBudgetButton kind={kind} name={name} />}
+      </Section>
+    </Allowed>
+  );
+}

@@ -1,0 +1,242 @@
+// Page of one budget: its balance, then its movements and members beside its terms.
+import { Button, Group, Menu, Skeleton, Stack, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { IconArrowBackUp, IconCoins, IconPrinter } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { type ReactNode, useState } from "react";
+import { useLocation, useParams } from "wouter";
+import type { BudgetView } from "../../../daemon/features/who-may-what/routes/budgets.ts";
+import { formatDay } from "../../../daemon/words/format.ts";
+import { useAction, useIdempotentAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { isRunningOut } from "../../shared/budget-balance.tsx";
+import { BudgetMembers, BudgetSpenders, useBudgetUse } from "../../shared/budget-use.tsx";
+import { MoneyInput } from "../../shared/money-input.tsx";
+import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { useToast } from "../../shared/toast.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Aside } from "../parts/drawer.tsx";
+import { LoadError } from "../parts/load-error.tsx";
+import { usePermissions } from "../parts/permissions.tsx";
+import { Figure, Figures, MoreMenu, RecordColumns, RecordHead } from "../parts/record.tsx";
+import { RecordTabs } from "../parts/tabs.tsx";
+import { RecentEvents, useUnitChanges } from "../parts/unit-events.tsx";
+import { unitUrl } from "../parts/unit-kinds.ts";
+import { BudgetTerms } from "./budget-terms.tsx";
+
+const routes = "/api/v1/budgets";
+
+interface Props {
+  readonly budget: BudgetView;
+}
+
+export function BudgetPage() {
+  const { say } = useWords();
+  const purse = decodeURIComponent(useParams<{ name: string }>().name);
+  // An address that names no kind of budget means that of a department.
+  const [kind, ...rest] = /^(department|activity):/.test(purse) ? purse.split(":") : ["department", purse];
+  const params = { kind: kind as BudgetView["kind"], name: rest.join(":") };
+  const {
+    data: budget,
+    error,
+    refetch,
+  } = useQuery({
+    queryKey: ["budget", purse],
+    queryFn: () => callApi("GET /api/v1/budgets/{kind}/{name}", { params }),
+  });
+  return (
+    <>
+      <RecordHead
+        crumbs={[
+          { label: say("admin.page.budgets"), at: "/admin/budgets" },
+          ...(budget ? [{ label: budget.title, at: unitUrl(budget.kind, budget.name) }] : []),
+        ]}
+        title={say("budget.title.of", { name: budget?.title ?? params.name })}
+        state={
+          budget &&
+          isRunningOut(budget) && (
+            <StatusBadge tone="needs" isPill>
+              {say(budget.balance > 0 ? "budget.low" : "budget.empty")}
+            </StatusBadge>
+          )
+        }
+        subtitle={budget && say(budget.pays ? "cli.budget.pays" : "cli.budget.pays-when-chosen")}
+      >
+        {budget && <BudgetActs budget={budget} />}
+      </RecordHead>
+      {error && !budget && <LoadError error={error} again={() => void refetch()} />}
+      {!budget && !error && <Skeleton h={320} />}
+      {budget && <BudgetBody key={purse} budget={budget} />}
+    </>
+  );
+}
+
+const icons = { charge: IconPrinter, refund: IconArrowBackUp, allocation: IconCoins } as const;
+
+function BudgetBody({ budget }: Props) {
+  const { say, money, count, language } = useWords();
+  const mayChange = usePermissions()("prices.change");
+  const { data: use, error } = useBudgetUse(budget, routes);
+  const changes = useUnitChanges(budget);
+  const { balance, reserved, refill } = budget;
+  const day = (date: string): string => formatDay(language, Date.parse(date), "UTC");
+  const besideTerms = (panel: ReactNode) => (
+    <RecordColumns side={<BudgetTerms budget={budget} />}>{panel}</RecordColumns>
+  );
+  const movements = (use?.movements ?? []).map(({ id, at, kind, name = say("budget.somebody"), amount }) => ({
+    id,
+    at,
+    Icon: icons[kind],
+    title: kind === "charge" ? name : say(`budget.movement.${kind}`, { name }),
+    // A manual allocation also appears in the list of changes, which supplies its author and its reason.
+    detail: changes
+      .filter((change) => change.id === id)
+      .map(({ title, detail }) => (
+        <span key={id}>
+          {title} {detail}
+        </span>
+      ))[0],
+    end: amount > 0 ? `+${money(amount)}` : money(amount),
+  }));
+  return (
+    <Stack>
+      <Figures>
+        <Figure name={say("budget.head.balance")} value={money(balance)}>
+          {reserved > 0 ? say("portal.reserved", { amount: money(reserved) }) : undefined}
+        </Figure>
+        {use && (
+          <Figure
+            name={say("budget.spenders", { day: day(use.since) })}
+            value={money(use.spenders.reduce((sum, { amount }) => sum + amount, 0))}
+          />
+        )}
+        {use && (
+          <Figure
+            name={say("budget.members")}
+            value={count(use.members.length) + (use.hasMoreMembers ? "+" : "")}
+          />
+        )}
+        {refill?.next !== undefined && (
+          <Figure name={say("budget.refill")} value={money(refill.amount)}>
+            {say("budget.refill.next", { day: day(refill.next) })}
+          </Figure>
+        )}
+      </Figures>
+      <div>
+        <ProblemNotice error={error} />
+        <RecordTabs
+          name={budget.title}
+          tabs={[
+            {
+              key: "history",
+              label: say("record.history"),
+              panel: besideTerms(use && <RecentEvents events={[...changes, ...movements]} />),
+            },
+            {
+              key: "members",
+              label: say("budget.members"),
+              panel: besideTerms(
+                use && (
+                  <BudgetMembers budget={budget} routes={routes} mayChangeMembers={mayChange} use={use} />
+                ),
+              ),
+            },
+            { key: "use", label: say("unit.use"), panel: besideTerms(use && <BudgetSpenders use={use} />) },
+          ]}
+        />
+      </div>
+    </Stack>
+  );
+}
+
+type Allocation = "allocate" | "take-back";
+
+function BudgetActs({ budget }: Props) {
+  const { say } = useWords();
+  const may = usePermissions();
+  const [, navigate] = useLocation();
+  const [act, setAct] = useState<Allocation>();
+  const { kind, name, balance, reserved } = budget;
+  const remove = useAction(
+    () => callApi("DELETE /api/v1/budgets/{kind}/{name}", { params: { kind, name } }),
+    () => navigate("/admin/budgets"),
+  );
+  const mayTakeBack = may("money.correct") && balance > 0;
+  const mayRemove = may("prices.change") && balance === 0 && reserved === 0;
+  const close = (): void => setAct(undefined);
+  return (
+    <>
+      {may("money.correct") && <Button onClick={() => setAct("allocate")}>{say("budget.allocate")}</Button>}
+      {(mayTakeBack || mayRemove) && (
+        <MoreMenu>
+          {mayTakeBack && (
+            <Menu.Item onClick={() => setAct("take-back")}>{say("budget.take-back")}</Menu.Item>
+          )}
+          {mayRemove && (
+            <Menu.Item c="var(--quoin-danger)" onClick={() => remove.mutate()}>
+              {say("budget.remove")}
+            </Menu.Item>
+          )}
+        </MoreMenu>
+      )}
+      <ProblemNotice error={remove.error} />
+      <Aside
+        title={act ? `${say(`budget.${act}`)} · ${budget.title}` : ""}
+        opened={act !== undefined}
+        close={close}
+      >
+        {act && <AllocationForm budget={budget} act={act} close={close} />}
+      </Aside>
+    </>
+  );
+}
+
+function AllocationForm({
+  budget,
+  act,
+  close,
+}: Props & { readonly act: Allocation; readonly close: () => void }) {
+  const { say, money } = useWords();
+  const showToast = useToast();
+  const { kind, name, title, balance: before } = budget;
+  const form = useForm({ initialValues: { amount: 0, reason: "" } });
+  const { amount, reason } = form.values;
+  const signed = act === "allocate" ? amount : -amount;
+  const { mutate, error, isPending } = useIdempotentAction(
+    (body: typeof form.values, key) =>
+      callApi("POST /api/v1/budgets/{kind}/{name}/allocations", { params: { kind, name }, body, key }),
+    ({ balance }) => {
+      const facts = { name: title, amount: money(amount), balance: money(balance) };
+      showToast({ sentence: say(signed > 0 ? "cli.budget.allocated" : "cli.budget.taken-back", facts) });
+      close();
+    },
+  );
+  const isReady = amount > 0 && reason.trim() !== "" && (act === "allocate" || amount <= before);
+  return (
+    <form
+      onSubmit={form.onSubmit(() =>
+        isReady && !isPending ? mutate({ amount: signed, reason: reason.trim() }) : undefined,
+      )}
+    >
+      <Stack gap="sm">
+        <MoneyInput
+          label={say("budget.amount")}
+          onAmount={(typed = 0) => form.setFieldValue("amount", typed)}
+          data-autofocus
+        />
+        <TextInput label={say("budget.reason")} {...form.getInputProps("reason")} maxLength={200} />
+        {amount > 0 && (
+          <Text className="figures">
+            {say("person.credit.effect", { before: money(before), after: money(before + signed) })}
+          </Text>
+        )}
+        <ProblemNotice error={error} />
+        <Group>
+          <Button type="submit" loading={isPending} disabled={!isReady}>
+            {say(`budget.${act}`)}
+          </Button>
+        </Group>
+      </Stack>
+    </form>
+  );
+}

@@ -1,0 +1,197 @@
+// The terms of a budget, each edited separately: who is in charge, when it pays, its refill, its warning and
+// its code.
+import { NativeSelect, Switch, Text, TextInput } from "@mantine/core";
+import type { BudgetView } from "../../../daemon/features/who-may-what/routes/budgets.ts";
+import { callApi } from "../../shared/api.ts";
+import { MoneyInput } from "../../shared/money-input.tsx";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { useWords } from "../../shared/words.tsx";
+import { Facts } from "../parts/facts.tsx";
+import { usePermissions } from "../parts/permissions.tsx";
+import { PersonSelect } from "../parts/person-select.tsx";
+import { Section } from "../parts/section.tsx";
+import { saveUnit } from "../parts/unit-kinds.ts";
+import { ValueFact } from "../parts/value-fact.tsx";
+import { quotaSpans } from "./quotas.tsx";
+
+const ways = ["never", "add", "fill-up"] as const;
+
+interface RefillValues {
+  readonly way: (typeof ways)[number];
+  readonly span: (typeof quotaSpans)[number];
+  readonly amount?: number | undefined;
+  readonly ceiling?: number | undefined;
+}
+
+const toRefill = ({ way, span, amount = 0, ceiling }: RefillValues) =>
+  way === "never"
+    ? null
+    : { way, span, amount, ...(way === "add" && ceiling !== undefined ? { ceiling } : {}) };
+
+interface Props {
+  readonly budget: BudgetView;
+}
+
+/** Returns a function that builds the props for editing and saving one term of the budget. */
+function useSaving({ kind, name, version }: BudgetView) {
+  const mayChange = usePermissions()("prices.change");
+  return <Value,>(term: string, toBody: (value: Value) => unknown = (value) => value) => ({
+    version,
+    save: mayChange
+      ? (value: Value, seen: number) =>
+          callApi("PATCH /api/v1/budgets/{kind}/{name}", {
+            params: { kind, name },
+            body: { [term]: toBody(value), version: seen },
+          })
+      : undefined,
+  });
+}
+
+export function BudgetTerms({ budget }: Props) {
+  const { say, money } = useWords();
+  const saving = useSaving(budget);
+  return (
+    <Section title={say("budget.terms")} isBare>
+      <Facts>
+        <HeadFact budget={budget} />
+        <RefillFact budget={budget} />
+        {(["pays", "unlimited"] as const).map((term) => (
+          <ValueFact<boolean>
+            key={term}
+            label={say(`budget.terms.${term}`)}
+            value={budget[term]}
+            format={(isOn) => say(isOn ? "fact.yes" : "fact.no")}
+            {...saving<boolean>(term)}
+          >
+            {(isOn, change) => (
+              <Switch label={say(`budget.terms.${term}`)} checked={isOn} onChange={() => change(!isOn)} />
+            )}
+          </ValueFact>
+        ))}
+        <ValueFact<number | null>
+          label={say("budget.terms.warn")}
+          value={budget.warnBelow}
+          format={(amount) => (amount === null ? "" : money(amount))}
+          {...saving<number | null>("warnBelow")}
+        >
+          {(_, change) => (
+            <MoneyInput
+              aria-label={say("budget.terms.warn")}
+              first={budget.warnBelow}
+              onAmount={(amount) => change(amount ?? null)}
+            />
+          )}
+        </ValueFact>
+        <ValueFact<string>
+          label={say("budget.terms.code")}
+          value={budget.code ?? ""}
+          format={String}
+          {...saving<string>("code")}
+        >
+          {(code, change) => (
+            <TextInput
+              aria-label={say("budget.terms.code")}
+              value={code}
+              onChange={(event) => change(event.currentTarget.value)}
+              maxLength={64}
+            />
+          )}
+        </ValueFact>
+      </Facts>
+    </Section>
+  );
+}
+
+function HeadFact({ budget: { kind, name, manager = "", managerName = "", version } }: Props) {
+  const { say } = useWords();
+  const mayChange = usePermissions()("settings.change");
+  return (
+    <ValueFact<string>
+      label={say("budget.manager")}
+      value={manager}
+      format={(login) => (login === manager ? managerName : login)}
+      version={version}
+      save={mayChange ? (login) => saveUnit(kind, name, { manager: login }) : undefined}
+    >
+      {(login, change) => (
+        <>
+          <PersonSelect
+            label={say("budget.manager")}
+            chosen={login || undefined}
+            choose={(chosen = "") => change(chosen)}
+          />
+          <Text size="sm" c="dimmed">
+            {say("budget.manager.hint")}
+          </Text>
+        </>
+      )}
+    </ValueFact>
+  );
+}
+
+function RefillFact({ budget }: Props) {
+  const { say, money } = useWords();
+  const format = ({ way, span, amount = 0 }: RefillValues): string =>
+    way === "never"
+      ? say("budget.refill.never")
+      : say(`budget.refill.says.${way}`, { amount: money(amount), period: say(`budget.each.${span}`) });
+  return (
+    <ValueFact<RefillValues>
+      label={say("budget.refill")}
+      value={budget.refill ?? { way: "never", span: "month" }}
+      format={format}
+      isValid={({ way, amount = 0 }) => way === "never" || amount > 0}
+      {...useSaving(budget)("refill", toRefill)}
+    >
+      {(values, change) => (
+        <>
+          <RefillFields values={values} change={change} />
+          {values.way !== "never" && !budget.refill && <Text size="sm">{say("budget.refill.first")}</Text>}
+        </>
+      )}
+    </ValueFact>
+  );
+}
+
+function RefillFields({
+  values,
+  change,
+}: {
+  readonly values: RefillValues;
+  readonly change: (values: RefillValues) => void;
+}) {
+  const { say } = useWords();
+  const { way, span, amount, ceiling } = values;
+  return (
+    <>
+      <NativeSelect
+        label={say("budget.refill")}
+        value={way}
+        data={ways.map((value) => ({ value, label: say(`budget.refill.${value}`) }))}
+        onChange={(event) => change({ ...values, way: event.currentTarget.value as typeof way })}
+      />
+      {way !== "never" && (
+        <>
+          <NativeSelect
+            label={say("budget.refill.span")}
+            value={span}
+            data={quotaSpans.map((value) => ({ value, label: say(`budget.each.${value}`) }))}
+            onChange={(event) => change({ ...values, span: event.currentTarget.value as typeof span })}
+          />
+          <MoneyInput
+            label={say("budget.refill.amount")}
+            {...omitUndefined({ first: amount })}
+            onAmount={(typed) => change({ ...values, amount: typed })}
+          />
+        </>
+      )}
+      {way === "add" && (
+        <MoneyInput
+          label={say("budget.refill.ceiling")}
+          {...omitUndefined({ first: ceiling })}
+          onAmount={(typed) => change({ ...values, ceiling: typed })}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,194 @@
+// The page "Who may do what": a card for each group, and the trial of a document beside them.
+import { Autocomplete, Button, Checkbox, Group, Skeleton, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { useDebouncedValue } from "@mantine/hooks";
+import { IconPlus } from "@tabler/icons-react";
+import { keepPreviousData, useQuery } from "@tanstack/react-query";
+import { type ReactNode, useMemo, useState } from "react";
+import type { OverviewView } from "../../../../daemon/features/who-may-what/routes/overview.ts";
+import { callApi } from "../../../shared/api.ts";
+import { LongSelect } from "../../../shared/long-select.tsx";
+import { useWords } from "../../../shared/words.tsx";
+import { bindField } from "../../parts/bind-field.ts";
+import { useClassChoices } from "../../parts/class-groups.ts";
+import { LoadError } from "../../parts/load-error.tsx";
+import { PageHead } from "../../parts/page-head.tsx";
+import { Allowed, usePermissions } from "../../parts/permissions.tsx";
+import { saveUnit } from "../../parts/unit-kinds.ts";
+import classes from "./cards.module.css";
+import { GroupCard } from "./group-card.tsx";
+import { type Card, everybody, indexOverview, OverviewContext, useOverview } from "./overview.ts";
+import { Opener, WordForm } from "./sentence.tsx";
+import { Trial } from "./trial.tsx";
+
+/** A request to show a group's card and move the focus there. */
+interface Call {
+  readonly group: string;
+}
+
+/** On a large site the overview follows the reader's own changes at once, and those of others at this interval. */
+const costlyRefetchMs = 30_000;
+const isCostly = (view: OverviewView | undefined): boolean =>
+  view !== undefined &&
+  ((view.outline?.groups.length ?? 0) > 200 || (view.cards.at(-1)?.people ?? 0) > 5_000);
+
+/** A search field appears above `searchThreshold` groups, and cards are fetched `pageSize` at a time. */
+const searchThreshold = 12;
+const pageSize = 25;
+
+interface Filter {
+  readonly search: string;
+  readonly warned: boolean;
+  readonly limit: number;
+}
+
+export function CardsPage() {
+  const { say } = useWords();
+  const mayChange = usePermissions()("prices.change");
+  const [call, setCall] = useState<Call>();
+  const [filter, setFilter] = useState<Filter>({ search: "", warned: false, limit: pageSize });
+  const [search] = useDebouncedValue(filter.search.trim(), 250);
+  const query = { ...filter, search, ...(call ? { include: call.group } : {}) };
+  const {
+    data: view,
+    error,
+    refetch,
+  } = useQuery({
+    queryKey: ["group-overview", query],
+    queryFn: ({ signal }) => callApi("GET /api/v1/limits/overview", { query, signal }),
+    placeholderData: keepPreviousData,
+    // A cached answer would show settings that were changed since.
+    gcTime: 0,
+    meta: { isCostly },
+    refetchInterval: ({ state }) => isCostly(state.data) && costlyRefetchMs,
+  });
+  const data = useMemo(() => view && indexOverview(view), [view]);
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  const show = (group: string): void => setCall({ group });
+  const label = (
+    <>
+      <IconPlus size={16} aria-hidden /> {say("units.add.group")}
+    </>
+  );
+  return (
+    <OverviewContext value={data}>
+      <PageHead title={say("admin.page.who-may-what")} {...(mayChange ? { hint: say("may.hint") } : {})}>
+        {data && (
+          <Allowed to="settings.change">
+            <Opener label={label} title={say("units.add.group")}>
+              <AddGroupForm added={show} />
+            </Opener>
+          </Allowed>
+        )}
+      </PageHead>
+      {data ? (
+        <div className={classes.columns}>
+          <CardList call={call} filter={filter} change={(part) => setFilter({ ...filter, ...part })} />
+          <Trial show={show} />
+        </div>
+      ) : (
+        <Skeleton h={320} />
+      )}
+    </OverviewContext>
+  );
+}
+
+interface CardListProps {
+  readonly call: Call | undefined;
+  readonly filter: Filter;
+  readonly change: (part: Partial<Filter>) => void;
+}
+
+function CardList({ call, filter: { search, warned: onlyWarned, limit }, change }: CardListProps) {
+  const { say } = useWords();
+  const { cards: shown, cardOf, groups, found, warned } = useOverview();
+  const called = call && cardOf(call.group);
+  const groupCount = groups.filter(({ name }) => name !== everybody).length;
+  const toCard = (card: Card, index: number): ReactNode => (
+    <GroupCard
+      key={card.name}
+      card={card}
+      call={card === called ? call : undefined}
+      hasNextSibling={shown.slice(index + 1).find(({ depth }) => depth <= card.depth)?.depth === card.depth}
+    />
+  );
+  return (
+    <div className={classes.cards}>
+      {groupCount > searchThreshold && (
+        <Group gap="sm">
+          <TextInput
+            type="search"
+            flex="1 1 200px"
+            aria-label={say("may.search")}
+            placeholder={say("may.search")}
+            value={search}
+            onChange={(event) => change({ search: event.currentTarget.value })}
+            maxLength={100}
+          />
+          {(onlyWarned || warned > 0) && (
+            <Checkbox
+              label={say("may.warned", { n: warned })}
+              checked={onlyWarned}
+              onChange={() => change({ warned: !onlyWarned })}
+            />
+          )}
+        </Group>
+      )}
+      {shown.slice(0, -1).map(toCard)}
+      {groupCount > 0 && found === 0 && <Text size="sm">{say("table.none")}</Text>}
+      {found > limit && (
+        <Button variant="default" onClick={() => change({ limit: limit + pageSize })}>
+          {say("may.more", { n: found - limit })}
+        </Button>
+      )}
+      {shown.slice(-1).map(toCard)}
+    </div>
+  );
+}
+
+function AddGroupForm({ added }: { readonly added: (group: string) => void }) {
+  const { say } = useWords();
+  const groups = useOverview().groups.filter(({ name }) => name !== everybody);
+  const form = useForm({ initialValues: { name: "", parent: "" } });
+  const { name, parent } = form.values;
+  const { choices, departmentOf } = useClassChoices(true);
+  const save = async (): Promise<void> => {
+    const department = departmentOf(name);
+    const ofClass =
+      department === undefined
+        ? undefined
+        : await callApi("POST /api/v1/departments/{name}/group", { params: { name: department } });
+    const parents = parent ? { parents: [...new Set([...(ofClass?.parents ?? []), parent])] } : {};
+    const group = await saveUnit("group", ofClass?.name ?? name.trim(), {
+      ...parents,
+      version: ofClass?.version ?? 0,
+    });
+    added(group.name);
+  };
+  return (
+    <WordForm save={name.trim() === "" ? undefined : save}>
+      <Autocomplete
+        label={say("may.group.name")}
+        description={choices.length > 0 && say("may.group.class")}
+        {...form.getInputProps("name")}
+        data={choices}
+        limit={6}
+        openOnFocus={false}
+        comboboxProps={{ withinPortal: false }}
+        pattern="[^,=]+"
+        title={say("admin.price.group.pattern")}
+        maxLength={64}
+        autoComplete="off"
+      />
+      <LongSelect
+        isOptional
+        label={say("may.group.parent")}
+        {...bindField(form, "parent")}
+        data={[
+          { value: "", label: say("may.group.no-parent") },
+          ...groups.map((card) => ({ value: card.name, label: card.title })),
+        ]}
+      />
+    </WordForm>
+  );
+}

@@ -1,0 +1,53 @@
+// Figures of what is left of the quotas of a user, a department or an activity.
+import { Box } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import type { QuotaLineView } from "../../../daemon/features/who-may-what/routes/quotas.ts";
+import { formatDay } from "../../../daemon/words/format.ts";
+import { callApi } from "../../shared/api.ts";
+import { StatusBadge } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { isRunningOut, QuotaLeftBar } from "../../shared/quota-bar.tsx";
+import { Figure } from "../parts/record.tsx";
+
+export interface QuotaOwnerProps {
+  readonly kind: QuotaLineView["kind"];
+  /** The user's login, or the name of the group, department or activity. */
+  readonly name: string;
+}
+
+export const useQuotaLines = ({ kind, name }: QuotaOwnerProps): readonly QuotaLineView[] | undefined =>
+  useQuery({
+    queryKey: ["quota", kind, name],
+    queryFn: () => callApi("GET /api/v1/quotas/{kind}/{name}", { params: { kind, name } }),
+  }).data?.lines;
+
+/** Where several quotas count the same unit, the one with the least left is shown. */
+export function QuotaFigures(owner: QuotaOwnerProps) {
+  const { say, money, count, language } = useWords();
+  const byUnit = Map.groupBy(useQuotaLines(owner) ?? [], ({ unit }) => unit);
+  const tightest = [...byUnit.values()].flatMap((lines) =>
+    lines.toSorted((a, b) => a.left - b.left).slice(0, 1),
+  );
+  return tightest.map(({ unit, beyond, left, limit, next }) => {
+    const format = unit === "amount" ? money : count;
+    const label = say(beyond ? `quota.offered.${unit}` : `quota.unit.${unit}`);
+    return (
+      <Figure
+        key={unit}
+        name={label}
+        value={format(left)}
+        state={
+          isRunningOut({ left, limit }) && (
+            <StatusBadge tone="waiting">{say(left > 0 ? "budget.low" : "budget.empty")}</StatusBadge>
+          )
+        }
+        unit={say("person.quota.of", { limit: format(limit) })}
+      >
+        <Box py={7}>
+          <QuotaLeftBar left={left} limit={limit} />
+        </Box>
+        {say("quota.next", { limit: format(limit), day: formatDay(language, Date.parse(next), "UTC") })}
+      </Figure>
+    );
+  });
+}

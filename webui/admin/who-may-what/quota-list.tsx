@@ -1,0 +1,56 @@
+// Lists all quotas. Each leads to the page of its owner, where it is set.
+import { useQuery } from "@tanstack/react-query";
+import { useMemo } from "react";
+import type { QuotaView } from "../../../daemon/features/who-may-what/routes/quotas.ts";
+import { callApi } from "../../shared/api.ts";
+import { type Column, DataTable, RowLink } from "../../shared/table.tsx";
+import { useWords, type Words } from "../../shared/words.tsx";
+import { LoadError } from "../parts/load-error.tsx";
+import { PageHead } from "../parts/page-head.tsx";
+import { unitUrl } from "../parts/unit-kinds.ts";
+import { accountUrl } from "../parts/urls.ts";
+import { describeLimits } from "./quota-words.ts";
+
+export function QuotasPage() {
+  const words = useWords();
+  const { say } = words;
+  const { data, error, refetch } = useQuery({
+    queryKey: ["quotas"],
+    queryFn: () => callApi("GET /api/v1/quotas"),
+  });
+  const columns = useMemo(() => buildColumns(words), [words]);
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  return (
+    <>
+      <PageHead title={say("admin.page.quotas")} hint={say("may.quotas.hint")} />
+      <DataTable
+        name={say("admin.page.quotas")}
+        columns={columns}
+        rows={data?.quotas}
+        keyOf={({ kind, name }) => `${kind} ${name}`}
+        empty={{ title: say("quota.none"), hint: say("may.quotas.none") }}
+      />
+    </>
+  );
+}
+
+function buildColumns(words: Words): Column<QuotaView>[] {
+  const { say } = words;
+  return [
+    {
+      key: "name",
+      head: say("quota.head.who"),
+      text: ({ name }) => name,
+      show: ({ kind, name }) => (
+        <RowLink to={kind === "user" ? accountUrl(name) : unitUrl(kind, name)}>{name}</RowLink>
+      ),
+    },
+    { key: "kind", head: say("may.quotas.kind"), text: ({ kind }) => say(`may.quotas.${kind}`) },
+    {
+      key: "limit",
+      head: say("quota.head.limit"),
+      text: (quota) => `${describeLimits(words, quota)} ${say(`may.quota.${quota.span}`)}`,
+    },
+    { key: "pays", head: say("quota.pays"), text: ({ beyond }) => say(`quota.pays.${beyond ?? "cap"}`) },
+  ];
+}

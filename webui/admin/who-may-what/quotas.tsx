@@ -1,0 +1,250 @@
+// Shows how much is left of the quota of a user, group, department or activity, with the form that sets it.
+import {
+  Button,
+  Group,
+  NumberInput,
+  Radio,
+  Select,
+  SimpleGrid,
+  Skeleton,
+  Stack,
+  Switch,
+  Text,
+} from "@mantine/core";
+import { type UseFormReturnType, useForm } from "@mantine/form";
+import { useQuery } from "@tanstack/react-query";
+import type { QuotaView } from "../../../daemon/features/who-may-what/routes/quotas.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { MoneyInput } from "../../shared/money-input.tsx";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { QuotaBar } from "../../shared/quota-bar.tsx";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { EditableFact, Facts } from "../parts/facts.tsx";
+import { usePermissions } from "../parts/permissions.tsx";
+import { Section } from "../parts/section.tsx";
+import { type QuotaOwnerProps, useQuotaLines } from "./quota-figures.tsx";
+import { describeLimits } from "./quota-words.ts";
+
+export const quotaSpans = ["day", "week", "month", "term", "year"] as const;
+
+/** Quota section for the page of a user, group, department or activity. */
+export function QuotaSection({ kind, name }: QuotaOwnerProps) {
+  const words = useWords();
+  const { say } = words;
+  const mayChange = usePermissions()("prices.change");
+  const { data: quotas } = useQuery({
+    queryKey: ["quotas"],
+    queryFn: () => callApi("GET /api/v1/quotas"),
+    enabled: mayChange,
+  });
+  const ownQuota = quotas?.quotas.find((quota) => quota.kind === kind && quota.name === name);
+  return (
+    <Section id="quota" title={say("quota.title")}>
+      {kind === "group" ? (
+        <Text size="sm" c="dimmed">
+          {say("quota.group.hint")}
+        </Text>
+      ) : (
+        <QuotaUsage kind={kind} name={name} />
+      )}
+      {mayChange && !quotas && <Skeleton h={120} />}
+      {quotas && (
+        <Facts>
+          <EditableFact
+            name={say("quota.own")}
+            value={ownQuota ? `${describeLimits(words, ownQuota)} ${say(`may.quota.${ownQuota.span}`)}` : "–"}
+            edit={(close) => (
+              <QuotaForm
+                key={ownQuota?.version ?? 0}
+                kind={kind}
+                name={name}
+                quota={ownQuota}
+                close={close}
+              />
+            )}
+          />
+        </Facts>
+      )}
+    </Section>
+  );
+}
+
+function QuotaUsage({ kind, name }: QuotaOwnerProps) {
+  const { say } = useWords();
+  const mayChange = usePermissions()("prices.change");
+  const params = { kind, name };
+  const lines = useQuotaLines(params);
+  const { mutate, error, isPending } = useAction(() =>
+    callApi("POST /api/v1/quotas/{kind}/{name}/reset", { params }),
+  );
+  if (!lines) return <Skeleton h={48} />;
+  if (lines.length === 0)
+    return (
+      <Text size="sm" c="dimmed">
+        {say("quota.none")}
+      </Text>
+    );
+  return (
+    <Stack gap="xs">
+      {lines.map((line) => (
+        <QuotaBar key={`${line.kind} ${line.name} ${line.unit}`} line={line} isOwn={line.kind === kind} />
+      ))}
+      {mayChange && lines.some((line) => line.kind === kind && line.used > 0) && (
+        <Group>
+          <Button size="xs" variant="default" loading={isPending} onClick={() => mutate()}>
+            {say("quota.reset")}
+          </Button>
+        </Group>
+      )}
+      <ProblemNotice error={error} />
+    </Stack>
+  );
+}
+
+interface QuotaValues {
+  readonly pages: number | undefined;
+  readonly color: number | undefined;
+  readonly amount: number | undefined;
+  readonly span: (typeof quotaSpans)[number];
+  readonly sheets: boolean;
+  readonly pays: WhoPays;
+  readonly appliesNow: boolean;
+}
+
+interface QuotaFormProps extends QuotaOwnerProps {
+  readonly quota: QuotaView | undefined;
+  readonly close: () => void;
+}
+
+function QuotaForm({ kind, name, quota, close }: QuotaFormProps) {
+  const { say } = useWords();
+  const form = useForm<QuotaValues>({
+    initialValues: {
+      pages: quota?.pages,
+      color: quota?.color,
+      amount: quota?.amount,
+      span: quota?.span ?? "month",
+      sheets: quota?.sheets ?? false,
+      pays: quota?.beyond ?? "cap",
+      appliesNow: false,
+    },
+  });
+  const { pages, color, amount, span, sheets, pays, appliesNow } = form.values;
+  const params = { kind, name };
+  const { mutate, error, isPending } = useAction(
+    () =>
+      callApi("PUT /api/v1/quotas/{kind}/{name}", {
+        params,
+        body: {
+          ...omitUndefined({ pages, color, amount }),
+          span,
+          sheets,
+          ...(pays === "cap" ? {} : { offered: true, beyond: pays }),
+          now: appliesNow,
+          version: quota?.version ?? 0,
+        },
+      }),
+    close,
+  );
+  const remove = useAction(() => callApi("DELETE /api/v1/quotas/{kind}/{name}", { params }), close);
+  const isEmpty = pages === undefined && color === undefined && amount === undefined;
+  return (
+    <form onSubmit={form.onSubmit(() => (isEmpty ? undefined : mutate()))}>
+      <Stack gap="sm">
+        <QuotaLimitFields form={form} />
+        <WhoPaysChoice value={pays} change={(value) => form.setValues({ pays: value })} />
+        <Switch label={say("quota.sheets")} {...form.getInputProps("sheets", { type: "checkbox" })} />
+        {quota && (
+          <Switch label={say("quota.now")} {...form.getInputProps("appliesNow", { type: "checkbox" })} />
+        )}
+        <ProblemNotice error={error ?? remove.error} />
+        <Group>
+          <Button type="submit" variant="default" loading={isPending} disabled={isEmpty}>
+            {say("quota.set")}
+          </Button>
+          <Button variant="subtle" onClick={close}>
+            {say("page.cancel")}
+          </Button>
+          {quota && (
+            <Button variant="subtle" color="red" loading={remove.isPending} onClick={() => remove.mutate()}>
+              {say("quota.remove")}
+            </Button>
+          )}
+        </Group>
+      </Stack>
+    </form>
+  );
+}
+
+/** Fields for the limits of a quota and the period that they apply to. */
+function QuotaLimitFields({ form }: { readonly form: UseFormReturnType<QuotaValues> }) {
+  const { say } = useWords();
+  const { pages, color, amount } = form.values;
+  return (
+    <SimpleGrid type="container" cols={{ base: 1, "340px": 2 }} spacing="sm">
+      <CountInput
+        label={say("quota.pages")}
+        value={pages}
+        change={(value) => form.setValues({ pages: value })}
+      />
+      <CountInput
+        label={say("quota.color")}
+        value={color}
+        change={(value) => form.setValues({ color: value })}
+      />
+      <MoneyInput
+        label={say("quota.amount")}
+        {...omitUndefined({ first: amount })}
+        onAmount={(value) => form.setValues({ amount: value })}
+      />
+      <Select
+        label={say("quota.span")}
+        allowDeselect={false}
+        data={quotaSpans.map((value) => ({ value, label: say(`quota.span.${value}`) }))}
+        {...form.getInputProps("span")}
+      />
+    </SimpleGrid>
+  );
+}
+
+/** `cap`: the quota offers nothing. The other choices say what happens beyond what it offers. */
+const whoPaysChoices = ["cap", "refuse", "credit"] as const;
+export type WhoPays = (typeof whoPaysChoices)[number];
+
+export function WhoPaysChoice({
+  value,
+  change,
+}: {
+  readonly value: WhoPays;
+  readonly change: (value: WhoPays) => void;
+}) {
+  const { say } = useWords();
+  return (
+    <Radio.Group label={say("quota.pays")} value={value} onChange={(chosen) => change(chosen as WhoPays)}>
+      <Stack gap={6} mt={6}>
+        {whoPaysChoices.map((choice) => (
+          <Radio key={choice} value={choice} label={say(`quota.pays.${choice}`)} />
+        ))}
+      </Stack>
+    </Radio.Group>
+  );
+}
+
+interface CountInputProps {
+  readonly label: string;
+  readonly value: number | undefined;
+  readonly change: (value: number | undefined) => void;
+}
+
+export const CountInput = ({ label, value, change }: CountInputProps) => (
+  <NumberInput
+    label={label}
+    value={value ?? ""}
+    onChange={(typed) => change(typeof typed === "number" ? typed : undefined)}
+    min={0}
+    max={1_000_000}
+    allowDecimal={false}
+  />
+);

@@ -1,0 +1,232 @@
+// Print rules page: lists the rules as sentences, which can be enabled, disabled and reordered, and restores
+// earlier versions.
+import {
+  ActionIcon,
+  Anchor,
+  Button,
+  Card,
+  Group,
+  Skeleton,
+  Stack,
+  Switch,
+  Text,
+  TextInput,
+} from "@mantine/core";
+import { IconArrowDown, IconArrowUp, IconPlus, IconTrash } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import { Link } from "wouter";
+import type { RulesView } from "../../../daemon/features/who-may-what/routes/rules.ts";
+import { foldForSearch } from "../../../daemon/words/index.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Aside, useAside } from "../parts/drawer.tsx";
+import { LoadError } from "../parts/load-error.tsx";
+import { PageHead } from "../parts/page-head.tsx";
+import { RuleForm } from "./rule-form.tsx";
+import { describeConditions, describeRuleAction, type Rule } from "./rule-words.ts";
+
+/** A search field appears above this number of rules. */
+const searchThreshold = 20;
+
+export function RulesPage() {
+  const words = useWords();
+  const { say } = words;
+  const [filter, setFilter] = useState("");
+  const { data, error, refetch } = useQuery({
+    queryKey: ["rules"],
+    queryFn: () => callApi("GET /api/v1/rules"),
+  });
+  const aside = useAside();
+  const saveRules = useAction((rules: readonly Rule[]) =>
+    callApi("PUT /api/v1/rules", { body: { rules: rules as never, version: data?.now.version ?? 0 } }),
+  );
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  const rules = data?.now.rules ?? [];
+  const openRule = rules.find(({ id }) => id === aside.open);
+  const wanted = foldForSearch(filter).split(" ");
+  const found = rules.filter((rule) => {
+    const text = `${rule.title ?? ""} ${describeConditions(words, rule)} ${describeRuleAction(words, rule)}`;
+    return wanted.every((word) => foldForSearch(text).includes(word));
+  });
+  // In a filtered list, a rule would change places with one that the reader cannot see.
+  const canReorder = found.length === rules.length;
+  const save = (rule: Rule): void =>
+    saveRules.mutate(
+      rules.some(({ id }) => id === rule.id)
+        ? rules.map((each) => (each.id === rule.id ? rule : each))
+        : [...rules, rule],
+      {
+        onSuccess: aside.close,
+      },
+    );
+  return (
+    <>
+      <PageHead title={say("admin.page.rules")} hint={say("rule.hint")}>
+        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
+          {say("rule.add")}
+        </Button>
+      </PageHead>
+      {!data && <Skeleton h={160} />}
+      {data && rules.length === 0 && <Text c="dimmed">{say("rule.none")}</Text>}
+      {(rules.length > searchThreshold || filter !== "") && (
+        <TextInput
+          type="search"
+          mb="md"
+          maw={420}
+          aria-label={say("table.filter")}
+          placeholder={say("table.filter")}
+          value={filter}
+          onChange={(event) => setFilter(event.currentTarget.value)}
+        />
+      )}
+      {rules.length > 0 && found.length === 0 && <Text size="sm">{say("table.none")}</Text>}
+      <Stack gap="sm" component="ol" p={0} m={0} style={{ listStyle: "none" }}>
+        {found.map((rule, index) => (
+          <li key={rule.id}>
+            <RuleCard
+              rule={rule}
+              href={aside.addressOf(rule.id)}
+              change={(changed) =>
+                saveRules.mutate(rules.flatMap((each) => (each.id === rule.id ? (changed ?? []) : [each])))
+              }
+              {...(canReorder && index > 0
+                ? { up: () => saveRules.mutate(swapWithNext(rules, index - 1)) }
+                : {})}
+              {...(canReorder && index < rules.length - 1
+                ? { down: () => saveRules.mutate(swapWithNext(rules, index)) }
+                : {})}
+            />
+          </li>
+        ))}
+      </Stack>
+      <ProblemNotice error={saveRules.error} />
+      {data && <RuleHistory versions={data.before} restore={(version) => saveRules.mutate(version.rules)} />}
+      <Aside title={say("rule.add")} opened={aside.adding} close={aside.close}>
+        <RuleForm isSaving={saveRules.isPending} error={saveRules.error} save={save} />
+      </Aside>
+      <Aside
+        title={openRule?.title ?? say("rule.change")}
+        opened={openRule !== undefined}
+        close={aside.close}
+      >
+        {openRule && (
+          <RuleForm
+            key={openRule.id}
+            rule={openRule}
+            isSaving={saveRules.isPending}
+            error={saveRules.error}
+            save={save}
+          />
+        )}
+      </Aside>
+    </>
+  );
+}
+
+/** Swaps the rule at `index` with the next one. */
+const swapWithNext = (rules: readonly Rule[], index: number): readonly Rule[] => [
+  ...rules.slice(0, index),
+  ...rules.slice(index, index + 2).toReversed(),
+  ...rules.slice(index + 2),
+];
+
+interface CardProps {
+  readonly rule: Rule;
+  readonly href: string;
+  /** Called with the changed rule, or with undefined to delete it. */
+  readonly change: (rule: Rule | undefined) => void;
+  readonly up?: () => void;
+  readonly down?: () => void;
+}
+
+function RuleCard({ rule, href, change, up, down }: CardProps) {
+  const words = useWords();
+  const { say } = words;
+  const { off, ...enabledRule } = rule;
+  const name = rule.title ?? describeRuleAction(words, rule);
+  return (
+    <Card bg="var(--quoin-card)" shadow="sm" p="sm">
+      <Group justify="space-between" gap="xs" align="flex-start">
+        <div style={{ minWidth: 0, flex: "1 1 240px", color: off ? "var(--quoin-dimmed)" : undefined }}>
+          <Anchor component={Link} href={href} c="inherit" fw={550}>
+            {name}
+          </Anchor>
+          <Text size="sm" c="dimmed" style={{ overflowWrap: "anywhere" }}>
+            {say("rule.sentence", {
+              when: describeConditions(words, rule),
+              act: describeRuleAction(words, rule),
+            })}
+          </Text>
+        </div>
+        <Group gap={4} wrap="nowrap">
+          <Switch
+            aria-label={say("rule.on", { name })}
+            checked={!off}
+            onChange={(event) => change(event.currentTarget.checked ? enabledRule : { ...rule, off: true })}
+          />
+          <ActionIcon
+            variant="subtle"
+            size="lg"
+            aria-label={say("rule.up", { name })}
+            disabled={!up}
+            onClick={up}
+          >
+            <IconArrowUp size={18} aria-hidden />
+          </ActionIcon>
+          <ActionIcon
+            variant="subtle"
+            size="lg"
+            aria-label={say("rule.down", { name })}
+            disabled={!down}
+            onClick={down}
+          >
+            <IconArrowDown size={18} aria-hidden />
+          </ActionIcon>
+          <ActionIcon
+            variant="subtle"
+            size="lg"
+            color="red"
+            aria-label={say("rule.remove", { name })}
+            onClick={() => change(undefined)}
+          >
+            <IconTrash size={18} aria-hidden />
+          </ActionIcon>
+        </Group>
+      </Group>
+    </Card>
+  );
+}
+
+/** Lists earlier versions of the rules, each with a restore button. */
+function RuleHistory({
+  versions,
+  restore,
+}: {
+  readonly versions: readonly RulesView[];
+  readonly restore: (version: RulesView) => void;
+}) {
+  const { say, when } = useWords();
+  if (versions.length === 0) return null;
+  return (
+    <Stack gap={4} mt="lg">
+      <Text fw={550}>{say("rule.before")}</Text>
+      {versions.slice(0, 5).map((version) => (
+        <Group key={version.version} gap="sm">
+          <Text size="sm" className="figures">
+            {say("rule.version", {
+              n: version.rules.length,
+              at: version.at === undefined ? "" : when(version.at),
+              by: version.byName ?? version.by ?? "",
+            })}
+          </Text>
+          <Button size="compact-sm" variant="default" onClick={() => restore(version)}>
+            {say("rule.restore")}
+          </Button>
+        </Group>
+      ))}
+    </Stack>
+  );
+}
