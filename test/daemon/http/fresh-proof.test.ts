@@ -97,7 +97,7 @@ test("approving, lifting approval limits and submitting a request for approval n
   await must(boss, "PUT /me/password", { before: password, password: chosenPassword });
 });
 
-test("on every route, a handler that gives a role is stopped without a proof, but for those that judge it themselves", async () => {
+test("granting a role needs re-authentication on every route, unless its handler checks that itself", async () => {
   await using site = await startWithTwoAdministrators();
   const { deps } = site.it.box;
   const user = deps.accounting.query({ name: "user-by-login", login: "ann" })?.id as UserId;

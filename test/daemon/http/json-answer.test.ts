@@ -8,7 +8,7 @@ import { encodeAnswer } from "../../../daemon/http/json-answer.ts";
 const createRows = (length: number) => Array.from({ length }, (_, n) => ({ name: `Zoé 🖨 ${n}`, secret: n }));
 const row = z.object({ name: z.string() });
 
-test("a long answer has the bytes of a short way, without its undeclared fields", () => {
+test("a long JSON response written in steps equals one written at once, without undeclared fields", () => {
   const schema = z.object({
     total: z.int(),
     rows: z.array(row),
@@ -25,7 +25,7 @@ test("a long answer has the bytes of a short way, without its undeclared fields"
   assert.throws(() => finishAtOnce(encodeAnswer(z.object({ rows: z.array(row).max(20) }), answer)), ZodError);
 });
 
-test("each step checks at most one row of a long list", () => {
+test("each step of writing a long JSON response validates at most one row", () => {
   let checked = 0;
   const schema = z.object({ rows: z.array(row.refine(() => ++checked > 0)) });
   let before = 0;

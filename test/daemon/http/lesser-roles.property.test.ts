@@ -13,7 +13,7 @@ import { runSequence } from "./lesser-roles/sequence.ts";
 const seeds = Array.from({ length: isSweep ? 3 : 1 }, (_, n) => testSeed + n);
 const rounds = isSweep ? 12 : 3;
 
-test(`no lesser role reaches a permission, a scope or money that it lacks (seed ${testSeed})`, {
+test(`no limited role can escalate its permissions, scope or money (seed ${testSeed})`, {
   timeout: isSweep ? 900_000 : 180_000,
 }, async (t) => {
   const changes: string[] = [];
@@ -92,7 +92,7 @@ const plants = [
 ] as const;
 
 for (const [rule, name, only, plant] of plants)
-  test(`the oracle finds a planted fault against its rule "${rule}"`, async () => {
+  test(`the privilege escalation checker catches a planted violation of "${rule}"`, async () => {
     const caller = lesserCallers.find((each) => each.name === name) as LesserCaller;
     const { findings } = await runSequence(caller, { seed: 1, rounds: 300, only, rule, plant });
     assert.ok(

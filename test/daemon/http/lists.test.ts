@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { requestApi, signInBrowser, startFurnishedApi } from "./api-fixture.ts";
 import { must } from "./safeguards-fixture.ts";
 
-test("people by any column, searched without accents, page by page, with how many there are", async () => {
+test("the user list supports sorting, accent-insensitive search, paging and a total count", async () => {
   await using it = await startFurnishedApi();
   for (const [login, name] of [
     ["zoe", "Zoé Éluard"],
@@ -32,7 +32,7 @@ test("people by any column, searched without accents, page by page, with how man
     assert.equal((await requestApi(it.socket, "GET", `/api/v1/users?${wrong}`)).status, 400, wrong);
 });
 
-test("jobs by title, turned round and searched; what ended is not sorted in another way", async () => {
+test("jobs can be sorted by title and searched, but finished jobs have a fixed order", async () => {
   await using it = await startFurnishedApi();
   for (const title of ["Éssai", "essai 2", "Zebra"]) it.box.hold(title, undefined);
   const jobs = async (query: string) =>
@@ -48,7 +48,7 @@ test("jobs by title, turned round and searched; what ended is not sorted in anot
   assert.equal((await requestApi(it.socket, "GET", "/api/v1/jobs?ended=true&sort=title")).status, 400);
 });
 
-test("a person's jobs and the budgets come whole without parameters, and in pages with them", async () => {
+test("the lists of a user's jobs and of budgets are paged only on request", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const { id } = await must(it.socket, "GET /users/ann");
@@ -76,7 +76,7 @@ test("a person's jobs and the budgets come whole without parameters, and in page
   assert.partialDeepStrictEqual(found.purses, [{ purse: "credit" }, { purse: "activity:P-69" }]);
 });
 
-test("the rights at one printer leave out the cells of the others, and still know a row of nevers", async () => {
+test("the rights table filtered to one printer omits other printers but still marks a total ban", async () => {
   await using it = await startFurnishedApi();
   const [{ name: printer }] = (await must(it.socket, "GET /printers")).printers;
   await must(it.socket, "PUT /rights/club", { ticks: { fax: "never" } });

@@ -53,7 +53,7 @@ const rowsOf = (it: ServedBox, ...users: string[]): void =>
     users: new Set(users.map((login) => `u-${login}` as UserId)),
   });
 
-test("a change of mine is told to my pages, a change of somebody else's to an administrator's only", async (t) => {
+test("users get live updates about themselves, and only administrators get those about others", async (t) => {
   await using it = await startFurnishedApi();
   const ben = await listen(t, await signInBrowser(it, "ben"));
   assert.deepEqual(
@@ -74,7 +74,7 @@ test("a change of mine is told to my pages, a change of somebody else's to an ad
   assert.equal(ben.told.length, 3, "two at once are told once; prices concern everybody");
 });
 
-test("a page that read its statement before the books had the row is told again once they have it", async (t) => {
+test("a page gets a second live update once the new row has reached the ledger", async (t) => {
   await using it = await startFurnishedApi();
   const ben = await listen(t, await signInBrowser(it, "ben"));
   const { revision } = it.box.world;
@@ -88,7 +88,7 @@ test("a page that read its statement before the books had the row is told again 
   assert.equal(ben.told.length, 4);
 });
 
-test("strangers, pages of other sites and other addresses hear nothing", async (t) => {
+test("live updates are refused without a session, from other origins and at other URLs", async (t) => {
   await using it = await startFurnishedApi();
   const endpoint = await signInBrowser(it, "ben");
   await assert.rejects(listen(t, { url: it.api.addresses.http }), /401/);
@@ -100,7 +100,7 @@ test("strangers, pages of other sites and other addresses hear nothing", async (
   assert.match(String((await once(elsewhere, "error"))[0]), /404/);
 });
 
-test("who is refused and breaks off at once harms nobody", async () => {
+test("a refused live-update client that disconnects abruptly does no harm", async () => {
   await using it = await startFurnishedApi();
   const { hostname, port } = new URL(it.api.addresses.http);
   for (const path of ["/api/v1/live", "/nothing"]) {
@@ -117,7 +117,7 @@ test("who is refused and breaks off at once harms nobody", async () => {
   assert.equal((await requestApi({ url: it.api.addresses.http }, "GET", "/healthz")).status, 200);
 });
 
-test("who talks too much, or leaves, costs nothing; the box closes with pages open", async (t) => {
+test("live-update clients that flood or leave are dropped, and open ones do not block shutdown", async (t) => {
   await using it = await startFurnishedApi();
   const endpoint = await signInBrowser(it, "ben");
   const loud = await listen(t, endpoint);
@@ -130,7 +130,7 @@ test("who talks too much, or leaves, costs nothing; the box closes with pages op
   await closed;
 });
 
-test("a printer that stops is told to everybody; every answer names where the box stands", async (t) => {
+test("a stopped printer is broadcast to all pages, and every response carries the state's revision", async (t) => {
   await using it = await startFurnishedApi();
   const endpoint = await signInBrowser(it, "ben");
   const ben = await listen(t, endpoint);

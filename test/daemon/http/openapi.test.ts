@@ -22,7 +22,7 @@ function operationOf(name: RouteName, { paths }: ApiDocument = document): Operat
   return found;
 }
 
-test("what a box serves is a valid OpenAPI 3.1 document, and a slip in it would be seen", async () => {
+test("the served OpenAPI 3.1 document is valid, and the validator would catch an error", async () => {
   await using it = await startFurnishedApi();
   const { json } = await requestApi(it.web, "GET", "/api/openapi.json");
   const validation = await new Validator().validate(json);
@@ -36,7 +36,7 @@ test("what a box serves is a valid OpenAPI 3.1 document, and a slip in it would 
   assert.equal((await new Validator().validate(spoilt)).valid, false);
 });
 
-test("every route stands there once, with its subject, a sentence, who may call it, and an id of its own", () => {
+test("the OpenAPI document lists each route once, with a tag, summary, callers and a unique id", () => {
   const documented = Object.entries(document.paths).flatMap(([path, methods]) =>
     Object.keys(methods).map((method) => `${method.toUpperCase()} ${path}`),
   );
@@ -61,7 +61,7 @@ test("every route stands there once, with its subject, a sentence, who may call 
   assert.deepEqual([...used].sort(), [...subjects].sort(), "a subject that no route is about");
 });
 
-test("it refers to nothing it does not hold, and money asks for its key", () => {
+test("the OpenAPI document has no dangling reference, and money routes declare an idempotency key", () => {
   for (const [, name] of JSON.stringify(document).matchAll(/"#\/components\/schemas\/(\w+)"/g))
     assert.ok(name && name in document.components.schemas, name);
   assert.doesNotMatch(JSON.stringify(document), /\$defs/);
@@ -80,7 +80,7 @@ type Plain<T> = T extends string | number | boolean | undefined
     ? Plain<Item>[]
     : { -readonly [K in keyof T]: Plain<T[K]> };
 
-test("every schema says what is in it", () => {
+test("every OpenAPI schema describes its content", () => {
   // Compile-time check that the OpenAPI schemas describe everything in the TypeScript types of ledger rows
   // and terminal screens.
   const rows: (row: Plain<Row>) => z.input<typeof documentedSchemas.Row> = (row) => row;
@@ -115,7 +115,7 @@ test("every schema says what is in it", () => {
     }
 });
 
-test("a document is sent as the file itself, in one of the formats the box reads", () => {
+test("OpenAPI describes a document upload as a raw file in a supported format", () => {
   const { requestBody } = operationOf("POST /api/v1/me/documents");
   const formats = Object.keys(requestBody?.content ?? {});
   for (const format of ["application/pdf", "image/jpeg", "image/tiff", "text/plain"])
@@ -125,7 +125,7 @@ test("a document is sent as the file itself, in one of the formats the box reads
   assert.deepEqual(Object.keys(backup?.content ?? {}), ["application/octet-stream"]);
 });
 
-test("the codes of problems are those of the registries, and what a box answers is one of them", async () => {
+test("OpenAPI lists exactly the registered error codes, and responses use them", async () => {
   await using it = await startFurnishedApi();
   const codes = document.components.schemas["Problem"]?.properties?.["code"]?.enum ?? [];
   for (const code of [
@@ -147,7 +147,7 @@ test("the codes of problems are those of the registries, and what a box answers 
   }
 });
 
-test("what it asks a caller to show opens the route, and half of it does not", async () => {
+test("the credentials that OpenAPI documents for a route work, and partial ones do not", async () => {
   await using it = await startFurnishedApi();
   const schemesOf = (name: RouteName): string[] =>
     operationOf(name).security.map((one) => Object.keys(one).join("+"));

@@ -13,7 +13,7 @@ import { webAppOf } from "../../fakes/api-parts.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 
-test("each address answers its face; what they are made of is compressed and kept", {
+test("each URL serves its web app, with compressed and cacheable assets", {
   skip: pagesAreBuilt() ? false : "needs npm run build",
 }, async (t) => {
   const data = await mkdtemp(join(tmpdir(), "quoin-api-"));
@@ -96,7 +96,7 @@ test("each address answers its face; what they are made of is compressed and kep
   assert.match(shown.headers.get("cache-control") ?? "", /immutable/);
 });
 
-test("a box that nobody runs yet leads every address to its first steps, until somebody does", {
+test("a box without an administrator redirects every page to the setup assistant", {
   skip: pagesAreBuilt() ? false : "needs npm run build",
 }, async (t) => {
   const data = await mkdtemp(join(tmpdir(), "quoin-api-"));

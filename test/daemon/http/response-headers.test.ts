@@ -35,7 +35,7 @@ test("answers, refusals and unknown addresses can be neither framed, sniffed, ca
   }
 });
 
-test("a download's name cannot leave its header, and keeps the letters of any script", () => {
+test("a download's file name cannot inject headers, and keeps non-Latin letters", () => {
   assert.equal(attachmentHeader("report 1.csv"), 'attachment; filename="report 1.csv"');
   for (const name of ["Cœur-مدرسة.pdf", 'a"; b\r\nSet-Cookie: c', "../a\\b"]) {
     const [, encoded = ""] =

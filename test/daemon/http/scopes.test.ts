@@ -92,7 +92,7 @@ test("a site's manager sees and touches that site only", async () => {
   );
 });
 
-test("the head of a department sees its people, as long as it names them", async () => {
+test("a department's head sees its people only while named as its head", async () => {
   await using it = await startTwoSites();
   const endpoint = await signInBrowser(it, "hanna", ["department-head"]);
   assert.deepEqual(logins(await requestApi(endpoint, "GET", "/api/v1/users")), []);
@@ -105,7 +105,7 @@ test("the head of a department sees its people, as long as it names them", async
   );
 });
 
-test("the session names what its user may do", async () => {
+test("the session response lists its user's permissions", async () => {
   await using it = await startFurnishedApi();
   const permissions = async (login: string, roles: Parameters<typeof signInBrowser>[2]): Promise<string[]> =>
     (await requestApi(await signInBrowser(it, login, roles), "GET", "/api/v1/session")).json.permissions;

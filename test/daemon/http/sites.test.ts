@@ -44,7 +44,7 @@ test("a site's administrator neither reads nor takes back another site's payment
   await mustRequest(caller, "POST tills/annex/reversals", { payment: annex.receipts[0].id });
 });
 
-test("a till at another site's box does not exist for a site's administrator", async () => {
+test("a site's administrator cannot see a till at another site's box", async () => {
   await using served = await startTestApi();
   const { caller } = await furnishSchool(served, administratorOfNorth);
   await mustRequest(served.socket, "PUT sites/south", { boxes: [served.box.deps.box] });

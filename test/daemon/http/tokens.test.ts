@@ -8,7 +8,7 @@ import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
 import { requestApi, startTestApi } from "./api-fixture.ts";
 
-test("a token of another length, of another box, or twice over opens nothing", async () => {
+test("a token with the wrong length, from another box or sent twice is refused", async () => {
   await using it = await startTestApi();
   const wrong = [
     `Bearer ${it.token}x`,
@@ -31,7 +31,7 @@ test("a token of another length, of another box, or twice over opens nothing", a
   assert.equal((await requestApi(it.web, "GET", "/api/v1/status")).status, 200);
 });
 
-test("a network that sends wrong tokens is told to wait, but never for a right token or for none", () => {
+test("wrong tokens get a network throttled, but requests with a valid token or none are not", () => {
   const clock = { ...systemClock, now: () => now };
   let now = 1_000_000_000_000;
   const door = new TokenVerifier("right", { clock, recordSecurityEvent: () => undefined });
@@ -46,7 +46,7 @@ test("a network that sends wrong tokens is told to wait, but never for a right t
   assert.deepEqual(door.authenticate("Bearer wrong", address), { kind: "anonymous" });
 });
 
-test("over HTTP the twenty-first wrong token is told to wait", async () => {
+test("the twenty-first wrong token over HTTP is throttled", async () => {
   await using it = await startTestApi();
   const guess = { headers: { authorization: "Bearer guess" } };
   for (let i = 0; i < wrongTokenLimit.most; i++)
@@ -66,7 +66,7 @@ test("over HTTP the twenty-first wrong token is told to wait", async () => {
   assert.equal((await requestApi({ url: it.api.addresses.http }, "GET", "/healthz")).status, 200);
 });
 
-test("the socket and the token are their owner's alone, and the token outlives a restart", async () => {
+test("the control socket and token file are owner-only, and the token survives a restart", async () => {
   await using it = await startTestApi();
   const mode = async (...path: string[]): Promise<number> =>
     (await stat(join(it.data, ...path))).mode & 0o777;

@@ -10,7 +10,7 @@ import { ask, type Caller, must, startWithTwoAdministrators } from "./safeguards
 
 const largest = String(20 * 1024 * 1024);
 
-test("one caller gets half of the room, small files take little, and a failure frees its room", async () => {
+test("one caller gets at most half of the upload capacity, and a failed upload frees its share", async () => {
   const uploads = new UploadAdmission();
   const { promise: reading, reject } = Promise.withResolvers<never>();
   const hold = (caller: string, length?: string) => uploads.admit(caller, length, () => reading);
@@ -36,7 +36,7 @@ function beginUpload(caller: Caller): ClientRequest {
   return sent;
 }
 
-test("a caller's fourth large list is refused with a sentence, until the others are given up", async () => {
+test("a caller's fourth concurrent large upload is refused until the others are aborted", async () => {
   await using site = await startWithTwoAdministrators();
   const slow = [1, 2, 3, 4].map(() => beginUpload(site.boss));
   const status = await Promise.race(
@@ -55,7 +55,7 @@ test("a caller's fourth large list is refused with a sentence, until the others 
   );
 });
 
-test("no list is held for approval while those that wait fill their room on the disk", async () => {
+test("no import is queued for approval while pending ones fill their disk quota", async () => {
   await using site = await startWithTwoAdministrators();
   await site.switchOnApprovals();
   const waiting = join(site.it.data, "approvals", "earlier.sealed");

@@ -120,7 +120,7 @@ const readAll = async (request: AsyncIterable<unknown>): Promise<Buffer> => {
   return Buffer.concat(parts);
 };
 
-test("the message goes out whole and the answer comes back", async (t) => {
+test("the IPP client sends a complete request and returns the response", async (t) => {
   const { uri } = await serve(t, async (request, response) => {
     const body = await readAll(request);
     assert.deepEqual(
@@ -133,7 +133,7 @@ test("the message goes out whole and the answer comes back", async (t) => {
   assert.equal((await sendIppRequest(uri, hello, callOf())).code, statuses.ok);
 });
 
-test("a document streams behind the message, chunked, only after the printer said to go on", async (t) => {
+test("the IPP client streams the document only after the printer's 100 Continue", async (t) => {
   const seen = { pulled: 0, closed: false };
   const taken: number[] = [];
   let received = 0;
@@ -180,7 +180,7 @@ test("a printer that refuses at Expect gets no byte of the document", async (t) 
   }
 });
 
-test("an IPP refusal ends the sending at once, without the rest of the document", async (t) => {
+test("an IPP error response stops the upload of the document immediately", async (t) => {
   const seen = { pulled: 0, closed: false };
   const { uri } = await serve(t, (request, response) => {
     request.once("data", () => response.end(encode({ ...hello, code: statuses.busy })));
@@ -223,7 +223,7 @@ test("a printer that wants TLS on its plain port (426) gets it there", async (t)
   }
 });
 
-test("a self-signed certificate is trusted when first seen, and no other after, restart included", async (t) => {
+test("a printer's self-signed certificate is pinned on first use, across restarts", async (t) => {
   const file = path.join(folder, "trust.json");
   const trust = await openTrust(file);
   let requestCount = 0;
@@ -246,7 +246,7 @@ test("a self-signed certificate is trusted when first seen, and no other after, 
   );
 });
 
-test("a damaged list of certificates is not taken for an empty one", async () => {
+test("a damaged file of pinned certificates is not mistaken for an empty one", async () => {
   const file = path.join(folder, "damaged.json");
   const trust = await openTrust(file);
   await trust.accept("a:1", "AA");
@@ -255,7 +255,7 @@ test("a damaged list of certificates is not taken for an empty one", async () =>
   await assert.rejects(openTrust(file), (error) => isFault(error, "data-damaged"));
 });
 
-test("addresses that are none are refused without a connection", async () => {
+test("invalid printer addresses are refused without connecting", async () => {
   for (const uri of ["http://127.0.0.1/", "ipp:", "ipp:///x", "", "ipp://[::1", "file:///etc/passwd"])
     await assert.rejects(sendIppRequest(uri, hello, callOf()), printerFailed("never"));
 });
@@ -280,7 +280,7 @@ const rawAnswers: readonly [name: string, bytes: string | Buffer, retry: string]
   ],
 ];
 for (const [name, bytes, retry] of rawAnswers) {
-  test(`${name} for an answer is a fault`, async (t) => {
+  test(`the IPP client fails when the response is ${name}`, async (t) => {
     const uri = await serveRaw(t, (socket) => socket.once("data", () => socket.end(bytes)));
     await assert.rejects(sendIppRequest(uri, hello, callOf()), printerFailed(retry));
     const seen = { pulled: 0, closed: false };
@@ -291,7 +291,7 @@ for (const [name, bytes, retry] of rawAnswers) {
   });
 }
 
-test("endless interim answers end with the time-out", async (t) => {
+test("endless HTTP 1xx responses end in a timeout", async (t) => {
   const uri = await serveRaw(t, (socket) => {
     const more = (): void =>
       void (
@@ -306,7 +306,7 @@ test("endless interim answers end with the time-out", async (t) => {
   );
 });
 
-test("a printer that takes the connection and is silent ends with the time-out", async (t) => {
+test("a printer that accepts the connection but never responds causes a timeout", async (t) => {
   const uri = await serveRaw(t, () => undefined);
   await assert.rejects(
     sendIppRequest(uri, hello, callOf({ answerTimeoutMs: 2_000 })),
@@ -315,7 +315,7 @@ test("a printer that takes the connection and is silent ends with the time-out",
   await assert.rejects(sendIppRequest(uri.replace("ipp:", "ipps:"), hello, callOf()), printerFailed("later"));
 });
 
-test("an answer over the cap is a fault", async (t) => {
+test("an oversized IPP response is an error", async (t) => {
   const { uri } = await serve(t, (_, response) => void response.end(ok));
   await assert.rejects(
     sendIppRequest(uri, hello, callOf({ maxAnswerBytes: ok.length - 1 })),
@@ -324,7 +324,7 @@ test("an answer over the cap is a fault", async (t) => {
   assert.equal((await sendIppRequest(uri, hello, callOf({ maxAnswerBytes: ok.length }))).code, statuses.ok);
 });
 
-test("giving up closes the connection and the document", async () => {
+test("aborting an IPP request closes the connection and the document stream", async () => {
   const printer = await startFakePrinter({ pages: 1 });
   printer.stall(1_000);
   const stop = new AbortController();

@@ -57,7 +57,7 @@ const raw = (...bytes: readonly (number | string)[]): Uint8Array =>
     ...bytes.flatMap((each) => (typeof each === "string" ? [...Buffer.from(each)] : [each])),
   ]);
 
-test("what is written is what is read, and the document that follows is left alone", () => {
+test("IPP messages round-trip, and the document after them is untouched", () => {
   fc.assert(
     fc.property(messages, fc.uint8Array({ maxLength: 20 }), (message, document) => {
       const read = decode(Uint8Array.from([...encode(message), ...document]));
@@ -68,7 +68,7 @@ test("what is written is what is read, and the document that follows is left alo
   );
 });
 
-test("any split into chunks reads the same", () => {
+test("an IPP message decodes the same however it is chunked", () => {
   fc.assert(
     fc.property(
       messages,
@@ -97,7 +97,7 @@ test("any split into chunks reads the same", () => {
   );
 });
 
-test("arbitrary bytes are read or refused, and a refusal always has a status and a sentence", () => {
+test("the IPP decoder parses arbitrary bytes or refuses them with a status and a message", () => {
   const start = fc.constantFrom<readonly number[]>(
     [],
     [1, 1, 0, 2, 0, 0, 0, 1],
@@ -122,7 +122,7 @@ test("arbitrary bytes are read or refused, and a refusal always has a status and
   );
 });
 
-test("a flipped, dropped or doubled byte never breaks the reader", () => {
+test("a flipped, dropped or doubled byte never crashes the IPP decoder", () => {
   fc.assert(
     fc.property(
       messages,
@@ -145,13 +145,13 @@ test("a flipped, dropped or doubled byte never breaks the reader", () => {
   );
 });
 
-test("lengths are unsigned: a text of 33 000 bytes, which aborts the npm package, is a text of 33 000 bytes", () => {
+test("IPP lengths are unsigned, so a text of 33,000 bytes decodes correctly", () => {
   const long = "x".repeat(33_000);
   const { message } = decode(encode(request([attribute("document-name", tags.name, long)])));
   assert.equal(textOf(message.groups[0], "document-name"), long);
 });
 
-test("attributes over 64 KiB are refused as soon as a length says so, not when the bytes have come", () => {
+test("IPP attributes over 64 KiB are refused by their declared length, before the data arrives", () => {
   const reader = new MessageReader();
   const claims = raw(1, tags.octetString, 0, 1, "a", 0xff, 0xff);
   assert.equal(reader.push(claims.subarray(0, -1)), undefined);
@@ -165,12 +165,12 @@ test("attributes over 64 KiB are refused as soon as a length says so, not when t
   assert.equal(decode(many, 200_000).message.groups[0]?.attributes.length, 3002, "an answer may be larger");
 });
 
-test("a refusal names the request it answers once eight bytes have come", () => {
+test("an IPP decoding error carries the request id once the header has arrived", () => {
   assert.deepEqual(assertBadMessage(raw(0)).opening, { version: [1, 1], code: 0x0b, requestId: 9 });
   assert.equal(assertBadMessage(Uint8Array.of(1, 1, 0)).opening, undefined);
 });
 
-test("what is wrong is refused", () => {
+test("malformed IPP messages are refused", () => {
   let nested: Attribute = integer("x", 1);
   for (let depth = 0; depth < maxCollectionDepth + 1; depth++) nested = collection("c", [nested]);
   const wrong: Record<string, Uint8Array> = {
@@ -216,7 +216,7 @@ test("what is wrong is refused", () => {
     assert.equal(assertBadMessage(bytes).status, statuses.badRequest, what);
 });
 
-test("of an answer with one spoiled attribute the others are read, and the spoiled one keeps its name", () => {
+test("one corrupt attribute in an IPP response does not prevent reading the others", () => {
   const size = [tags.memberName, 0, 0, 0, 1, "x", tags.integer, 0, 0, 0, 4, 0, 0, 0, 1] as const;
   const end = [tags.endCollection, 0, 0, 0, 0] as const;
   const col = [tags.begCollection, 0, 3, "col", 0, 0] as const;
@@ -287,7 +287,7 @@ test("of an answer with one spoiled attribute the others are read, and the spoil
   }
 });
 
-test("a reader that passes over spoiled attributes reads all else as the strict one does, and breaks no more than it", () => {
+test("the lenient IPP decoder agrees with the strict one, apart from skipping corrupt attributes", () => {
   fc.assert(
     fc.property(messages, fc.nat(), fc.integer({ min: 0, max: 255 }), (message, where, byte) => {
       const bytes = encode(message);
@@ -303,7 +303,7 @@ test("a reader that passes over spoiled attributes reads all else as the strict 
   );
 });
 
-test("several job groups, out-of-band values, sets in collections and names of Object survive", () => {
+test("multiple job groups, out-of-band values, nested sets and Object's property names round-trip", () => {
   const message: Message = {
     version: [2, 0],
     code: 0,
@@ -333,7 +333,7 @@ test("several job groups, out-of-band values, sets in collections and names of O
   assert.deepEqual(decode(encode(message)).message, message);
 });
 
-test("a message of single bytes costs linear work", () => {
+test("decoding an IPP message byte by byte takes linear time", () => {
   const bytes = encode(request([attribute("a", tags.octetString, new Uint8Array(60_000)), integer("b", 1)]));
   const reader = new MessageReader();
   let copied = 0;

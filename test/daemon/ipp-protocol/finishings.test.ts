@@ -46,7 +46,7 @@ async function queueWith(
   return { service, port, send, supported };
 }
 
-test("a queue announces what its printers do, and a job keeps what its client asks for", async (context) => {
+test("a queue advertises its printers' finishings, and a job keeps those requested", async (context) => {
   const { service, port, send, supported } = await queueWith(context, { staple: 28, punch: 5 });
   assert.deepEqual(await supported(), [3, 4, 5, 28]);
   const both = await send(5, 4);
@@ -67,7 +67,7 @@ test("a queue announces what its printers do, and a job keeps what its client as
   );
 });
 
-test("a staple in a certain corner is a staple, and its client hears that the corner was not heeded", async (context) => {
+test("a staple in an unsupported corner becomes a plain staple, and the client is told", async (context) => {
   const { send } = await queueWith(context, { staple: 4 });
   const corner = await send(20);
   assert.deepEqual(
@@ -76,7 +76,7 @@ test("a staple in a certain corner is a staple, and its client hears that the co
   );
 });
 
-test("the same is announced and taken as collections, as IPP Everywhere has it", async (context) => {
+test("finishings are also advertised and accepted as collections, as in IPP Everywhere", async (context) => {
   const { service, port } = await queueWith(context, { staple: 28, punch: 5 });
   const names = [
     "finishings-col-database",
@@ -111,7 +111,7 @@ test("the same is announced and taken as collections, as IPP Everywhere has it",
   assert.deepEqual(await send("fold-gate"), [undefined, ["finishings-col"]]);
 });
 
-test("what no printer of the queue does is named, and the job stays loose sheets", async (context) => {
+test("a finishing that no printer of the queue supports is reported and ignored", async (context) => {
   const { send, supported } = await queueWith(context);
   assert.deepEqual(await supported(), [3]);
   for (const numbers of [[4], [20], [3, 4], [7]] as [number, ...number[]][]) {

@@ -42,7 +42,7 @@ async function startQueue(context: Parameters<typeof startIppServer>[2]) {
   };
 }
 
-test("an old program's title and user name read the same by IPP and by LPD", async (context) => {
+test("a title and user name in a legacy charset decode the same over IPP and LPD", async (context) => {
   const print = await startQueue(context);
   const titles: readonly (readonly [Buffer, string])[] = [
     [latin1("Dict\xe9e de No\xebl"), "Dictée de Noël"],
@@ -63,7 +63,7 @@ test("an old program's title and user name read the same by IPP and by LPD", asy
   }
 });
 
-test("a document's name and a name with a language are read from Latin-1, too", async (context) => {
+test("document names and nameWithLanguage values are also decoded from Latin-1", async (context) => {
   const print = await startQueue(context);
   assert.equal((await print("us-ascii", rawName("document-name", latin1("\xe9t\xe9.pdf")))).title, "été.pdf");
   assert.equal(

@@ -47,7 +47,7 @@ test("a client may ask about each format that the queue announces, however it wr
   assert.equal((await about("application/x-other")).status, statuses.documentFormatNotSupported);
 });
 
-test("a queue announces as ready what lies in its printers, and as usual what they have as a rule", async (context) => {
+test("a queue advertises its printers' loaded paper as ready, and their usual paper as default", async (context) => {
   const a4 = "iso_a4_210x297mm";
   const a3 = "iso_a3_297x420mm";
   const letter = "na_letter_8.5x11in";
@@ -76,7 +76,7 @@ test("a queue announces as ready what lies in its printers, and as usual what th
   assert.deepEqual(await announced("silent", {}), [a4, a4]);
 });
 
-test("paper is found by the name people give it, not only by PWG's", async (context) => {
+test("paper sizes are recognised by common names as well as PWG names", async (context) => {
   const { service, port } = await startServer(context);
   const papers = ["iso_a3_297x420mm", "A3", "iso-a3", "Letter", "na-letter", "A9"].map(async (name) => {
     const response = await sendIpp(port, {
@@ -91,7 +91,7 @@ test("paper is found by the name people give it, not only by PWG's", async (cont
   assert.deepEqual(await Promise.all(papers), [a3, a3, a3, letter, letter, undefined]);
 });
 
-test("Android's paper: the tray in a collection of its own, and the name of the size where its dimensions should be", async (context) => {
+test("Android's non-standard way of naming tray and paper size is understood", async (context) => {
   const { service, port } = await startServer(context);
   const size = collection("media-size", [keyword("media-size-name", "iso_a3_297x420mm")]);
   const job = [
@@ -104,7 +104,7 @@ test("Android's paper: the tray in a collection of its own, and the name of the 
   );
 });
 
-test("a queue that waits for a card is never busy: Android sends nothing to a busy one", () => {
+test("a hold queue never reports busy, because Android would send nothing to it", () => {
   const service = new MemoryService();
   const states = (["pull", "direct"] as const).map((mode) => {
     const queue = service.addQueue(mode, { mode });
@@ -113,7 +113,7 @@ test("a queue that waits for a card is never busy: Android sends nothing to a bu
   assert.deepEqual(states, ["idle", "processing"]);
 });
 
-test("who stops a print on Android cancels the one just sent, not what has waited longest", async (context) => {
+test("canceling on Android cancels the newest job, not the oldest", async (context) => {
   const { port } = await startServer(context);
   const sent = [
     await sendIpp(port, { code: operations.printJob, document: pdf }),
@@ -126,7 +126,7 @@ test("who stops a print on Android cancels the one just sent, not what has waite
   );
 });
 
-test("colour that every device asks for is no wish, unless it wants all of it or nothing", async (context) => {
+test("a client's request for colour is binding only with ipp-attribute-fidelity", async (context) => {
   const { service, port } = await startServer(context);
   const colorOf = async (...operation: Attribute[]) => {
     const response = await sendIpp(port, {
@@ -143,21 +143,21 @@ test("colour that every device asks for is no wish, unless it wants all of it or
   );
 });
 
-test("raster without greys is not announced: Windows would draw everything so", async (context) => {
+test("1-bit raster is not advertised, because Windows would use it for everything", async (context) => {
   const { port } = await startServer(context);
   const { message } = await sendIpp(port, { code: operations.getPrinterAttributes });
   const types = textsOf(groupOf(message, tags.printer), "pwg-raster-document-type-supported");
   assert.deepEqual(types.slice(0, 2), ["sgray_8", "srgb_8"]);
 });
 
-test("a queue that is closed says so when a client asks first, as macOS does, and not once the document is sent", async (context) => {
+test("a closed queue refuses at the client's preliminary request, before the document is sent", async (context) => {
   const { service, port } = await startServer(context);
   service.addQueue("shut", { closed: true });
   const response = await sendIpp(port, { code: operations.validateJob, printer: "/ipp/print/shut" });
   assert.equal(response.status, statuses.notAcceptingJobs);
 });
 
-test("why a printer stands still is said in words, too, in the client's language", async (context) => {
+test("a printer's stop reason is also given as a message in the client's language", async (context) => {
   const { service, port } = await startServer(context);
   const [name] = service.addQueue("desk", { mode: "direct" }).printers;
   assert.ok(name);
@@ -170,7 +170,7 @@ test("why a printer stands still is said in words, too, in the client's language
   assert.equal(textOf(groupOf(message, tags.printer), "printer-state-message"), "bourrage de papier");
 });
 
-test("a title longer than IPP allows is cut between two letters; the document is taken", async (context) => {
+test("an overlong job title is truncated at a character boundary, and the job is accepted", async (context) => {
   const { service, port } = await startServer(context);
   const title = "Ω📄".repeat(200);
   const response = await sendIpp(port, {
@@ -182,7 +182,7 @@ test("a title longer than IPP allows is cut between two letters; the document is
   assert.equal(service.jobs.get(jobIdOf(response))?.job.title, `${"Ω📄".repeat(42)}Ω`);
 });
 
-test("a resolution that the queue announced is nothing to complain about", async (context) => {
+test("a resolution that the queue advertises is accepted without a warning", async (context) => {
   const { port } = await startServer(context);
   const at = (x: number): Attribute =>
     attribute("printer-resolution", tags.resolution, { x, y: x, units: 3 });
@@ -194,7 +194,7 @@ test("a resolution that the queue announced is nothing to complain about", async
   );
 });
 
-test("a list of jobs is read in pieces, by how many come before", async (context) => {
+test("Get-Jobs can be paged by offset", async (context) => {
   const { port } = await startServer(context);
   for (let i = 0; i < 5; i++) await sendIpp(port, { code: operations.printJob, document: pdf });
   const piece = async (first: number) =>
@@ -207,7 +207,7 @@ test("a list of jobs is read in pieces, by how many come before", async (context
   assert.deepEqual([await piece(1), await piece(3), await piece(5), await piece(6)], [2, 2, 1, 0]);
 });
 
-test("between two queues of a long list the box does something else", async (context) => {
+test("listing many queues yields to other work between them", async (context) => {
   const { service, port } = await startServer(context);
   for (let i = 1; i < 50; i++) service.addQueue(`queue-${i}`);
   const conditions = service.conditions.bind(service);

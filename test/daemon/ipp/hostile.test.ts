@@ -64,7 +64,7 @@ const head = (length: number | "chunked"): string =>
   `POST /ipp/print HTTP/1.1\r\nHost: box\r\nContent-Type: application/ipp\r\n${length === "chunked" ? "Transfer-Encoding: chunked" : `Content-Length: ${length}`}\r\n\r\n`;
 const print = encode(buildIppRequest({ code: operations.printJob }));
 
-test("nonsense of every kind is answered or closed, and the next client is served", async (context) => {
+test("the IPP server survives all kinds of garbage and serves the next client", async (context) => {
   const { port, fine } = await startServer(context);
   const nonsense: readonly (readonly (string | Uint8Array)[])[] = [
     ["\0\0\0\0\0\0\r\n\r\n"],
@@ -86,7 +86,7 @@ test("nonsense of every kind is answered or closed, and the next client is serve
   await fine();
 });
 
-test("a length that claims more than there may be is refused before the bytes come", async (context) => {
+test("an excessive declared length is refused before the data arrives", async (context) => {
   const { port, fine } = await startServer(context);
   const claim = Uint8Array.of(1, 1, 0, 2, 0, 0, 0, 5, 1, 0x47, 0, 1, 0x61, 0xff, 0xff);
   const socket = await sendRaw(port, head(2_000_000_000), claim);
@@ -97,7 +97,7 @@ test("a length that claims more than there may be is refused before the bytes co
   await fine();
 });
 
-test("a client that vanishes amid its document leaves no job behind; amid a Send-Document its job is aborted", async (context) => {
+test("a client that disconnects mid-document leaves no job, or an aborted one after Send-Document", async (context) => {
   const { service, port, fine } = await startServer(context);
   const socket = await sendRaw(port, head(1_000_000), print, pdf, Buffer.alloc(100_000));
   await until(() => service.incoming === 1);
@@ -132,7 +132,7 @@ test("a client that vanishes amid its document leaves no job behind; amid a Send
   await fine();
 });
 
-test("a client that stops sending, or drips, is given up; its document is no job", async (context) => {
+test("a stalled or very slow IPP upload is dropped and creates no job", async (context) => {
   const { service, port, fine } = await startServer(context, {
     idleMs: 150,
     attributesMs: 300,
@@ -158,7 +158,7 @@ test("a client that stops sending, or drips, is given up; its document is no job
   await fine();
 });
 
-test("a client that draws its next page for a hundred seconds while it sends is waited for", async (context) => {
+test("an IPP client may pause its upload for 100 seconds to render a page", async (context) => {
   const service = new MemoryService();
   service.addQueue("main");
   const clock = new ManualClock();
@@ -174,7 +174,7 @@ test("a client that draws its next page for a hundred seconds while it sends is 
   socket.destroy();
 });
 
-test("one address gets its share of the connections, and no more", async (context) => {
+test("IPP connections are limited per client address", async (context) => {
   const { port } = await startServer(context, { connectionsPerAddress: 5 });
   const sockets = await Promise.all(Array.from({ length: 5 }, () => sendRaw(port)));
   const sixth = await sendRaw(port);
@@ -208,7 +208,7 @@ test("a refused document is read to its end, so that its connection serves the n
   await fine();
 });
 
-test("requests one after another on one connection, each in single bytes", async (context) => {
+test("consecutive IPP requests on one connection work when sent byte by byte", async (context) => {
   const { service, port } = await startServer(context);
   const socket = await sendRaw(port);
   let text = "";
@@ -221,7 +221,7 @@ test("requests one after another on one connection, each in single bytes", async
   socket.destroy();
 });
 
-test("a client that asks and never reads its answers is given up, and its place is free again", async (context) => {
+test("a client that never reads its responses is dropped, freeing its connection slot", async (context) => {
   const clock = new ManualClock();
   const service = new MemoryService();
   service.addQueue("main");

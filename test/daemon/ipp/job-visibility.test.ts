@@ -176,7 +176,7 @@ test("a job is found by its own URI, and at its own queue only", async (context)
   );
 });
 
-test("a waiting job is told as it is to clients that go on, and as completed to CUPS before 2.4, which would block the next", async (context) => {
+test("a held job is reported as completed only to CUPS before 2.4, which would otherwise block", async (context) => {
   const { service, port } = await startServer(context);
   for (const tell of ["auto", "held", "completed"] as const) service.addQueue(tell, { tell });
   const stateOf = (response: IppAnswer) => numberOf(response.jobs[0], "job-state");

@@ -90,7 +90,7 @@ const pollEvents = async ({ port }: Fixture, id: number, more: Partial<IppReques
 const eventsOf = ({ events }: Awaited<ReturnType<typeof pollEvents>>) =>
   events.map((event) => textOf(event, "notify-subscribed-event"));
 
-test("a job's life is heard by whoever sent it, each event once under the name that says most", async (context) => {
+test("a subscriber gets each event of their job once, under its most specific name", async (context) => {
   const here = await setUp(context);
   const all = await subscribe(here, [
     "job-created",
@@ -145,7 +145,7 @@ test("a job's life is heard by whoever sent it, each event once under the name t
   );
 });
 
-test("a printer that stops and goes on is heard by all who asked, and dated", async (context) => {
+test("all subscribers get timestamped events when a printer stops and resumes", async (context) => {
   const here = await setUp(context);
   const { service, clock, port } = here;
   const printer = "/ipp/print/direct";
@@ -169,7 +169,7 @@ test("a printer that stops and goes on is heard by all who asked, and dated", as
   );
 });
 
-test("a job brings its own subscription along; after its end there is nothing more to come", async (context) => {
+test("a subscription created with a job ends with that job", async (context) => {
   const here = await setUp(context);
   const wish = [ippget, keyword("notify-events", "job-completed")];
   const made = await send(here.port, { code: operations.printJob, document: pdf }, wish);
@@ -183,7 +183,7 @@ test("a job brings its own subscription along; after its end there is nothing mo
   assert.equal((await send(here.port, strange, wish)).code, statuses.notAuthorized);
 });
 
-test("a subscription runs out unless it is renewed, is its maker's to look at and to end, and calls nobody", async (context) => {
+test("an IPP subscription is pull-only, private to its creator, and expires unless renewed", async (context) => {
   const here = await setUp(context);
   const { clock, port } = here;
   const lease = integer("notify-lease-duration", 100);
@@ -230,7 +230,7 @@ test("a subscription runs out unless it is renewed, is its maker's to look at an
   );
 });
 
-test("one address has fifty subscriptions at most, and leaves room for others", async (context) => {
+test("one client address can have at most fifty IPP subscriptions", async (context) => {
   const here = await setUp(context);
   for (let i = 0; i < 50; i++) assert.ok(await subscribe(here, ["job-completed"]));
   const more = await send(here.port, { code: operations.createPrinterSubscriptions }, [ippget]);
@@ -241,7 +241,7 @@ test("one address has fifty subscriptions at most, and leaves room for others", 
   assert.ok(await subscribe(here, ["job-completed"], { from: "127.0.0.9" }));
 });
 
-test("a restart of the box ends no lease and hides nothing: whoever goes on asking hears of it, under a number never given before", async (context) => {
+test("IPP subscriptions survive a restart, which is reported with a new sequence number", async (context) => {
   const folder = await mkdtemp(join(tmpdir(), "quoin-subscriptions-"));
   context.after(() => rm(folder, { recursive: true }));
   const { service, clock } = await setUp(context);

@@ -49,7 +49,7 @@ async function setUp(context: { after(end: () => Promise<void>): void }) {
   return { service, port, act, events, told: fetchPrinterAttributes };
 }
 
-test("an operation that is not the caller's to ask is a security event, and an allowed one is none", async (context) => {
+test("only a forbidden IPP operation is logged as a security event", async (context) => {
   const { act, events } = await setUp(context);
   await act(operations.pausePrinter);
   await act(operations.resumePrinter, signedIn("ann"));
@@ -88,7 +88,7 @@ test("a queue is paused, held, closed and opened again by administrators, and sa
   assert.deepEqual(await standing(), [3, "none", true]);
 });
 
-test("Set-Printer-Attributes sets an administrator's own words, and names what it may not set", async (context) => {
+test("Set-Printer-Attributes changes descriptive texts and reports attributes that it cannot set", async (context) => {
   const { port, told: fetchPrinterAttributes } = await setUp(context);
   const set = async (...attributes: readonly Attribute[]) => {
     const asking = { code: operations.setPrinterAttributes, ...signedIn("boss") };
@@ -127,7 +127,7 @@ test("Set-Printer-Attributes sets an administrator's own words, and names what i
   );
 });
 
-test("a printed document is printed again as a new job, by whoever sent it, only where documents stay", async (context) => {
+test("the sender can reprint a job as a new one, if printed documents are retained", async (context) => {
   const { service, act, told: fetchPrinterAttributes } = await setUp(context);
   const first = jobIdOf(await act(operations.printJob, { document: pdf, ...signedIn("ann") }));
   const again = (more: Partial<IppRequest> = {}) =>
@@ -165,7 +165,7 @@ test("a printed document is printed again as a new job, by whoever sent it, only
   );
 });
 
-test("several documents of one job are several jobs, and its client hears of the first", async (context) => {
+test("a multi-document job becomes several jobs, and the client gets the first one's id", async (context) => {
   const { service, act } = await setUp(context);
   service.queues[0] = { ...(service.queues[0] as (typeof service.queues)[number]), mode: "pull" };
   const first = jobIdOf(await act(operations.createJob, { job: [integer("copies", 2)] }));
@@ -195,7 +195,7 @@ test("several documents of one job are several jobs, and its client hears of the
   );
 });
 
-test("Purge-Jobs ends what waits, and what has ended is told of no more", async (context) => {
+test("Purge-Jobs cancels held jobs and hides finished ones", async (context) => {
   const { service, act } = await setUp(context);
   await act(operations.printJob, { document: pdf });
   const held = await act(operations.printJob, {

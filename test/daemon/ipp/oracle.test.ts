@@ -30,7 +30,7 @@ interface Oracle {
 }
 const oracle = createRequire(import.meta.url)("ipp") as Oracle;
 
-test("it reads our request as we meant it", () => {
+test("the npm package `ipp` decodes our request correctly", () => {
   const bytes = encode({
     version: [2, 0],
     code: operations.printJob,
@@ -72,7 +72,7 @@ test("it reads our request as we meant it", () => {
   });
 });
 
-test("it reads our answer: enums, sets, text", () => {
+test("the npm package `ipp` decodes the enums, sets and text of our response", () => {
   const bytes = encode({
     version: [2, 0],
     code: 0,
@@ -95,7 +95,7 @@ test("it reads our answer: enums, sets, text", () => {
   assert.deepEqual(printer["operations-supported"], ["Print-Job", "Validate-Job", "Create-Job"]);
 });
 
-test("we read its request as it meant it", () => {
+test("our codec decodes a request from the npm package `ipp` correctly", () => {
   const bytes = oracle.serialize({
     version: "2.0",
     operation: "Get-Jobs",

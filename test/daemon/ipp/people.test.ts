@@ -6,7 +6,7 @@ import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
 import { type IppRequest, integerValue, jobIdOf, sendIpp } from "./ipp-client.ts";
 import { basic, print, startServer, token } from "./people-fixture.ts";
 
-test("a name is believed only where the queue takes names; below its least a job is unclaimed, never refused", async (context) => {
+test("a job with weaker authentication than its queue requires is held as unclaimed, not refused", async (context) => {
   const { service, port } = await startServer(context);
   const sender = async (asking: IppRequest) => {
     const response = await sendIpp(port, asking);
@@ -42,7 +42,7 @@ test("a name is believed only where the queue takes names; below its least a job
   });
 });
 
-test("who has a page open on the device sent what comes from it, unless it names somebody else", async (context) => {
+test("a job belongs to whoever has the portal open on its device, unless it names another user", async (context) => {
   const { service, port } = await startServer(context);
   service.there.set("127.0.0.1", service.addUser("amelie"));
   service.addQueue("bound", { leastStrength: "bound" });
@@ -60,7 +60,7 @@ test("who has a page open on the device sent what comes from it, unless it names
   );
 });
 
-test("a trusted computer's user name is as good as a sign-in there, and a mere name from anywhere else", async (context) => {
+test("a user name counts as authenticated only when it comes from a trusted computer", async (context) => {
   const { service, port, secure } = await startServer(context);
   const trustedComputers = ["127.0.0.2", "127.1.0.0/16"];
   for (const least of ["named", "bound", "proven"] as const)
@@ -95,7 +95,7 @@ test("a trusted computer's user name is as good as a sign-in there, and a mere n
   ]);
 });
 
-test("at a trusted computer a page that somebody left open pays for nobody else", async (context) => {
+test("on a trusted computer, a portal left open is not charged for another user's job", async (context) => {
   const { service, port } = await startServer(context);
   service.there.set("127.0.0.2", service.addUser("amelie"));
   service.addQueue("room", { leastStrength: "bound", trustedComputers: ["127.0.0.2"] });
@@ -139,7 +139,7 @@ test("people who share a trusted computer neither see nor change each other's jo
   }
 });
 
-test("a password in the clear is never taken; over TLS it proves who sent the job, and a wrong one is asked for again", async (context) => {
+test("IPP passwords are accepted only over TLS, and a wrong one is asked for again", async (context) => {
   const { service, port, secure } = await startServer(context);
   const plain = await sendIpp(port, print("/ipp/print/named", { headers: basic("ann", "secret") }));
   assert.deepEqual([plain.http, plain.headers.upgrade], [426, "TLS/1.2, HTTP/1.1"]);
@@ -165,7 +165,7 @@ test("a password in the clear is never taken; over TLS it proves who sent the jo
   });
 });
 
-test("where only proof counts, an encrypted client is asked for it by every operation that makes a job; a plain one is taken as unclaimed", async (context) => {
+test("a queue that requires authentication challenges TLS clients, and holds plain jobs as unclaimed", async (context) => {
   const { port, secure } = await startServer(context);
   for (const code of [operations.validateJob, operations.createJob, operations.printJob]) {
     assert.equal((await sendIpp(secure, print("/ipp/print/proven", { code, secure: true }))).http, 401);
@@ -184,7 +184,7 @@ test("where only proof counts, an encrypted client is asked for it by every oper
   );
 });
 
-test("a personal queue URI proves its owner; a token nobody has finds nothing", async (context) => {
+test("a personal queue URI authenticates its owner, and an unknown token finds no queue", async (context) => {
   const { service, port } = await startServer(context);
   const response = await sendIpp(port, print(`/ipp/print/proven/${token}`, { user: "mobile" }));
   assert.deepEqual(service.jobs.get(jobIdOf(response))?.job.sender, {
@@ -218,7 +218,7 @@ test("a personal queue URI proves its owner; a token nobody has finds nothing", 
   );
 });
 
-test("a personal queue URI is a printer of its own, so that no device takes it for the one that is announced to everybody", async (context) => {
+test("a personal queue URI has its own printer identity, distinct from the public queue's", async (context) => {
   const { service, port } = await startServer(context);
   service.tokens.set("personal-token-of-bob", service.addUser("robert"));
   const reported = async (path: string) => {
@@ -237,7 +237,7 @@ test("a personal queue URI is a printer of its own, so that no device takes it f
   assert.deepEqual(await reported(`/${token}`), all[1], "and stays the same");
 });
 
-test("a document joins a proven job with its sender's proof only, not from her address", async (context) => {
+test("adding a document to an authenticated job needs the sender's credentials, not just their address", async (context) => {
   const { service, port, secure } = await startServer(context);
   const signed = { secure: true, headers: basic("ann", "secret") };
   const created = await sendIpp(secure, print("/ipp/print/named", { code: operations.createJob, ...signed }));

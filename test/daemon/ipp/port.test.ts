@@ -52,7 +52,7 @@ async function askIpptool(...args: string[]): Promise<string | undefined> {
   return /uri-security-supported \(.*\) = (\w+)/.exec(stdout)?.[1];
 }
 
-test("CUPS reaches one port plainly, by a handshake, and by an upgrade", {
+test("CUPS can use one port for plain IPP, direct TLS and an upgrade to TLS", {
   skip: needs("ipptool"),
 }, async (t) => {
   const place = `127.0.0.1:${await startPort(t)}/ipp/print`;
@@ -71,12 +71,12 @@ test("where plain IPP is closed a request gets 426, and CUPS switches to TLS by 
   assert.equal(await askIpptool(`ipp://127.0.0.1:${port}/ipp/print`), "tls");
 });
 
-test("a request for another protocol is answered as it came", async (t) => {
+test("a request to upgrade to another protocol is answered without upgrading", async (t) => {
   const headers = { connection: "Upgrade", upgrade: "h2c" };
   assert.equal((await sendIpp(await startPort(t), { ...query, headers })).status, statuses.ok);
 });
 
-test("a request that is sent in the clear behind an upgrade is never run", async (t) => {
+test("a plaintext request pipelined behind a TLS upgrade is never executed", async (t) => {
   assert.equal(
     await readUntilClosed(await startPort(t), `${upgradeRequest}GET / HTTP/1.1\r\nHost: box\r\n\r\n`),
     "",
@@ -90,7 +90,7 @@ test("a silent client, a broken handshake and endless headers lose their connect
   assert.match(await readUntilClosed(port, "POST / HTTP/1.1\r\n"), /^HTTP\/1.1 400/);
 });
 
-test("a port for TLS only answers nothing in the clear", async (t) => {
+test("a TLS-only port does not answer plaintext requests", async (t) => {
   const port = await startPort(t, { onlyTls: true });
   assert.doesNotMatch(await readUntilClosed(port, upgradeRequest), /HTTP/);
   assert.equal((await sendIpp(port, { ...query, secure: true })).status, statuses.ok);

@@ -127,7 +127,7 @@ test("a job keeps each option, reports it, and Set-Job-Attributes changes and de
   );
 });
 
-test("exactly the values that no printer has are named, and the rest of the job holds", async (t) => {
+test("only option values that no printer supports are reported, and the job keeps the rest", async (t) => {
   const { port, print } = await startQueue(t);
   const tray9 = keyword("media-source", "tray-9");
   const { ticket, ignored } = await print(
@@ -155,7 +155,7 @@ test("exactly the values that no printer has are named, and the rest of the job 
   assert.equal((await sendIpp(port, strict)).status, statuses.attributesOrValuesNotSupported);
 });
 
-test("clients start from a queue's defaults, jobs that say nothing get them, and a client's own choice wins", async (t) => {
+test("a queue's default options are advertised and applied, unless the client chooses others", async (t) => {
   const options = { tray: "tray-2", paperType: letterhead, staple: "staple-top-left" };
   const { print, describe } = await startQueue(t, {
     defaults: { color: "monochrome", sides: "two-sided-long-edge", options },
@@ -185,7 +185,7 @@ test("clients start from a queue's defaults, jobs that say nothing get them, and
   );
 });
 
-test("while a box of an earlier release could print the job, only a bare staple and punch are offered", async (t) => {
+test("only plain stapling and punching are offered while the cluster has an older box", async (t) => {
   const { service, print, describe } = await startQueue(t);
   service.level = 2;
   assert.deepEqual(numbersOf(await describe(), "finishings-supported"), [3, 4, 5]);

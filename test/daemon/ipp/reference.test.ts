@@ -35,7 +35,7 @@ async function ftpServer(t: TestContext, requests: string[]): Promise<number> {
   return open(t, control);
 }
 
-test("Print-URI and Send-URI fetch the document from whoever asks", async (t) => {
+test("Print-URI and Send-URI fetch the document from the requesting client", async (t) => {
   const service = new MemoryService();
   service.addQueue("pull");
   const port = await startIppServer(service, {}, t);
@@ -69,7 +69,7 @@ test("Print-URI and Send-URI fetch the document from whoever asks", async (t) =>
   assert.equal(service.jobs.size, 2, "nothing is left of what could not be had");
 });
 
-test("whatever an address names, it is looked for at the client, and commands do not hide in it", async (t) => {
+test("a document URI is fetched only from the client's own address, and cannot inject commands", async (t) => {
   assert.equal(parseDocumentUri("http://169.254.169.254/latest", "192.0.2.7"), statuses.documentAccessError);
   assert.equal(parseDocumentUri("http://[::1]:631/", "192.0.2.7"), statuses.documentAccessError);
   const found = parseDocumentUri("http://intranet.example:8080/payroll.pdf", "192.0.2.7");

@@ -94,7 +94,7 @@ test("the printer-uri finds the queue, whatever the HTTP path", async (context) 
   }
 });
 
-test("what every request must keep is checked in the RFC's order, and the answer names its request", async (context) => {
+test("IPP requests are validated in the RFC's order, and the response echoes the request id", async (context) => {
   const { port } = await startServer(context);
   const target = uri("printer-uri", "ipp://localhost/ipp/print");
   const message = (attributes: readonly Attribute[], rest: Partial<Message> = {}): Message => ({
@@ -187,7 +187,7 @@ test("what every request must keep is checked in the RFC's order, and the answer
   }
 });
 
-test("HTTP around it: a sentence for browsers, and a clear no for what is not IPP", async (context) => {
+test("the IPP port shows browsers a message and rejects other non-IPP requests", async (context) => {
   const { port } = await startServer(context);
   const get = (
     method: string,
@@ -225,7 +225,7 @@ test("HTTP around it: a sentence for browsers, and a clear no for what is not IP
   );
 });
 
-test("a queue announces the union of its printers, and only what is carried through", async (context) => {
+test("a queue advertises the union of its printers' capabilities, as far as the box supports them", async (context) => {
   const { service, port } = await startServer(context);
   const mono: Capabilities = {
     makeModel: "Mono",
@@ -288,7 +288,7 @@ test("a queue announces the union of its printers, and only what is carried thro
   assert.deepEqual(textsOf(unknown, "sides-supported"), ["one-sided"]);
 });
 
-test("requested-attributes: groups, single names, media-col-database only by name, and what belongs together belongs together", async (context) => {
+test("requested-attributes selects by group or name, and media-col-database only by name", async (context) => {
   const { port } = await startServer(context);
   const all = attributeNames(await attributesOf(port, "/ipp/print"));
   const template = attributeNames(await attributesOf(port, "/ipp/print", "job-template"));
@@ -327,7 +327,7 @@ test("requested-attributes: groups, single names, media-col-database only by nam
   );
 });
 
-test("Windows' IPP Class Driver hears all it asks for", async (context) => {
+test("the Windows IPP Class Driver gets every attribute that it requests", async (context) => {
   const { port } = await startServer(context);
   const input = [
     "printer-device-id",
@@ -352,7 +352,7 @@ test("Windows' IPP Class Driver hears all it asks for", async (context) => {
   );
 });
 
-test("every operation that is announced is there, and Identify-Printer shows the queue's terminals", async (context) => {
+test("every advertised IPP operation is implemented, and Identify-Printer signals the queue's terminals", async (context) => {
   const { service, port } = await startServer(context);
   for (const code of numbersOf(await attributesOf(port, "/ipp/print"), "operations-supported")) {
     const response = await sendIpp(port, { code, document: pdf, operation: [integer("job-id", 77)] });
@@ -369,7 +369,7 @@ test("every operation that is announced is there, and Identify-Printer shows the
   );
 });
 
-test("refusals are said in the client's language where it is ours", async (context) => {
+test("IPP error messages use the client's language if it is supported", async (context) => {
   const { port } = await startServer(context);
   const messageIn = async (language: string) => {
     const response = await sendIpp(port, {
@@ -388,7 +388,7 @@ test("refusals are said in the client's language where it is ours", async (conte
   assert.notEqual(french[1], english[1]);
 });
 
-test("both listeners are announced, each with how it is secured; so is the way to the box's pages", async (context) => {
+test("a queue advertises its plain and TLS URIs with their security, and the portal's URL", async (context) => {
   const service = new MemoryService();
   service.addQueue("main", { leastStrength: "proven" });
   const port = await startIppServer(

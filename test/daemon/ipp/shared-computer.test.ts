@@ -79,7 +79,7 @@ async function assertUntouchable(service: MemoryService, port: number, number: n
   );
 }
 
-test("a proven job, open, waiting or ended, is out of reach of its address, even while its owner's page is open", async (context) => {
+test("an authenticated job cannot be accessed just by using the computer that sent it", async (context) => {
   const { service, port } = await startServer(context);
   service.reprints = true;
   signIn(service, "ann");
@@ -93,7 +93,7 @@ test("a proven job, open, waiting or ended, is out of reach of its address, even
   await assertUntouchable(service, port, waiting);
 });
 
-test("over TLS a client is asked for the password to change a proven job, and not to follow it", async (context) => {
+test("over TLS, changing an authenticated job needs the password, but reading its state does not", async (context) => {
   const { secure } = await startServer(context);
   const headers = basic("ann", "secret");
   const number = jobIdOf(await sendIpp(secure, print(printer, { secure: true, headers })));
@@ -109,7 +109,7 @@ test("over TLS a client is asked for the password to change a proven job, and no
   );
 });
 
-test("a bound job is within reach only while its owner is signed in at its address", async (context) => {
+test("a job attributed by IP address is accessible only while its owner is signed in there", async (context) => {
   const { service, port } = await startServer(context);
   signIn(service, "ann");
   const number = jobIdOf(await sendIpp(port, print(printer, titled)));
@@ -123,7 +123,7 @@ test("a bound job is within reach only while its owner is signed in at its addre
   assert.equal((await sendIpp(port, cancel)).status, statuses.ok);
 });
 
-test("a subscriber whose binding has ended learns of the job's events, but not its title", async (context) => {
+test("after its user signs out, a subscription still gets job events but no title", async (context) => {
   const { service, port } = await startServer(context);
   signIn(service, "ann");
   const message = buildIppRequest(print(printer, titled));
@@ -144,7 +144,7 @@ test("a subscriber whose binding has ended learns of the job's events, but not i
   assert.deepEqual(await poll(), [1, true]);
 });
 
-test("an address gives no access to jobs that were mailed, uploaded, assigned, or printed to another box", async (context) => {
+test("an IP address gives no access to jobs that were mailed, uploaded, assigned or sent to another box", async (context) => {
   const { service, port } = await startServer(context);
   const job = jobOf(service, jobIdOf(await sendIpp(port, print(printer))));
   const mayAccess = (change: Partial<Job>, named = "ann"): boolean =>
@@ -156,7 +156,7 @@ test("an address gives no access to jobs that were mailed, uploaded, assigned, o
   assert.equal(mayAccess({ spoolBox: "other" as BoxId }), false);
 });
 
-test("a bound job that its queue leaves unclaimed can be claimed only by the user who was signed in", async (context) => {
+test("an unclaimed job can be claimed only by the user who was signed in at its computer", async (context) => {
   const { service, port } = await startServer(context);
   signIn(service, "ann");
   const job = jobOf(service, jobIdOf(await sendIpp(port, print("/ipp/print/proven"))));
@@ -188,7 +188,7 @@ test("behind a named proxy jobs belong to the client's address, and to none if t
   await assertUntouchable(service, port, number);
 });
 
-test("a personal address that is on hold prints, and reaches only the jobs of its own computer", async (context) => {
+test("an unconfirmed personal print URL can print, but sees only jobs from the same computer", async (context) => {
   const { service, port } = await startServer(context);
   const tokenHash = service.hashToken(token);
   service.addressesOnHold.add(tokenHash);

@@ -91,7 +91,7 @@ test("a document arrives byte for byte, in however many pieces, with its title, 
   assert.deepEqual(textsOf(response.jobs[0], "job-state-reasons"), ["job-release-wait"]);
 });
 
-test("what the client does not declare is told by its first bytes, also in single bytes; what is nothing we know is refused", async (context) => {
+test("an undeclared document format is detected from its first bytes, and an unknown one is refused", async (context) => {
   const { service, port } = await startServer(context);
   const starts: readonly (readonly [Buffer, string])[] = [
     [Buffer.concat([Buffer.alloc(900, 32), pdf]), "application/pdf"],
@@ -161,7 +161,7 @@ test("what the client does not declare is told by its first bytes, also in singl
   assert.equal(service.refusedTo.length, 7);
 });
 
-test("a web page and a mail are refused with the way to print them, said to be that or not", async (context) => {
+test("HTML and mail files are refused with advice on printing them, whatever their declared type", async (context) => {
   const { service, port } = await startServer(context);
   const page = Buffer.from("<!DOCTYPE html>\n<p>Paris - Lyon</p>\n");
   const mail = Buffer.from("Message-ID: <1@school.example>\r\nSubject: Lunch\r\n\r\nHello\r\n");
@@ -188,7 +188,7 @@ test("a web page and a mail are refused with the way to print them, said to be t
   ]);
 });
 
-test("gzip and both kinds of deflate are opened; unknown, broken, cut and bombs are refused with their own status", async (context) => {
+test("gzip and deflate documents are unpacked, and corrupt ones or zip bombs are refused", async (context) => {
   const { service, port } = await startServer(context, {
     limits: { unpack: { ...unpackLimits, documentBytes: 8_000_000, freeBytes: 1_000_000 } },
   });
@@ -226,7 +226,7 @@ test("gzip and both kinds of deflate are opened; unknown, broken, cut and bombs 
   assert.equal(service.incoming, 0);
 });
 
-test("what a queue cannot do is named and left out, unless the client wants all of it or nothing", async (context) => {
+test("unsupported options are reported and ignored, unless the client demands fidelity", async (context) => {
   const { service, port } = await startServer(context);
   service.addQueue(
     "plain",
@@ -286,7 +286,7 @@ test("what a queue cannot do is named and left out, unless the client wants all 
   assert.equal(service.jobs.size, 1);
 });
 
-test("wrong syntax, ranges out of order and copies beyond 999 are no values", async (context) => {
+test("malformed option values, unordered page ranges and over 999 copies are not accepted", async (context) => {
   const { port } = await startServer(context);
   const wrong = [
     [keyword("copies", "2")],
@@ -319,7 +319,7 @@ test("wrong syntax, ranges out of order and copies beyond 999 are no values", as
   );
 });
 
-test("media-col chooses by size; a member it cannot have is named without the rest being lost", async (context) => {
+test("media-col selects paper by size, and an unsupported member does not discard the others", async (context) => {
   const { service, port } = await startServer(context);
   const size = collection("media-size", [integer("x-dimension", 21590), integer("y-dimension", 27940)]);
   const response = await sendIpp(
@@ -395,7 +395,7 @@ test("Create-Job, Send-Document, Close-Job: the job waits for its document and t
   );
 });
 
-test("a client's own hold is lifted by Release-Job; what waits for a card is not", async (context) => {
+test("Release-Job lifts a client's own hold, but not the wait for a card", async (context) => {
   const { service, port } = await startServer(context);
   const made = await sendIpp(port, print(pdf, { job: [keyword("job-hold-until", "indefinite")] }));
   const id = integerValue("job-id", jobIdOf(made));
@@ -430,7 +430,7 @@ test("a client's own hold is lifted by Release-Job; what waits for a card is not
   );
 });
 
-test("a fault of the box is told as one to try again, and only a mistake of ours is logged", async (context) => {
+test("a system failure tells the IPP client to retry, and only bugs are logged", async (context) => {
   const { service, port } = await startServer(context);
   service.faults.push(
     new Fault("overloaded", "too much", { retry: "now" }),

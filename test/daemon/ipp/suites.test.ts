@@ -58,7 +58,9 @@ for (const { suite, version, peers } of [
   { suite: "ipp-2.0", version: "2.0", peers: 43 },
   { suite: "ipp-everywhere", version: "2.0", peers: 146 },
 ] as const) {
-  test(`${suite}: no FAIL, and more PASS than any peer's ${peers}`, { skip: noIpptool }, async (context) => {
+  test(`ipptool's ${suite} has no failure, and more passes than the ${peers} of the best other server`, {
+    skip: noIpptool,
+  }, async (context) => {
     const { port } = await startServer(context);
     const { pass, failed } = await score(port, `${suite}.test`, { version });
     assert.deepEqual(failed, []);
@@ -66,7 +68,7 @@ for (const { suite, version, peers } of [
   });
 }
 
-test("get-printer-attributes-suite: all of it, once its one wrong request asks what its name says", {
+test("ipptool's get-printer-attributes-suite passes once its one faulty request is corrected", {
   skip: noIpptool,
 }, async (context) => {
   const { port } = await startServer(context);
@@ -78,7 +80,7 @@ test("get-printer-attributes-suite: all of it, once its one wrong request asks w
   });
 });
 
-test("the small suites: gzip, deflate, media-col, Create-Job, holds, lists, identify", {
+test("ipptool's small suites pass: compression, media-col, Create-Job, holds, lists and identify", {
   skip: noIpptool,
 }, async (context) => {
   const { service, port } = await startServer(context);
@@ -151,7 +153,7 @@ test("lp prints two jobs in a row on a queue that holds them", { skip: needs("lp
   );
 });
 
-test("lp and lpstat use the box as any print server: its queues are listed, the default one is found, jobs are taken and told", {
+test("lp and lpstat can list the box's queues, find the default, and submit and list jobs", {
   skip: needs("lp"),
 }, async (context) => {
   const service = new MemoryService();
@@ -180,7 +182,7 @@ test("lp and lpstat use the box as any print server: its queues are listed, the 
   assert.equal(await at("lpstat", "-o"), "", "all of one's own, at every queue");
 });
 
-test("a print server goes on with the next job where the box refuses one, whatever for", {
+test("a CUPS server continues with the next job after the box refuses one for any reason", {
   skip: noCupsd(),
   timeout: 120_000,
 }, async (context) => {

@@ -32,7 +32,7 @@ async function startWithHeldJob(context: { after(end: () => Promise<void>): void
   return { service, port, id };
 }
 
-test("Get-Documents and Get-Document-Attributes tell of a job's document, and strangers only that there is one", async (context) => {
+test("Get-Documents and Get-Document-Attributes hide a document's details from other users", async (context) => {
   const { port, id } = await startWithHeldJob(context);
   const jobOf = [integer("job-id", id)];
   const listed = await sendIpp(port, { code: operations.getDocuments, operation: jobOf });
@@ -55,7 +55,7 @@ test("Get-Documents and Get-Document-Attributes tell of a job's document, and st
   assert.equal((await sendIpp(port, second)).status, statuses.notFound);
 });
 
-test("Set-Job-Attributes changes a waiting job, all of the request or nothing, for its sender only", async (context) => {
+test("Set-Job-Attributes changes a held job atomically, and only for its sender", async (context) => {
   const { service, port, id } = await startWithHeldJob(context);
   const set = (job: Parameters<typeof sendIpp>[1]["job"], from?: string) =>
     sendIpp(port, {
@@ -100,7 +100,7 @@ test("Set-Job-Attributes changes a waiting job, all of the request or nothing, f
   );
 });
 
-test("job-accounting-user-id says who prints where the user name says nothing; job-account-id is kept with the job", async (context) => {
+test("job-accounting-user-id is the fallback for the user name, and job-account-id is kept with the job", async (context) => {
   const { service, port } = await startWithHeldJob(context);
   const job = [nameValue("job-accounting-user-id", "ann"), nameValue("job-account-id", "P-2026")];
   const sent = await sendIpp(port, { code: operations.printJob, document: pdf, user: "mobile", job });
@@ -117,7 +117,7 @@ test("job-accounting-user-id says who prints where the user name says nothing; j
   assert.equal(textOf(reported.jobs[0], "job-account-id"), "P-2026");
 });
 
-test("Cancel-Jobs is for administrators who sign in; a personal queue URI is none", async (context) => {
+test("Cancel-Jobs requires an administrator's sign-in, and a personal queue URI is not enough", async (context) => {
   const { service, id } = await startWithHeldJob(context);
   const boss = service.addUser("boss");
   service.users[service.users.indexOf(boss)] = { ...boss, roles: ["administrator"] };
@@ -142,7 +142,7 @@ test("Cancel-Jobs is for administrators who sign in; a personal queue URI is non
   assert.equal(service.jobs.get(id)?.state, "canceled");
 });
 
-test("a queue tells of its printer as it is, and of its supplies", async (context) => {
+test("a queue reports its printer's current state and supplies", async (context) => {
   const service = new MemoryService();
   const { printers } = service.addQueue("direct", { mode: "direct" });
   service.addQueue("pull");

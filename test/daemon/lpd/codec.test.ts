@@ -14,7 +14,7 @@ const control = (text: string, encoding: BufferEncoding = "utf8") => [
   ...parseControlFile(Buffer.from(text, encoding)),
 ];
 
-test("a line says what a client wants of which queue", () => {
+test("an LPD command line is parsed into its command and queue", () => {
   assert.deepEqual(parseLpdCommand("\x02hall"), { wants: "receive", queue: "hall" });
   assert.deepEqual(parseLpdCommand("\x04hall ann 12"), {
     wants: "state",
@@ -28,7 +28,7 @@ test("a line says what a client wants of which queue", () => {
     assert.equal(parseLpdCommand(nonsense), undefined);
 });
 
-test("a file is announced with its length, or without one, as Windows and streams do", () => {
+test("an LPD file header is parsed with or without a length", () => {
   assert.deepEqual(parseLpdSubcommand("\x0263 cfA012pc"), { part: "control", name: "cfA012pc", bytes: 63 });
   assert.deepEqual(parseLpdSubcommand("\x03125899906843000 dfA012pc"), {
     part: "document",
@@ -45,7 +45,7 @@ test("a file is announced with its length, or without one, as Windows and stream
     assert.equal(parseLpdSubcommand(nonsense), undefined);
 });
 
-test("a control file tells of whom, of what and how often", () => {
+test("an LPD control file yields the user, the title and the number of copies", () => {
   const bsd =
     "Hpc\nPann\nJletter\nCpc\nLann\nfdfA012pc\nUdfA012pc\nN/home/ann/letter\nfdfB012pc\nfdfB012pc\nUdfB012pc\nNlist\n";
   assert.deepEqual(control(bsd), [
@@ -60,7 +60,7 @@ test("a control file tells of whom, of what and how often", () => {
   assert.deepEqual(control(own), [["dfA007quoin", { user: "ann", title: "Report", copies: 3 }]]);
 });
 
-test("no bytes break it", () => {
+test("arbitrary bytes never crash the LPD parser", () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
       const line = Buffer.from(bytes).toString("latin1");
@@ -71,7 +71,7 @@ test("no bytes break it", () => {
   );
 });
 
-test("a queue is told in lines, as lpq shows them", () => {
+test("a queue's status is formatted as lpq shows it", () => {
   const jobs = [{ number: 12, state: "waiting", owner: "ann", title: "letter", bytes: 900 }];
   assert.equal(
     formatQueueState({ queue: "hall", open: true, jobs: [], others: 0 }, false),

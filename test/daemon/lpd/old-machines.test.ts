@@ -105,7 +105,7 @@ test("CUPS prints by LPD, with copies", { skip: needs("cupsd") }, async (t) => {
   assert.deepEqual(jobs(), [job]);
 });
 
-test("a trusted computer that prints over LPD names its user for certain", {
+test("an LPD user name from a trusted computer counts as authenticated", {
   skip: needs("lp"),
 }, async (t) => {
   const { service, ann, port, jobs } = await setUp(t, "lpd");
@@ -130,7 +130,7 @@ test("a trusted computer that prints over LPD names its user for certain", {
   );
 });
 
-test("the documents may come before their control file, several on one connection", async (t) => {
+test("LPD data files may arrive before their control file, several on one connection", async (t) => {
   const { port, jobs } = await setUp(t, "lpd");
   const both = `Hpc\nPann\nJletter\nfdfA001pc\nNone\nfdfB001pc\nNtwo\n`;
   const parts = [
@@ -165,7 +165,7 @@ const fileOf = (kind: "\x02" | "\x03", name: string, content: string | Buffer) =
   withTerminator(content),
 ];
 
-test("equal files of one job are copies, before or after their control file and beyond the letters of the alphabet", async (t) => {
+test("identical files in one LPD job count as copies, in any order and number", async (t) => {
   const { port, jobs } = await setUp(t, "lpd");
   const names = Array.from({ length: 60 }, (_, i) => `df${i}sap`);
   const list = fileOf(
@@ -188,7 +188,7 @@ test("equal files of one job are copies, before or after their control file and 
   );
 });
 
-test("the files of a job are taken in the order of its control file, and none of a job that its client aborts", async (t) => {
+test("LPD files are accepted in the control file's order, and none if the client aborts", async (t) => {
   const { port, jobs, service } = await setUp(t, "lpd");
   const submit = t.mock.method(service, "submit");
   const list = fileOf("\x02", "cfA", "Pann\nldfA\nNone\nldfB\nNtwo\n");
@@ -205,7 +205,7 @@ test("the files of a job are taken in the order of its control file, and none of
   );
 });
 
-test("a document without a length ends with its client, who is answered all the same", async (t) => {
+test("an LPD file without a length ends when the client stops sending, and is still acknowledged", async (t) => {
   const { port, jobs } = await setUp(t, "lpd");
   const socket = connect(port, "127.0.0.1");
   const answers = socket.iterator({ destroyOnReturn: false });
@@ -223,7 +223,7 @@ test("a document without a length ends with its client, who is answered all the 
   assert.deepEqual(jobs()[0]?.document, pcl);
 });
 
-test("who is only named owns nothing where a queue wants more, and a page open at the same device is more", async (t) => {
+test("on a strict queue an LPD job needs more than a user name, such as a portal session on that device", async (t) => {
   const { port, jobs, service, ann } = await setUp(t, "lpd");
   const job = [
     `\x02${control.length} cfA001pc\n`,
@@ -243,7 +243,7 @@ test("who is only named owns nothing where a queue wants more, and a page open a
   );
 });
 
-test("what cannot be printed, an unknown queue and removing are refused; the sender is told why", async (t) => {
+test("LPD refuses unprintable files, unknown queues and job removal, with a reason", async (t) => {
   const { port, jobs, service } = await setUp(t, "lpd");
   const film = Buffer.alloc(200_000, "\0\x01\x02");
   const sent = [
@@ -274,7 +274,7 @@ test("what cannot be printed, an unknown queue and removing are refused; the sen
   );
 });
 
-test("a queue tells its state, and titles only to the device they came from", async (t) => {
+test("an LPD queue listing shows job titles only to the device that sent them", async (t) => {
   const { port, service } = await setUp(t, "lpd");
   assert.equal(await talk(port, "\x03hall\n"), "hall is ready\nno entries\n");
   await talk(
@@ -300,7 +300,7 @@ const until = async (holds: () => boolean): Promise<void> => {
   while (!holds()) await new Promise((resolve) => setImmediate(resolve));
 };
 
-test("a client that vanishes amid a document, or amid silence, leaves nothing", async (t) => {
+test("an LPD client that disconnects or stalls leaves no job behind", async (t) => {
   const clock = new ManualClock();
   const { port, jobs, service, lines } = await setUp(t, "lpd", clock);
   const begin = async (...messages: readonly (string | Buffer)[]): Promise<Socket> => {
@@ -334,7 +334,7 @@ test("a client that vanishes amid a document, or amid silence, leaves nothing", 
   assert.deepEqual([jobs(), service.incoming], [[], 0]);
 });
 
-test("what comes to the bare port is a document of nobody's, for the default queue", async (t) => {
+test("data sent to the raw TCP port becomes an unclaimed job on the default queue", async (t) => {
   const { port, jobs } = await setUp(t, "raw");
   for (const document of [pcl, pdf, Buffer.alloc(0), Buffer.from("\x1b%-12345X@PJL INFO STATUS\r\n")]) {
     const socket = connect(port, "127.0.0.1").resume();
@@ -348,7 +348,7 @@ test("what comes to the bare port is a document of nobody's, for the default que
   ]);
 });
 
-test("a bare connection that breaks leaves nothing", async (t) => {
+test("a broken raw TCP connection leaves no job behind", async (t) => {
   const { port, jobs, service } = await setUp(t, "raw");
   const socket = connect(port, "127.0.0.1");
   socket.write(pdf);

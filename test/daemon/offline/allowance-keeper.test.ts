@@ -10,7 +10,7 @@ const assertNoBreaches = (cluster: Cluster): void => assert.deepEqual(cluster.br
 const countAllowanceRequests = (cluster: Cluster): number =>
   cluster.heard.filter(({ command }) => command.name === "grant-allowance").length;
 
-test("somebody limited who is there has something set aside there, once", async (t) => {
+test("a box sets aside offline credit once for a prepaid user who is present there", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster, "box-1", { wanted: () => money(12_000) });
   await place.showPresence();
@@ -20,7 +20,7 @@ test("somebody limited who is there has something set aside there, once", async 
   assert.equal(countAllowanceRequests(cluster), 1, "what is enough is not asked for again");
 });
 
-test("nothing is set aside for who is unlimited, nor where no other box could spend it, nor while nobody answers", async (t) => {
+test("no offline credit is set aside for unlimited users, on a single box, or while disconnected", async (t) => {
   for (const [limited, needed, cut] of [
     [false, true, false],
     [true, false, false],
@@ -38,7 +38,7 @@ test("nothing is set aside for who is unlimited, nor where no other box could sp
   }
 });
 
-test("what nobody came for goes back after half an hour, by the journal", async (t) => {
+test("unused offline credit is returned to the cluster after half an hour", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.showPresence();
@@ -52,7 +52,7 @@ test("what nobody came for goes back after half an hour, by the journal", async 
   assertNoBreaches(cluster);
 });
 
-test("after a restart half an hour begins anew; who became unlimited needs nothing set aside", async (t) => {
+test("a restart resets the timer for returning offline credit, and unlimited users need none", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.showPresence();
@@ -63,7 +63,7 @@ test("after a restart half an hour begins anew; who became unlimited needs nothi
   assertNoBreaches(cluster);
 });
 
-test("who goes to another box finds their money there: it is fetched from the one they left", async (t) => {
+test("a user's offline credit is recalled from one box when they move to another", async (t) => {
   const cluster = await new Cluster().found(10_000);
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");
@@ -82,7 +82,7 @@ test("who goes to another box finds their money there: it is fetched from the on
   assertNoBreaches(cluster);
 });
 
-test("a box that is cut off gives nothing back, and nothing is spent twice", async (t) => {
+test("a disconnected box keeps its offline credit, and nothing is spent twice", async (t) => {
   const cluster = await new Cluster().found(10_000);
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");
@@ -103,7 +103,7 @@ test("a box that is cut off gives nothing back, and nothing is spent twice", asy
   assertNoBreaches(cluster);
 });
 
-test("recalled while it prints, a box gives back what is left when the print is over", async (t) => {
+test("if offline credit is recalled during a print, the remainder is returned afterwards", async (t) => {
   const cluster = await new Cluster().found(10_000);
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1", 20);
@@ -120,7 +120,7 @@ test("recalled while it prints, a box gives back what is left when the print is 
   assertNoBreaches(cluster);
 });
 
-test("a recall that arrived just before a restart is followed afterwards", async (t) => {
+test("a recall of offline credit received just before a restart is honoured afterwards", async (t) => {
   const cluster = await new Cluster().found(10_000);
   const place = await OfflineBox.open(t, cluster);
   await place.showPresence();
@@ -131,7 +131,7 @@ test("a recall that arrived just before a restart is followed afterwards", async
   assertNoBreaches(cluster);
 });
 
-test("what an epoch that is over left is freed by the box itself", async (t) => {
+test("a box frees the offline credit left from before it was declared dead", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.showPresence();

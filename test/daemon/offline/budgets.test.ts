@@ -67,7 +67,7 @@ const assertEnd = (cluster: Cluster, balance: number): void =>
     [balance, ownMoney],
   );
 
-test("a cut-off box spends what it was lent and no overdraft, the other box the rest, together all 5.00", async (t) => {
+test("an offline box spends only its share of a budget, and another box spends the rest", async (t) => {
   const cluster = await foundDepartment(50_000);
   const policy = {
     ...offlinePolicy(defaultConfig.cutOff),
@@ -97,7 +97,7 @@ test("a cut-off box spends what it was lent and no overdraft, the other box the 
   assertEnd(cluster, 0);
 });
 
-test("a cut-off box lets a member pay from their own credit instead, when they choose it", async (t) => {
+test("an offline box lets a budget's member choose to pay from their own credit", async (t) => {
   const cluster = await foundDepartment(1_000);
   const south = await OfflineBox.open(t, cluster, "south");
   await borrow(south);
@@ -112,7 +112,7 @@ test("a cut-off box lets a member pay from their own credit instead, when they c
   );
 });
 
-test("a box is lent more of a budget that is used there, and gives it back for an allocation that is taken back", async (t) => {
+test("a box's offline share of a budget grows with use, and is returned if the funding is withdrawn", async (t) => {
   const cluster = await foundDepartment(5_000_000);
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");
@@ -123,7 +123,7 @@ test("a box is lent more of a budget that is used there, and gives it back for a
   assertEnd(cluster, 0);
 });
 
-test("what a dead box was lent is the budget's again, and what it printed meanwhile goes to suspense", async (t) => {
+test("a dead box's share returns to the budget, and its offline prints go to the suspense account", async (t) => {
   const cluster = await foundDepartment(50_000);
   const south = await OfflineBox.open(t, cluster, "south");
   await borrow(south);
@@ -145,7 +145,7 @@ test("what a dead box was lent is the budget's again, and what it printed meanwh
 });
 
 for (const payer of ["an unlimited budget", "the establishment"] as const)
-  test(`${payer} pays at a cut-off box only what a person without a limit may print there`, async (t) => {
+  test(`at an offline box, ${payer} pays only up to the cap for unlimited users`, async (t) => {
     const cluster = await foundDepartment(1_000);
     await cluster.must(
       payer === "the establishment"

@@ -14,7 +14,7 @@ import { amelie, Cluster, OfflineBox, operator } from "./offline-box.ts";
 
 const assertNoBreaches = (cluster: Cluster): void => assert.deepEqual(cluster.breaches(), []);
 
-test("a cluster restored from its backup is told again what it lacks", async (t) => {
+test("a box resends the offline entries that a cluster restored from backup lacks", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   for (const id of ["j1", "j2"]) await place.accept(id);
@@ -47,7 +47,7 @@ test("a cluster restored from its backup is told again what it lacks", async (t)
   assertNoBreaches(cluster);
 });
 
-test("and shows meanwhile what it did, as long as the cluster does not", async (t) => {
+test("a box keeps showing its own offline activity until the restored cluster has it", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   const backup = cluster.backup();
@@ -60,7 +60,7 @@ test("and shows meanwhile what it did, as long as the cluster does not", async (
   assert.deepEqual([cluster.account.balance, place.seen.balance], [50_000, 53_000]);
 });
 
-test("a box whose line is back, and whose copy is still old, says that it is cut off: what it shows is what it knew", async (t) => {
+test("a reconnected box reports itself as offline until its replica has caught up", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.cut();
@@ -80,7 +80,7 @@ test("a box whose line is back, and whose copy is still old, says that it is cut
   assert.deepEqual([place.seen.balance, place.offline.status.cutOff], [53_500, false]);
 });
 
-test("a box starts while its copy catches up with what it did before", async (t) => {
+test("a box can start while its replica is still behind its own earlier writes", async (t) => {
   const cluster = await new Cluster().found();
   for (let reads = 1; reads <= 6; reads++) {
     const place = await OfflineBox.open(t, cluster, `box-${reads}`);
@@ -105,7 +105,7 @@ test("a box starts while its copy catches up with what it did before", async (t)
   }
 });
 
-test("what a backup holds is forgotten; one that is older is known by that, and nothing is guessed", async (t) => {
+test("journal entries covered by a backup are dropped, and restoring an older backup is detected", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   const old = cluster.backup();
@@ -140,7 +140,7 @@ async function setUpCopiedDisk(
   return { cluster, place, directory };
 }
 
-test("a disk that was restored is behind what its cluster knows: it is in quarantine and does nothing", async (t) => {
+test("a box restored from an outdated disk image is quarantined", async (t) => {
   const { cluster, place, directory } = await setUpCopiedDisk(t);
   await place.cut();
   await place.pay("c-2", 1_000);
@@ -154,7 +154,7 @@ test("a disk that was restored is behind what its cluster knows: it is in quaran
   assert.equal(cluster.account.balance, 52_000);
 });
 
-test("of two with one disk, the second to tell its history is in quarantine", async (t) => {
+test("of two boxes cloned from one disk, the second to sync is quarantined", async (t) => {
   const { cluster, place, directory } = await setUpCopiedDisk(t);
   await place.cut();
   await place.pay("c-2", 1_000);
@@ -170,7 +170,7 @@ test("of two with one disk, the second to tell its history is in quarantine", as
   assert.equal(cluster.account.balance, 53_000);
 });
 
-test("whoever looks after it says that it goes on: in a new epoch, with nothing of the old one", async (t) => {
+test("an operator can release a quarantined box, which then starts afresh", async (t) => {
   const { cluster, place, directory } = await setUpCopiedDisk(t);
   await place.cut();
   await place.pay("c-2", 1_000);
@@ -192,7 +192,7 @@ test("whoever looks after it says that it goes on: in a new epoch, with nothing 
   assert.equal(place.offline.status.quarantine, undefined, "also after the next start");
 });
 
-test("declared dead while it was cut off: what it printed is in suspense, what was paid in there is credited, and it goes on", async (t) => {
+test("a box declared dead while offline rejoins, its prints going to suspense and its top-ups credited", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   for (const id of ["j1", "j2"]) await place.accept(id);
@@ -223,7 +223,7 @@ test("declared dead while it was cut off: what it printed is in suspense, what w
   assertNoBreaches(cluster);
 });
 
-test("a message that comes late or twice after all that changes nothing", async (t) => {
+test("a late or duplicate sync message from a box changes nothing", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   for (const id of ["j1", "j2"]) await place.accept(id);

@@ -11,7 +11,7 @@ import { amelie, asAmelie, Cluster, creditAccount, OfflineBox, operator } from "
 
 const assertNoBreaches = (cluster: Cluster): void => assert.deepEqual(cluster.breaches(), []);
 
-test("linked, everything is decided by the others, and the journal stays empty", async (t) => {
+test("a connected box sends all commands to the cluster and writes no offline journal", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1");
@@ -21,7 +21,7 @@ test("linked, everything is decided by the others, and the journal stays empty",
   assert.equal(cluster.account.balance, 48_500);
 });
 
-test("cut off, a print cannot spend the credit that unbooked copies need", async (t) => {
+test("an offline print cannot spend credit that is needed for unbooked copies", async (t) => {
   const place = await OfflineBox.open(t, await new Cluster().found());
   await place.accept("j1", 12);
   await place.accept("j2", 6);
@@ -35,7 +35,7 @@ test("cut off, a print cannot spend the credit that unbooked copies need", async
   assert.equal((await place.settle(await place.reserve("j2"), 6)).charged, 3_000);
 });
 
-test("cut off, what was set aside is what can be spent; after the heal it is booked to the cent", async (t) => {
+test("an offline box spends only the credit set aside for it, which is booked exactly on reconnection", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   for (const id of ["j1", "j2"]) await place.accept(id, 12);
@@ -62,7 +62,7 @@ test("cut off, what was set aside is what can be spent; after the heal it is boo
   assertNoBreaches(cluster);
 });
 
-test("whoever follows hears that a job ended, and how, when it did; and hears its rows once they are booked", async (t) => {
+test("listeners learn at once that an offline job ended, and get its ledger rows when they are booked", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1");
@@ -99,7 +99,7 @@ test("whoever follows hears that a job ended, and how, when it did; and hears it
   );
 });
 
-test("revisions only grow, whatever is laid over the copy", async (t) => {
+test("revisions never decrease while offline changes overlay the replica", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.showPresence();
@@ -116,7 +116,7 @@ test("revisions only grow, whatever is laid over the copy", async (t) => {
   assert.ok(revisions.length > 8);
 });
 
-test("what is paid in at a box that is cut off is spent there at once", async (t) => {
+test("a top-up at an offline box can be spent there immediately", async (t) => {
   const cluster = await new Cluster().found(0);
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1", 12);
@@ -133,7 +133,7 @@ test("what is paid in at a box that is cut off is spent there at once", async (t
   assertNoBreaches(cluster);
 });
 
-test("a restart in the middle of an outage forgets nothing", async (t) => {
+test("restarting a box during a network outage loses nothing", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   for (const id of ["j1", "j2"]) await place.accept(id);
@@ -158,7 +158,7 @@ test("a restart in the middle of an outage forgets nothing", async (t) => {
   assertNoBreaches(cluster);
 });
 
-test("a release that began cut off is ended by the journal, linked or not", async (t) => {
+test("a print started offline is settled through the offline journal, even after reconnection", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1");
@@ -174,7 +174,7 @@ test("a release that began cut off is ended by the journal, linked or not", asyn
   assertNoBreaches(cluster);
 });
 
-test("one that began linked is ended cut off", async (t) => {
+test("a print started online can be settled offline", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1");
@@ -186,7 +186,7 @@ test("one that began linked is ended cut off", async (t) => {
   assertNoBreaches(cluster);
 });
 
-test("who is unlimited prints on, as far as the policy of the box goes", async (t) => {
+test("unlimited users can print offline up to the box's cap", async (t) => {
   const cluster = await new Cluster().found(0, false);
   const policy = { overdraftEach: money(0), overdraftAll: money(0), unlimitedEach: money(2_000), idleMs: 1 };
   const place = await OfflineBox.open(t, cluster, "box-1", { policy });
@@ -204,7 +204,7 @@ test("who is unlimited prints on, as far as the policy of the box goes", async (
   assert.equal("refused" in (await place.release("j3")), false, "each outage has its own");
 });
 
-test("an overdraft is granted by the policy of the box alone, to each and to all together, and is owed", async (t) => {
+test("an offline overdraft is capped per user and in total, and becomes a debt", async (t) => {
   const cluster = await new Cluster().found(1_000);
   const policy = {
     overdraftEach: money(1_000),
@@ -225,7 +225,7 @@ test("an overdraft is granted by the policy of the box alone, to each and to all
   assertNoBreaches(cluster);
 });
 
-test("a job whose document is elsewhere, or was given to another box, is not released here", async (t) => {
+test("an offline box does not release a job stored on or handed to another box", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster, "box-1", { isAway: (id) => id === "j1" });
   await place.accept("j1");
@@ -242,7 +242,7 @@ test("a job whose document is elsewhere, or was given to another box, is not rel
   });
 });
 
-test("what needs the others is refused with what to do, at once while nobody answers", async (t) => {
+test("an offline box promptly refuses commands that need the cluster, with advice", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.cut();
@@ -282,7 +282,7 @@ test("what needs the others is refused with what to do, at once while nobody ans
   await assert.rejects(place.offline.propose(asks[0]), (error) => isFault(error, "store-ambiguous"));
 });
 
-test("sign-ins, wrong tries and messages go on, and are booked", async (t) => {
+test("sign-ins, failed attempts and messages work offline and are recorded later", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.cut();
@@ -305,7 +305,7 @@ test("sign-ins, wrong tries and messages go on, and are booked", async (t) => {
   assert.ok(place.offline.replica.get(keys.session("h")));
 });
 
-test("a recovery code that was used while cut off is used up everywhere", async (t) => {
+test("a recovery code used at an offline box is then used up across the cluster", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.must({

@@ -90,14 +90,14 @@ async function openBoxes(
   return places;
 }
 
-test("thirty people at one box print the hundred pages that their department has", async (t) => {
+test("thirty users at one box print exactly their department's quota of 100 pages", async (t) => {
   const cluster = await createCluster();
   assert.equal(await printAsCrowd(await openBoxes(t, cluster, "north"), "a"), pages);
   assert.equal(countedPages(cluster), pages);
   assert.deepEqual(cluster.breaches(), []);
 });
 
-test("thirty people at three boxes print a hundred pages, wherever these were lent", async (t) => {
+test("thirty users at three boxes print exactly their shared quota of 100 pages", async (t) => {
   const cluster = await createCluster();
   const places = await openBoxes(t, cluster, "north", "south", "west");
   const first = await printAsCrowd(places, "a");
@@ -107,7 +107,7 @@ test("thirty people at three boxes print a hundred pages, wherever these were le
   assert.deepEqual(cluster.breaches(), []);
 });
 
-test("with one of three boxes cut off they print no more than a hundred pages, and the rest once the line is back", async (t) => {
+test("a shared quota is not exceeded while one of three boxes is offline, and is fully usable afterwards", async (t) => {
   const cluster = await createCluster();
   const places = await openBoxes(t, cluster, "north", "south", "west");
   const [, south] = places as [OfflineBox, OfflineBox, OfflineBox];

@@ -9,7 +9,7 @@ import { amelie, Cluster, creditAccount, OfflineBox, operator } from "./offline-
 
 const assertNoBreaches = (cluster: Cluster): void => assert.deepEqual(cluster.breaches(), []);
 
-test("the same payment twice is one, cut off or not, before and after", async (t) => {
+test("a repeated payment is booked once, before, during and after an outage", async (t) => {
   const cluster = await new Cluster().found(0);
   const place = await OfflineBox.open(t, cluster);
   await place.pay("c-1", 1_000);
@@ -21,7 +21,7 @@ test("the same payment twice is one, cut off or not, before and after", async (t
   assert.equal(cluster.account.balance, 3_000);
 });
 
-test("a payment that was asked for and not answered is credited here, and spent only once it is known to be nobody else's", async (t) => {
+test("a payment whose response was lost is credited offline, but not spendable until confirmed", async (t) => {
   for (const link of ["mute", "lost"] as const) {
     const cluster = await new Cluster().found(0);
     const place = await OfflineBox.open(t, cluster);
@@ -36,7 +36,7 @@ test("a payment that was asked for and not answered is credited here, and spent 
   }
 });
 
-test("nor where a crash made the box forget that it asked", async (t) => {
+test("a payment whose response was lost stays unspendable offline after a crash", async (t) => {
   const cluster = await new Cluster().found(0);
   const place = await OfflineBox.open(t, cluster);
   place.copy.holds = true;
@@ -87,7 +87,7 @@ test("a journaled payment that the cluster had already booked cannot be spent ag
   assertNoBreaches(cluster);
 });
 
-test("a release that nobody answered is made here, and should the other come to be it is void", async (t) => {
+test("an unanswered release is redone offline, and the original is voided if it arrives", async (t) => {
   for (const link of ["mute", "lost"] as const) {
     const cluster = await new Cluster().found();
     const place = await OfflineBox.open(t, cluster);
@@ -105,7 +105,7 @@ test("a release that nobody answered is made here, and should the other come to 
   }
 });
 
-test("nor does one come to be behind the back of whoever heard no", async (t) => {
+test("a release reported as refused never takes effect later", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1");
@@ -125,7 +125,7 @@ test("nor does one come to be behind the back of whoever heard no", async (t) =>
   assert.equal(cluster.account.balance, 48_500);
 });
 
-test("while its journal is being booked, a release that needs more than is here waits for that", async (t) => {
+test("a release that needs more than the box's offline credit waits for the journal to be booked", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1", 60);
@@ -145,7 +145,7 @@ test("while its journal is being booked, a release that needs more than is here 
   assert.equal(cluster.account.reserved, 30_000);
 });
 
-test("linked, what is set aside for this very box is given back first where nothing else is left", async (t) => {
+test("a connected box returns its own offline credit first when no other credit is left", async (t) => {
   const cluster = await new Cluster().found(10_000);
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1", 12);

@@ -25,7 +25,7 @@ function explain(place: OfflineBox, job: string): Explanation {
 
 const codeOf = (outcome: object): string | undefined => (isRefusal(outcome) ? outcome.refused : undefined);
 
-test("credit that another box holds is no refusal, and a cut-off box explains by what it holds", async (t) => {
+test("a release explanation counts credit held by other boxes, but only local credit when offline", async (t) => {
   const cluster = await new Cluster().found();
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");
@@ -44,7 +44,7 @@ test("credit that another box holds is no refusal, and a cut-off box explains by
 });
 
 for (const payer of ["credit", "establishment"] as const)
-  test(`a cut-off box says beforehand that it bounds what has no limit: ${payer}`, async (t) => {
+  test(`an offline box warns in advance that it caps an unlimited payer: ${payer}`, async (t) => {
     const cluster = await new Cluster().found();
     await cluster.must({ name: "change-user", by: operator, user: amelie, change: { limited: false } });
     await cluster.must({

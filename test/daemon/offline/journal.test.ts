@@ -42,7 +42,7 @@ async function createTwoGroups(
   return { directory, file, firstGroup, size: statSync(file).size };
 }
 
-test("what was written is there again, chained, with what it comes to", async (t) => {
+test("the offline journal reads back its entries, hash chain and totals", async (t) => {
   const { directory } = await createTwoGroups(t);
   const again = await openNumberJournal(directory);
   assert.deepEqual([await readFacts(again), again.sum.total, again.last.sequence], [upTo(6), 21, 6]);
@@ -52,7 +52,7 @@ test("what was written is there again, chained, with what it comes to", async (t
   await again.close();
 });
 
-test("a tail that a power cut left is cut off: whole entries before it stay, and the next one takes its place", async (t) => {
+test("the journal drops an entry torn by a power cut and keeps the complete ones before it", async (t) => {
   const { directory, file, firstGroup, size } = await createTwoGroups(t);
   for (let length = firstGroup; length < size; length += 7) {
     const copy = join(directory, "copy");
@@ -72,7 +72,7 @@ test("a tail that a power cut left is cut off: whole entries before it stay, and
   }
 });
 
-test("a page of the last group that never reached the disk is a torn tail, too", async (t) => {
+test("a missing disk page in the journal's last write is treated as a torn write", async (t) => {
   const { directory, file, firstGroup } = await createTwoGroups(t);
   const bytes = readFileSync(file);
   bytes.fill(0, firstGroup + 10, firstGroup + 60);
@@ -83,7 +83,7 @@ test("a page of the last group that never reached the disk is a torn tail, too",
   await journal.close();
 });
 
-test("what was acknowledged and is cut off is damage, and nothing more is written", async (t) => {
+test("losing acknowledged journal entries counts as damage and stops further writes", async (t) => {
   const { directory, file, size } = await createTwoGroups(t);
   truncateSync(file, size - 1);
   const journal = await openNumberJournal(directory);
@@ -91,7 +91,7 @@ test("what was acknowledged and is cut off is damage, and nothing more is writte
   await assert.rejects(journal.append(toEntries(6)), (error) => isFault(error, "data-damaged"));
 });
 
-test("damage before the last group is damage, also where no witness is left", async (t) => {
+test("corruption before the journal's last write counts as damage, even without the checkpoint file", async (t) => {
   const { directory, file, firstGroup } = await createTwoGroups(t);
   rmSync(join(directory, "witness.json"));
   const sound = readFileSync(file);
@@ -113,7 +113,7 @@ test("damage before the last group is damage, also where no witness is left", as
   );
 });
 
-test("a file in the middle that is missing is damage", async (t) => {
+test("a missing file in the middle of the journal counts as damage", async (t) => {
   const directory = newDirectory(t);
   const journal = await createLongJournal(directory);
   await journal.close();
@@ -134,7 +134,7 @@ async function createLongJournal(
   return journal;
 }
 
-test("whole files are forgotten once a backup holds them; what they come to, and the chain, go on", async (t) => {
+test("journal files covered by a backup are deleted, keeping the totals and the hash chain", async (t) => {
   const directory = newDirectory(t);
   const journal = await createLongJournal(directory);
   const { last, sum } = journal;
@@ -160,7 +160,7 @@ test("whole files are forgotten once a backup holds them; what they come to, and
   );
 });
 
-test("a crash amid forgetting loses neither entries nor what they come to", async (t) => {
+test("a crash while pruning the journal loses neither entries nor totals", async (t) => {
   const directory = newDirectory(t);
   let left = 1;
   const journal = await createLongJournal(directory, (real) => ({
@@ -177,7 +177,7 @@ test("a crash amid forgetting loses neither entries nor what they come to", asyn
   assert.equal(listJournalFiles(directory).length, 1, "what was being forgotten is gone");
 });
 
-test("told how far its cluster is, it knows whether it is the one the cluster knows", async (t) => {
+test("the journal detects whether it matches the position that the cluster has recorded", async (t) => {
   const { directory } = await createTwoGroups(t);
   const marks = new Map<number, string>([[0, ""]]);
   const reader = await openNumberJournal(directory);
@@ -203,7 +203,7 @@ test("told how far its cluster is, it knows whether it is the one the cluster kn
   }
 });
 
-test("an operator gives it a new life behind what its cluster has; the old files stay beside", async (t) => {
+test("an operator can restart the journal from the cluster's position, keeping the old files", async (t) => {
   const { directory } = await createTwoGroups(t);
   const journal = await openNumberJournal(directory);
   await journal.heard({ sequence: 9, hash: "theirs" });
@@ -218,7 +218,7 @@ test("an operator gives it a new life behind what its cluster has; the old files
   assert.ok(existsSync(join(directory, "before-9-6", "000000000001.journal")));
 });
 
-test("commands that wait share one flush, and none is answered before it", async (t) => {
+test("concurrent journal writes share one flush, and none is acknowledged before it", async (t) => {
   const directory = newDirectory(t);
   let syncs = 0;
   const held = Promise.withResolvers<void>();
@@ -266,7 +266,7 @@ const withLimitedRoom =
     },
   });
 
-test("on a full disk nothing is acknowledged, nothing is lost, and it goes on once there is room", async (t) => {
+test("on a full disk the journal acknowledges and loses nothing, and resumes when space is freed", async (t) => {
   const directory = newDirectory(t);
   const room = { bytes: 700 };
   const journal = await openNumberJournal(directory, withLimitedRoom(room));
@@ -280,7 +280,7 @@ test("on a full disk nothing is acknowledged, nothing is lost, and it goes on on
   assert.deepEqual([await readFacts(again), again.quarantine], [[1, 2], undefined]);
 });
 
-test("a disk that failed under a write is not written again before the next start", async (t) => {
+test("after a disk write error the journal accepts no writes until a restart", async (t) => {
   const directory = newDirectory(t);
   let fails = false;
   const journal = await openNumberJournal(directory, (real) => ({
@@ -304,7 +304,7 @@ test("a disk that failed under a write is not written again before the next star
   assert.deepEqual((await readFacts(again))[0], 1);
 });
 
-test("killed at any moment, all that was acknowledged is there", { timeout: 60_000 }, async (t) => {
+test("all acknowledged journal entries survive a kill at any moment", { timeout: 60_000 }, async (t) => {
   const directory = newDirectory(t);
   const child = fileURLToPath(new URL("./journal-child.ts", import.meta.url));
   let acknowledged = 0;

@@ -35,7 +35,7 @@ const transfer = (amount: number): Command<"transfer"> => ({
   reason: "a gift",
 });
 
-test("a transfer of everything recalls what this box and a linked one hold", async (t) => {
+test("transferring a whole balance first recalls the offline credit held by connected boxes", async (t) => {
   const cluster = await schoolWithFriend();
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");
@@ -46,7 +46,7 @@ test("a transfer of everything recalls what this box and a linked one hold", asy
   assert.deepEqual(cluster.breaches(), []);
 });
 
-test("credit that a cut-off box holds is neither given nor paid out, and the refusal says how much can be", async (t) => {
+test("credit held by an offline box cannot be transferred or paid out, and the refusal says how much can", async (t) => {
   const cluster = await schoolWithFriend();
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");

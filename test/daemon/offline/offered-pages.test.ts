@@ -73,21 +73,21 @@ async function finish(place: OfflineBox, outcome: Outcome<"reserve">): Promise<v
 const unasked = ({ box }: OfflineBox) => ({ by: { kind: "box", name: box } }) as const;
 
 for (const at of ["north", "south"] as const)
-  test(`pages and colour pages lent to south are recalled for a job at ${at} that nobody stands at`, async (t) => {
+  test(`free pages held by the box "south" are recalled for an unattended job at ${at}`, async (t) => {
     const { cluster, [at]: place } = await setUp(t, "credit", "direct");
     await send(place, "j1", 3, 19);
     await finish(place, await release(place, "j1", unasked(place)));
     assert.deepEqual(paidAndUsed(cluster), [4_000, 20]);
   });
 
-test("lent pages are recalled before a job is refused", async (t) => {
+test("free pages held by other boxes are recalled before a job is refused", async (t) => {
   const { cluster, north } = await setUp(t, "refuse");
   await send(north, "j1", 20);
   await finish(north, await release(north, "j1", { shown: money(0) }));
   assert.deepEqual(paidAndUsed(cluster), [0, 20]);
 });
 
-test("during a cut each side offers its own pages, and charges for more only after a yes", async (t) => {
+test("during a network split each box uses its own free pages, and charges for more only with consent", async (t) => {
   const { cluster, north, south } = await setUp(t, "credit");
   await south.cut();
   for (const [place, id] of [
@@ -104,7 +104,7 @@ test("during a cut each side offers its own pages, and charges for more only aft
   assert.deepEqual(paidAndUsed(cluster), [2_000, 20]);
 });
 
-test("a cut-off box leaves a direct queue's job waiting, which is offered once the line is back", async (t) => {
+test("an offline box holds a direct queue's job, which gets its free pages after reconnection", async (t) => {
   const { cluster, south } = await setUp(t, "credit", "direct");
   await south.cut();
   await send(south, "s1", 12);
@@ -117,7 +117,7 @@ test("a cut-off box leaves a direct queue's job waiting, which is offered once t
   assert.deepEqual(paidAndUsed(cluster), [0, 12]);
 });
 
-test("a cut-off box records a tracked queue's job without charging for what it could not offer", async (t) => {
+test("an offline box records a tracked job without charging for free pages that it could not reach", async (t) => {
   const { cluster, south } = await setUp(t, "credit", "tracked");
   await south.cut();
   await send(south, "s1", 12);
@@ -126,7 +126,7 @@ test("a cut-off box records a tracked queue's job without charging for what it c
   assert.deepEqual(paidAndUsed(cluster), [0, 10]);
 });
 
-test("where nobody may pay, a cut-off box refuses what it was not lent, and names the cut", async (t) => {
+test("without a payer, an offline box refuses pages beyond its share and cites the outage", async (t) => {
   const { south } = await setUp(t, "refuse");
   await south.cut();
   await send(south, "s1", 11);

@@ -12,7 +12,7 @@ const martin = "u-martin" as UserId;
 const setRule = (cluster: Cluster, rule: Omit<Rule, "id">) =>
   cluster.must({ name: "set-rules", by, zone: "UTC", rules: [{ id: "r", ...rule }] });
 
-test("a cut-off box honours an earlier yes, takes no answer, and passes a request on once it is linked", async (t) => {
+test("an offline box honours earlier print approvals, accepts no new ones and forwards requests later", async (t) => {
   const cluster = await new Cluster().found(50_000);
   await cluster.must({
     name: "add-user",
@@ -68,7 +68,7 @@ test("a cut-off box honours an earlier yes, takes no answer, and passes a reques
   assert.deepEqual(cluster.breaches(), []);
 });
 
-test("a cut-off box tests the whole quota that it last knew, less its own prints, and not what it was lent", async (t) => {
+test("offline print rules use the last known quota minus local prints, not the box's share", async (t) => {
   const cluster = await new Cluster().found(50_000);
   const quota = {
     owner: { kind: "user", name: amelie },

@@ -56,7 +56,7 @@ async function printAll(place: OfflineBox, name: string, maxPages: number): Prom
   return maxPages;
 }
 
-test("with the line cut two boxes print no more than the department has, and exactly that once it is back", async (t) => {
+test("two disconnected boxes never exceed a department's quota, and can use all of it after reconnecting", async (t) => {
   const cluster = await setUpDepartment(40);
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");
@@ -71,14 +71,14 @@ test("with the line cut two boxes print no more than the department has, and exa
   assert.deepEqual(cluster.breaches(), []);
 });
 
-test("a box that was lent nothing prints nothing of a quota while it is cut off, also in a month that nobody has begun", async (t) => {
+test("an offline box with no share of a quota prints nothing against it, even in a new month", async (t) => {
   const cluster = await setUpDepartment(40);
   const south = await OfflineBox.open(t, cluster, "south");
   await south.cut();
   assert.equal(await printAll(south, "s", 60), 0);
 });
 
-test("a print that began while the line was cut is settled once it is back", async (t) => {
+test("a print started offline is settled after reconnection", async (t) => {
   const cluster = await setUpDepartment(40);
   const [, south] = [await OfflineBox.open(t, cluster, "north"), await OfflineBox.open(t, cluster, "south")];
   await south.showPresence();
@@ -92,7 +92,7 @@ test("a print that began while the line was cut is settled once it is back", asy
   assert.deepEqual(cluster.breaches(), []);
 });
 
-test("pages that a box holds unused are fetched by the box that needs them", async (t) => {
+test("unused quota pages held by one box are recalled by the box that needs them", async (t) => {
   const cluster = await setUpDepartment(40);
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");
@@ -102,7 +102,7 @@ test("pages that a box holds unused are fetched by the box that needs them", asy
   assert.deepEqual(cluster.breaches(), []);
 });
 
-test("the activity is asked at a box that is cut off, too; there it counts in what was lent, and it is offered first from then on", async (t) => {
+test("an offline box also asks for the activity, counts it against its quota share and remembers it", async (t) => {
   const cluster = await new Cluster().found(500_000, false);
   for (const name of ["P-1", "P-2"])
     await cluster.must({ name: "set-unit", by, unit: { kind: "activity", name } });
@@ -128,7 +128,7 @@ test("the activity is asked at a box that is cut off, too; there it counts in wh
   assert.deepEqual(cluster.breaches(), []);
 });
 
-test("after a change to a smaller group and another period, a cut-off box prints only what the new quota leaves", async (t) => {
+test("after a user's group and quota period change, an offline box enforces the new quota", async (t) => {
   const cluster = await new Cluster().found(500_000, false);
   for (const [name, pages, span] of [
     ["staff", 400, "year"],
@@ -152,7 +152,7 @@ test("after a change to a smaller group and another period, a cut-off box prints
   assert.deepEqual(cluster.breaches(), []);
 });
 
-test("pages of a print that was made cut off go back to the quota once the line is back", async (t) => {
+test("pages of an offline print can be returned to the quota after reconnection", async (t) => {
   const cluster = await setUpDepartment(40);
   const [, south] = [await OfflineBox.open(t, cluster, "north"), await OfflineBox.open(t, cluster, "south")];
   await south.showPresence();
@@ -175,7 +175,7 @@ test("pages of a print that was made cut off go back to the quota once the line 
   assert.deepEqual(cluster.breaches(), []);
 });
 
-test("a cut-off box asks again where a rule has changed the job since it was shown", async (t) => {
+test("an offline box asks for confirmation again if a rule changed the job since it was shown", async (t) => {
   const cluster = await new Cluster().found(500_000, false);
   await cluster.must({
     name: "set-rules",
@@ -202,7 +202,7 @@ test("a cut-off box asks again where a rule has changed the job since it was sho
   assert.ok(!isRefusal(await south.waitFor(release("none;P-1"))));
 });
 
-test("a box that is cut off holds a pupil to the quota of the group that their class is in", async (t) => {
+test("an offline box applies the quota of the group that contains a pupil's class", async (t) => {
   const cluster = await setUpDepartment(4000);
   const unit = { kind: "group", name: "physicists", department: owner.name, parents: ["students"] } as const;
   await cluster.must({ name: "set-unit", by, unit });
@@ -218,7 +218,7 @@ test("a box that is cut off holds a pupil to the quota of the group that their c
   assert.equal(await printAll(south, "s", 10), 3);
 });
 
-test("a box forgets the sums of a period only once the cluster has deleted it, and a restore lends nothing anew", async (t) => {
+test("a box keeps a period's quota totals until the cluster deletes it, so a restore adds no pages", async (t) => {
   const cluster = await setUpDepartment(40);
   const south = await OfflineBox.open(t, cluster, "south");
   const lendAndReturn = async (): Promise<void> => {

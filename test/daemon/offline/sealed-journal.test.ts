@@ -27,7 +27,7 @@ const openTitleJournal = (
     }),
   );
 
-test("a journal that was begun in clear goes on sealed, and is whole after a restart", async (t) => {
+test("a plaintext offline journal continues encrypted, and is intact after a restart", async (t) => {
   const directory = newDirectory(t);
   mkdirSync(join(directory, "secrets"));
   writeFileSync(join(directory, "secrets", "pepper.key"), "p".repeat(32));

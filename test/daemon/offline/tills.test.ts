@@ -13,7 +13,7 @@ import { amelie, Cluster, OfflineBox, operator } from "./offline-box.ts";
 
 const { name: till } = desk;
 
-test("a cashier opens, takes money and counts while the box is cut off, and one payment was sent before the cut", async (t) => {
+test("a till works while its box is offline, including a payment sent just before the outage", async (t) => {
   const cluster = await new Cluster().found(0);
   const place = await OfflineBox.open(t, cluster);
   await cluster.must({ name: "set-till", by: operator, till: desk }, place.box);
@@ -116,7 +116,7 @@ async function openDesk(t: TestContext): Promise<OfflineBox> {
   return place;
 }
 
-test("a pay-out that was booked unheard keeps its number, also over a restart of the box", async (t) => {
+test("a pay-out whose response was lost keeps its receipt number, even across a restart", async (t) => {
   const place = await openDesk(t);
   place.copy.holds = true;
   place.link = "mute";
@@ -129,7 +129,7 @@ test("a pay-out that was booked unheard keeps its number, also over a restart of
   assert.deepEqual(receiptsOf(place.cluster), ["desk-1", "desk-2", "desk-3"]);
 });
 
-test("a pay-out that arrives after its box went on alone is refused, and its number is recorded as skipped", async (t) => {
+test("a pay-out that arrives after its box went offline is refused, and its receipt number marked skipped", async (t) => {
   const place = await openDesk(t);
   place.link = "lost";
   const late: Command = { ...payOut(), after: 1 };
@@ -141,7 +141,7 @@ test("a pay-out that arrives after its box went on alone is refused, and its num
   assert.deepEqual(receiptsOf(place.cluster), ["desk-1", "desk-3 after 1 skipped"]);
 });
 
-test("payments at once whose answers are lost, behind a copy that lags, have the same numbers on paper and in the books", async (t) => {
+test("concurrent payments with lost responses get the same receipt numbers on paper and in the ledger", async (t) => {
   const place = await openDesk(t);
   place.copy.holds = true;
   await place.must(payOut());
@@ -160,7 +160,7 @@ test("payments at once whose answers are lost, behind a copy that lags, have the
 });
 
 for (const isUsedMeanwhile of [true, false])
-  test(`a till that only looked closed is moved, and ${isUsedMeanwhile ? "used" : "not used"} before its first box reports a day`, async (t) => {
+  test(`a till opened offline is moved to another box, and ${isUsedMeanwhile ? "used" : "not used"} before the first box syncs`, async (t) => {
     const place = await openDesk(t);
     const { cluster } = place;
     await place.must(count(15, 15));
@@ -187,7 +187,7 @@ for (const isUsedMeanwhile of [true, false])
     );
   });
 
-test("a cheque of the former box is not missing because a float was counted at the new one", async (t) => {
+test("counting the float of a moved till does not report its former box's cheque as missing", async (t) => {
   const place = await openDesk(t);
   const { cluster } = place;
   await place.must(count(15, 15));
@@ -207,7 +207,7 @@ test("a cheque of the former box is not missing because a float was counted at t
   );
 });
 
-test("a count is booked although its till was removed, and its box declared dead", async (t) => {
+test("an offline cash count is booked even if its till was removed and its box declared dead", async (t) => {
   const place = await openDesk(t);
   await place.must(count(15, 15));
   await place.cut();
@@ -227,7 +227,7 @@ test("a count is booked although its till was removed, and its box declared dead
   assert.deepEqual([differencesOf(place.cluster), cashOf(place.cluster)], [[-1], [0, 0]]);
 });
 
-test("after a restore that lost an opening and a receipt, the journal's count is booked and no number is given again", async (t) => {
+test("after a restore loses till entries, an offline cash count is booked and no receipt number is reused", async (t) => {
   const place = await openDesk(t);
   const { cluster } = place;
   await place.must(count(15, 15));

@@ -146,7 +146,7 @@ test(`${goldenSet.length} ways to print ${new Set(goldenSet.map(([name]) => name
   }
 });
 
-test("what cannot be printed says why", async () => {
+test("an unprintable document is refused with its reason", async () => {
   const reasons = {
     "user-aes256.pdf": "document-password-error",
     "zero-pages.pdf": "document-empty",

@@ -14,7 +14,7 @@ import {
 
 const png = Buffer.from("PICTURE-77aa ".repeat(500));
 
-test("a picture is read back, tells nothing on the disk, and is destroyed with its document", async (t) => {
+test("a job's preview is encrypted on disk and destroyed with its document", async (t) => {
   const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);
   const job = buildSpoolJob();
@@ -38,7 +38,7 @@ test("a picture is read back, tells nothing on the disk, and is destroyed with i
   );
 });
 
-test("after a restart the picture is still there", async (t) => {
+test("a job's preview survives a restart", async (t) => {
   const directory = await createTempDirectory(t);
   const before = await openSpool(t, directory);
   const job = buildSpoolJob();

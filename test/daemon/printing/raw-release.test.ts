@@ -95,7 +95,7 @@ async function setUp(t: TestContext, options: PjlPrinterOptions) {
   };
 }
 
-test("a letter is charged by the pages the printer told of", async (t) => {
+test("a job on a raw TCP printer is charged by the pages that the printer reported", async (t) => {
   const { printer, handles, release, userCredit } = await setUp(t, {});
   const running = await release();
   await running.done;
@@ -116,7 +116,7 @@ test("a jam whose owner has left: the one page that came out is charged, the res
   assert.deepEqual([printer.paper.length, userCredit()?.balance, userCredit()?.reserved], [1, 49_500, 0]);
 });
 
-test("at a printer that never says a word the price announced is charged", async (t) => {
+test("a job on a printer with no back channel is charged the quoted price", async (t) => {
   const { printer, release, userCredit } = await setUp(t, { mute: true });
   const running = await release();
   const settled = await running.done;

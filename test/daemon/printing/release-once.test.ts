@@ -48,7 +48,7 @@ function setUp() {
 
 const spool = { read: () => assert.fail("nothing is read"), clearDelivery: async () => undefined } as never;
 
-test("asked twice at once and again after the end and after a restart, a release under its key happens once", async () => {
+test("a release happens once per idempotency key, even if repeated concurrently or after a restart", async () => {
   const { deps, job } = setUp();
   const { accounting, clock } = deps;
   let delivered = 0;
@@ -73,7 +73,7 @@ test("asked twice at once and again after the end and after a restart, a release
   assert.equal(accounting.query({ name: "user-credit", user: ann })?.balance, 49_000);
 });
 
-test("a reservation that a process before this one made is left to recovery, not started again", async () => {
+test("a release reserved before a restart is left to crash recovery, not started again", async () => {
   const { deps, job } = setUp();
   const { accounting, clock } = deps;
   const never: Deliver = async () => assert.fail("recovery knows what was sent");
@@ -141,7 +141,7 @@ function setUpPausedCleanup(
   };
 }
 
-test("a release asked for while the attempt before clears up waits for that, is nobody else's to void, and is paid", async () => {
+test("a new release waits for the previous attempt's cleanup, is not voided by it, and is charged", async () => {
   const { deps, job } = setUp();
   const { accounting, clock } = deps;
   const { releases, recovery, clearing, letClear, print, log } = setUpPausedCleanup(
@@ -175,7 +175,7 @@ test("a release asked for while the attempt before clears up waits for that, is 
   assert.equal(accounting.query({ name: "user-credit", user: ann })?.balance, 49_000);
 });
 
-test("an attempt that ends while the next is being reserved keeps the printer's turn until it has cleared up", async () => {
+test("an ending print attempt holds the printer until it has cleaned up, even if the next is starting", async () => {
   const { deps, job } = setUp();
   const { clock } = deps;
   const request = Promise.withResolvers<void>();
@@ -213,7 +213,7 @@ test("an attempt that ends while the next is being reserved keeps the printer's 
   assert.equal(accounting.query({ name: "user-credit", user: ann })?.balance, 49_000);
 });
 
-test("what the attempt before found its document to be is known before money is set aside again", async () => {
+test("what a failed attempt learned about the document is recorded before credit is reserved again", async () => {
   const { deps, job } = setUp();
   const { accounting, clock } = deps;
   const reads = async (order: PrintOrder): Promise<Evidence> => {
@@ -237,7 +237,7 @@ test("what the attempt before found its document to be is known before money is 
   assert.deepEqual(log, ["attempt 1", "cleared"]);
 });
 
-test("what recovery ends is cleared up before the job is released again", async () => {
+test("crash recovery finishes its cleanup before the job can be released again", async () => {
   const { deps, job } = setUp();
   const { accounting, clock } = deps;
   const { releases, clearing, letClear, print, log } = setUpPausedCleanup(accounting, clock as ManualClock);
@@ -269,7 +269,7 @@ test("what recovery ends is cleared up before the job is released again", async 
   assert.deepEqual(log, ["cleared", "attempt 2"]);
 });
 
-test("a key of which nothing came is refused while the job lives: its client would wait for a print nobody makes", async () => {
+test("the idempotency key of a failed release is refused while the job exists", async () => {
   const { deps, job } = setUp();
   const { accounting, clock } = deps;
   const started = (deliver: Deliver): Releases =>
@@ -300,7 +300,7 @@ test("a key of which nothing came is refused while the job lives: its client wou
   assert.equal(accounting.query({ name: "user-credit", user: ann })?.balance, 49_000);
 });
 
-test("whoever asks while somebody else is just being refused is answered for themselves; of two who may print, one does", async () => {
+test("concurrent releases of one job are judged separately, and only one prints", async () => {
   const { deps, job } = setUp();
   const { accounting, clock } = deps;
   const deliver: Deliver = async () =>
@@ -319,7 +319,7 @@ test("whoever asks while somebody else is just being refused is answered for the
   await releases.idle();
 });
 
-test("a job sent with a PIN is released by nobody while that is to be typed", async () => {
+test("a PIN-protected job cannot be released until its PIN is entered", async () => {
   const { deps, job } = setUp();
   const { accounting, clock } = deps;
   await accounting.execute({

@@ -24,7 +24,7 @@ const pageOf = (job: ReturnType<typeof buildSpoolJob>) => ({
   format: "application/pdf" as const,
 });
 
-test("documents handed over together each become a file of their own; one that cannot be written fails alone", async (t) => {
+test("documents written in one batch get separate files, and one failure does not affect the rest", async (t) => {
   const directory = await createTempDirectory(t);
   const keys = deriveSpoolKeys(randomBytes(32));
   const scribe = new SmallFileWriter(directory, keys, systemClock);
@@ -77,7 +77,7 @@ test("documents that come one at a time each get their own hash and key, also af
   assert.equal(fileKeys.size, 5);
 });
 
-test("more than the buffer holds is written in turns, each document as it came", async (t) => {
+test("documents exceeding the write buffer are written intact in several rounds", async (t) => {
   const directory = await createTempDirectory(t);
   const keys = deriveSpoolKeys(randomBytes(32));
   const scribe = new SmallFileWriter(directory, keys, systemClock);
@@ -93,7 +93,7 @@ test("more than the buffer holds is written in turns, each document as it came",
   await assert.rejects(write(17), { code: "EEXIST" });
 });
 
-test("a disk that could not be written for a while is written again, though documents came all the time", async (t) => {
+test("spool writes resume after a temporary disk failure under constant load", async (t) => {
   const directory = await createTempDirectory(t);
   const keys = deriveSpoolKeys(randomBytes(32));
   const scribe = new SmallFileWriter(directory, keys, systemClock);
@@ -107,7 +107,7 @@ test("a disk that could not be written for a while is written again, though docu
   assert.equal((await write("third")).bytes, 1_000);
 });
 
-test("its thread ends when no document comes for a while, and the next one starts another", async (t) => {
+test("the spool's writer thread exits when idle and restarts on demand", async (t) => {
   const directory = await createTempDirectory(t);
   const clock = new ManualClock();
   const scribe = new SmallFileWriter(directory, deriveSpoolKeys(randomBytes(32)), clock);

@@ -99,7 +99,7 @@ async function assertRecovered(t: TestContext, directory: string, reported: Ackn
   await spool.close();
 }
 
-test("kill −9 amid submissions: every acknowledged job is readable and whole, every answered Create-Job still open", async (t) => {
+test("acknowledged and open jobs survive SIGKILL during submissions", async (t) => {
   const directory = join(await createTempDirectory(t), "spool");
   const reported = emptyAcknowledgements();
   for (let life = 1; life <= 3; life++) {
@@ -113,7 +113,7 @@ test("kill −9 amid submissions: every acknowledged job is readable and whole, 
   await assertRecovered(t, directory, reported);
 });
 
-test("power cut on a real file system: what was acknowledged survives what was never synced", {
+test("acknowledged documents survive a power cut on a real file system", {
   skip: !isRoot || !existsSync("/usr/sbin/xfs_io"),
 }, async (t) => {
   const base = await mkdtemp(join(tmpdir(), "quoin-cut-"));
@@ -160,7 +160,7 @@ async function smallDisk(t: TestContext): Promise<string> {
   return mount;
 }
 
-test("a full disk: refused in one word, nothing acknowledged, nothing left, and room again once something is destroyed", {
+test("a full disk refuses documents cleanly, and accepts them again once space is freed", {
   skip: !isRoot,
 }, async (t) => {
   const mount = await smallDisk(t);
@@ -191,7 +191,7 @@ test("a full disk: refused in one word, nothing acknowledged, nothing left, and 
   assert.equal(spool.usage().files, 2);
 });
 
-test("keepFree is kept: refused before the disk is full, and the free space is asked again", {
+test("the spool refuses documents that would use the keepFree reserve, and rechecks free space", {
   skip: !isRoot,
 }, async (t) => {
   const mount = await smallDisk(t);
@@ -211,7 +211,7 @@ test("keepFree is kept: refused before the disk is full, and the free space is a
   assert.equal(spool.usage().files, 1);
 });
 
-test("a sync fails with EIO: a fault, never an acknowledgement", {
+test("a document whose fsync fails with EIO is never acknowledged", {
   skip: !existsSync("/usr/bin/strace"),
 }, async (t) => {
   const directory = join(await createTempDirectory(t), "spool");
@@ -283,7 +283,7 @@ test("a document that was refused since a sync failed does not come back after a
   }
 });
 
-test("a disk that cannot be written at start is a fault that says so", async (t) => {
+test("a spool that is unwritable at start-up gives a clear error", async (t) => {
   const file = join(await createTempDirectory(t), "file");
   await writeFile(file, "");
   await assert.rejects(openSpool(t, join(file, "spool")), (error) => isFault(error, "data-damaged"));

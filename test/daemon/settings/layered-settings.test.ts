@@ -29,7 +29,7 @@ function createSources(more: Partial<SettingsSources> = {}, file?: string): Sett
 const by = { by: "odile", at: 1_764_180_000_000 };
 const ownSettingsPath = ({ data }: SettingsSources): string => join(data, "settings.yaml");
 
-test("what is changed counts at once or from the next start, says who changed it, and goes back to the default", async () => {
+test("a changed setting applies at once or after a restart, records its author and can be reset", async () => {
   const inputs = createSources();
   const box = await readSettings(inputs);
   assert.equal(
@@ -90,7 +90,7 @@ test("a settings file is read in the encodings that Windows saves, and with its 
   );
 });
 
-test("an operator's file wins and is never written; the command line wins over both", async () => {
+test("command-line options override the operator's settings file, which overrides the console's", async () => {
   const file = "spool:\n  holdHours: 72\n";
   const inputs = createSources({ flags: { http: { host: "127.0.0.1", port: 0 } } }, file);
   const box = await readSettings(inputs);
@@ -122,7 +122,7 @@ test("an operator's file wins and is never written; the command line wins over b
   );
 });
 
-test("of two who change one setting at once the second is told; other settings are nobody's conflict", async () => {
+test("concurrent edits conflict only if they change the same setting", async () => {
   const box = await readSettings(createSources());
   const [first, second, third] = await Promise.all([
     box.change({ values: { "box.name": "one" }, since: 0, ...by }),
@@ -141,7 +141,7 @@ test("of two who change one setting at once the second is told; other settings a
   );
 });
 
-test("a change that does not fit, alone or beside others, changes nothing and names its fields", async () => {
+test("an invalid settings change is rejected whole, naming its fields", async () => {
   const inputs = createSources({
     judge: ({ currency }) => (currency === "EUR" ? [] : [{ setting: "currency", sentence: "money stays" }]),
   });
@@ -166,7 +166,7 @@ test("a change that does not fit, alone or beside others, changes nothing and na
   assert.throws(() => statSync(ownSettingsPath(inputs)), "nothing was written");
 });
 
-test("a damaged file of its own is told by line with what to do; a spoilt note in it costs no setting", async () => {
+test("a damaged settings file is reported by line, and a damaged annotation in it loses no setting", async () => {
   const inputs = createSources();
   await (await readSettings(inputs)).change({ values: { "box.name": "library" }, ...by });
   const good = readFileSync(ownSettingsPath(inputs), "utf8");
@@ -187,7 +187,7 @@ test("a damaged file of its own is told by line with what to do; a spoilt note i
   }
 });
 
-test("settings that do not let the box start are set aside for those it ran with", async () => {
+test("settings that prevent start-up are replaced by the last working ones", async () => {
   const inputs = createSources();
   assert.equal(await undoSettings(inputs.data, undefined), false);
   const box = await readSettings(inputs);
@@ -204,7 +204,7 @@ test("settings that do not let the box start are set aside for those it ran with
   assert.equal((await readSettings(inputs)).config.box.name, "quoin");
 });
 
-test("a failed restart takes back only what waited for it, never what is in force", async () => {
+test("a failed restart reverts only the settings that were waiting for it", async () => {
   const inputs = createSources();
   const running = await readSettings(inputs);
   await running.change({ values: { "spool.holdHours": "7 d" }, ...by });
@@ -224,7 +224,7 @@ test("a failed restart takes back only what waited for it, never what is in forc
   });
 });
 
-test("every setting and section has its words in both languages, and no other has", () => {
+test("exactly the existing settings and sections have labels, in both languages", () => {
   const names = settings.map(({ name }) => name).sort();
   assert.deepEqual(Object.keys(en).sort(), names);
   assert.deepEqual(Object.keys(fr).sort(), names);
@@ -236,7 +236,7 @@ test("every setting and section has its words in both languages, and no other ha
     );
 });
 
-test("trust in a mail service ends with the mailbox's server, or the change is refused", async () => {
+test("changing the mailbox server ends trust in its sender checks, or is refused", async () => {
   const [server, trust] = ["mailToPrint.server", "mailToPrint.trustedService"];
   const mailbox = { "mailToPrint.address": "print@school.example", "mailToPrint.user": "print" };
   const box = await readSettings(createSources());

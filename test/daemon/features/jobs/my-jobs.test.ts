@@ -386,7 +386,7 @@ test("a job offers only the options of its queue's printers, and is repriced whe
   assert.equal((await change({ fold: "none" })).json.price, plain.price);
 });
 
-test("what I type on my page counts until I sign out there", async () => {
+test("a job unlocked by PIN in the portal stays unlocked until the user signs out", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const job = it.box.hold("Contract", userOf(it, "ann"));

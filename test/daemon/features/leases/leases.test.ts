@@ -302,7 +302,7 @@ test("the lease list flags an overbilled invoice until it is corrected", async (
   assert.doesNotMatch((await quoin(it, "lease list")).stdout, /invoice/i);
 });
 
-test("a lease's meter readings are summarised unless specific days are requested", async () => {
+test("`meter list` shows only the latest readings unless a printer or dates are given", async () => {
   await using it = await startLeasedHall();
   const listDays = async (options: string) =>
     (await quoin(it, `meter list${options}`)).stdout.match(/^20\S+/gm);

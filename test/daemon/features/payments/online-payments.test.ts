@@ -43,7 +43,7 @@ test("repeated, concurrent and forged notifications credit a payment exactly onc
   assert.equal(it.box.world.rows.filter((row) => row.kind === "top-up").length, 1);
 });
 
-test("a notification with the wrong amount credits nothing, and an early expiry event does no harm", async (t) => {
+test("a notification with the wrong amount credits nothing, and the right one counts even after expiry", async (t) => {
   await using stripe = await startStripe();
   const it = await createStripeFixture(t, stripe);
   await it.begin(1_000);

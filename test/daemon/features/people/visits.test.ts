@@ -100,7 +100,7 @@ test("anonymous visits are rate-limited per address and in total, and codes leng
   assert.equal(isRefusal(full) && full.refused, "visits-full");
 });
 
-test("a visitor's own leftover credit becomes exactly one voucher, even if the request is repeated", async () => {
+test("a visitor's leftover credit becomes exactly one voucher, which account holders cannot request", async () => {
   await using it = await startTestApi();
   it.box.config.visits = { open: true, queue: "", group: "", offered: false };
   const door = await visitAt(it);

@@ -91,7 +91,7 @@ test("the report for an empty month shows a zero total in each format", async ()
     assert.ok((await generateReportFile({ table, as, language: "en", site: "" })).length > 100, as);
 });
 
-test("an overlong PDF report is refused with an alternative, and long exports do not block other work", async () => {
+test("an overlong PDF report is refused with an alternative, and long exports run in the background", async () => {
   await using it = await startTestApi();
   const sorted = lines.toReversed();
   const report = async ({ most = count, skip = 0 }: SumsQuery): Promise<ReportResult> => {

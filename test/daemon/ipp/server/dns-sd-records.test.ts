@@ -33,7 +33,7 @@ const offer = (
       query.name === "printer" ? ({ name: "hall", capabilities } as unknown as Printer) : undefined) as never,
   });
 
-test("a queue says what AirPrint and Mopria look for, and over TLS that it wants a name and a password", () => {
+test("DNS-SD records have the keys for AirPrint and Mopria, and ask for a password over TLS", () => {
   const { txt, mark } = buildAdvertisement(
     offer("Salle des profs", "proven"),
     "box-1",
@@ -65,7 +65,7 @@ test("a queue says what AirPrint and Mopria look for, and over TLS that it wants
   );
 });
 
-test("the largest paper is told in the specification's words", () => {
+test("DNS-SD advertises the largest paper size with the specification's keywords", () => {
   const advertisedFor = (...names: string[]) => {
     const media = names.map((name) => parseMedia(name)).filter((each) => each !== undefined);
     return buildAdvertisement({ ...offer("hall"), media }, "box-1", { type: "ipp", port: 1 }, undefined).txt[
@@ -81,7 +81,7 @@ test("the largest paper is told in the specification's words", () => {
   assert.equal(advertisedFor("iso_a0_841x1189mm"), ">isoC-A2");
 });
 
-test("a queue with the longest name, on a box that reads all there is, is still found: no record is too long for DNS", () => {
+test("DNS-SD records stay within DNS limits with the longest queue name and all formats", () => {
   const longest = "a".repeat(63);
   const reads: DocumentFormat[] = [
     "application/pdf",
@@ -110,7 +110,7 @@ test("a queue with the longest name, on a box that reads all there is, is still 
   assert.doesNotMatch(txt["pdl"] ?? "", /office/);
 });
 
-test("a name server takes the records as they are, whatever the queue is called", {
+test("a DNS server accepts the generated records for any queue name", {
   skip: needs("named-checkzone"),
 }, (t) => {
   const all = ["school", "Salle des profs", 'Élèves "A.B" \\ 3;4'].map((name) =>

@@ -17,7 +17,7 @@ import { jobIdOf, MemoryService, pdf, sendIpp, startIppServer } from "../ipp-cli
 
 const hash = createHash("sha256").update("2468").digest();
 
-test("in digits or as their SHA-256 it is one PIN; what cannot be kept refuses the job, so that it does not come out before everybody", async (context) => {
+test("a job PIN is accepted plain or as SHA-256, and a job with an unusable PIN is refused", async (context) => {
   const service = new MemoryService();
   service.addQueue("main");
   service.addQueue("counted", { mode: "tracked" });

@@ -12,7 +12,7 @@ import { zipFile } from "../../../fixtures/zip-bytes.ts";
 /** Documents whose content does not match their name, or is empty. */
 const disguised = ["not-a.pdf", "empty.txt"];
 
-test("every made document is known by its beginning", async () => {
+test("every sample document's format is detected from its first bytes", async () => {
   const names = fixtureNames().filter(
     (name) => !disguised.includes(name) && !/48mb|bomb\.pdf|100000/.test(name),
   );
@@ -34,7 +34,7 @@ const word = `${openxml}.wordprocessingml.document`;
 const opendocument = "application/vnd.oasis.opendocument.text";
 const picture = ["docProps/thumbnail.jpeg", noise(150_000)] as const;
 
-test("an office document is what it is whichever part comes first, however it is cut, and comes through whole", async () => {
+test("an office document is detected with any part order and chunking, and passed on intact", async () => {
   const [types, relations, body] = letterEntries("Dear Sir") as [Entries[0], Entries[0], Entries[0]];
   const documents: readonly (readonly [format: string, bytes: Buffer])[] = [
     [word, zipFile([types, relations, body], { room: 540 })],
@@ -55,7 +55,7 @@ test("an office document is what it is whichever part comes first, however it is
   }
 });
 
-test("tables and slides that hold each other are told apart; other archives are no office documents", () => {
+test("spreadsheets and slides that embed each other are told apart, and other archives are rejected", () => {
   const typed = (types: string, ...names: string[]): Buffer =>
     zipFile([["[Content_Types].xml", types], ...names.map((name) => [name, "x"] as const)]);
   const slides = "presentationml.presentation.main+xml";
@@ -71,7 +71,7 @@ test("tables and slides that hold each other are told apart; other archives are 
   assert.equal(sniffFormat(photos), undefined);
 });
 
-test("programs and archives are no plain text", () => {
+test("executables and archives are not detected as plain text", () => {
   for (const start of ["\x7fELF\x02\x01\x01\0", "PK\x03\x04\x14\0", "GIF89a\x01\0"]) {
     assert.equal(sniffFormat(Buffer.from(start, "latin1")), undefined, start);
   }
@@ -82,7 +82,7 @@ const mail =
 const saved =
   'From: <Saved by Blink>\r\nSubject: Ticket\r\nMIME-Version: 1.0\r\nContent-Type: multipart/related;\r\n\ttype="text/html"\r\n\r\n';
 
-test("what people read in a browser or a mail program is refused with the way to print it", async () => {
+test("HTML and mail files are refused with advice on how to print them", async () => {
   const shownElsewhere: Readonly<Record<string, string>> = {
     "<!DOCTYPE html>\n<html><body>Paris - Lyon</body></html>": "browser",
     "\ufeff\r\n<!-- saved from url=(0021)http://example.test/ -->\n<HTML lang=fr>": "browser",
@@ -103,7 +103,7 @@ test("what people read in a browser or a mail program is refused with the way to
   }
 });
 
-test("notes that look a little like mails or pages are text, and so is a page's source that was saved as text", async () => {
+test("notes that resemble mail or HTML, and HTML source saved as text, are detected as plain text", async () => {
   const notes = [
     "From: Ann\nSubject: Lunch\n\nSee you",
     "Received: 5 boxes\nOrdered: 6\n",
@@ -120,11 +120,11 @@ test("notes that look a little like mails or pages are text, and so is a page's 
   assert.equal(pdf.format, "application/pdf");
 });
 
-test("a stray byte that no text has makes no program of it", () => {
+test("one stray control byte does not make a text file count as binary", () => {
   assert.equal(sniffFormat(Buffer.from(`${"A list from an old program ".repeat(4)}\0\n`)), "text/plain");
 });
 
-test("office documents in one XML file are no text", () => {
+test("flat XML office documents are not detected as plain text", () => {
   const flat =
     '<?xml version="1.0"?>\n<office:document xmlns:office="x" office:mimetype="application/vnd.oasis.opendocument.text">';
   assert.equal(sniffFormat(Buffer.from(flat)), opendocument);
@@ -140,7 +140,7 @@ test("office documents in one XML file are no text", () => {
   );
 });
 
-test("of an empty document nothing is said but that", async () => {
+test("an empty document is reported only as empty", async () => {
   const { isEmpty, format } = await recognizeDocument(inPieces(Buffer.alloc(0), 1));
   assert.deepEqual([isEmpty, isRefusal(format)], [true, false]);
 });

@@ -32,7 +32,7 @@ async function separate(
   return { documents, cover };
 }
 
-test("joined documents come apart byte for byte, however the stream is cut", async () => {
+test("concatenated documents are split byte for byte, however the stream is chunked", async () => {
   const texts = ["a".repeat(2000), "b", "c".repeat(700)];
   const jobs: readonly (readonly [DocumentFormat, readonly string[]])[] = [
     ["application/pdf", texts.map((text) => pdf(text))],
@@ -44,7 +44,7 @@ test("joined documents come apart byte for byte, however the stream is cut", asy
       assert.deepEqual((await separate(documents, format, chunkBytes)).documents, documents);
 });
 
-test("a PDF with an attachment or an update, and PostScript with a picture, stay whole", async () => {
+test("a PDF with an attachment or update, and PostScript with an embedded image, are not split", async () => {
   const whole = `${pdf(`stream\n${pdf("attached")}endstream`)}1 0 obj\n%%EOF\n`;
   assert.deepEqual((await separate([whole])).documents, [whole]);
   const withPicture = postScript(
@@ -53,7 +53,7 @@ test("a PDF with an attachment or an update, and PostScript with a picture, stay
   assert.deepEqual((await separate([withPicture], "application/postscript")).documents, [withPicture]);
 });
 
-test("banners at both ends are left out; nothing of them but a known marking reaches the cover sheet", async () => {
+test("banner pages are dropped, and only a known classification label is copied to the cover sheet", async () => {
   const banner = pdf(`${bannerText} (Top Secret) (My own essay)`);
   const { documents, cover } = await separate([banner, pdf("essay"), banner]);
   assert.deepEqual([documents, cover], [[pdf("essay")], { coverSheet: true, coverMarking: "Top Secret" }]);

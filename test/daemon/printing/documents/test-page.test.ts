@@ -53,7 +53,7 @@ async function requestTestPage(
 
 const toSentence = (refused: unknown): string => refusalSentence("en", refused as Refusal, "EUR");
 
-test("one page comes out, and who asked stands on it and in the log", async (t) => {
+test("a test page prints one side, with the requester's name on it and in the log", async (t) => {
   const { printer, outcome, noted } = await requestTestPage(t);
   assert.deepEqual(outcome, { done: true });
   assert.equal(printer.paper.length, 1);
@@ -63,7 +63,7 @@ test("one page comes out, and who asked stands on it and in the log", async (t) 
   assert.deepEqual(noted, [["hall", "odile (1)", "printed"]]);
 });
 
-test("a printer that refuses, that is off, or that takes no PDF is told as that", async (t) => {
+test("a test page reports a printer that refuses, is off or does not support PDF", async (t) => {
   const refusing = await requestTestPage(t, {}, (printer) =>
     printer.refuse(operations.createJob, statuses.notAcceptingJobs, 9),
   );
@@ -76,13 +76,13 @@ test("a printer that refuses, that is off, or that takes no PDF is told as that"
   assert.equal(old.printer.jobs.length, 0);
 });
 
-test("of a jam it is told, and the page is taken back", async (t) => {
+test("a jam during a test page is reported, and the page is canceled", async (t) => {
   const { printer, outcome } = await requestTestPage(t, {}, (fake) => fake.jam(0));
   assert.match(toSentence(outcome), /didn't print at hall: the paper is jammed/);
   assert.deepEqual([printer.paper.length, printer.jobs.map(({ state }) => state)], [0, ["canceled"]]);
 });
 
-test("where somebody else's job has the printer, the page waits, and then says so", async (t) => {
+test("a test page waits while another job prints, and then reports the printer as busy", async (t) => {
   const held = Promise.withResolvers<void>();
   const { printer, outcome, delivery } = await requestTestPage(t);
   assert.deepEqual(outcome, { done: true });

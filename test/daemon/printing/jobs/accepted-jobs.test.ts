@@ -43,7 +43,7 @@ for (const mode of ["direct", "tracked"] as const) {
     assert.equal(tried.length, 3);
   });
 
-  test(`${mode}: a job a byte of which left waits for a person, though nothing came out`, async () => {
+  test(`${mode}: a job is not retried automatically once any byte was sent`, async () => {
     const { begin, job, live, still, tried } = createArrivalsFixture(mode, [
       { ...onePagePrinted, final: "aborted", impressions: 0 },
       onePagePrinted,
@@ -54,7 +54,7 @@ for (const mode of ["direct", "tracked"] as const) {
     assert.deepEqual([tried.length, still()?.state], [1, "pending-held"]);
   });
 
-  test(`${mode}: a try its sender stopped before a byte left waits for a person, also after a restart`, async () => {
+  test(`${mode}: a job that its sender stopped before sending is not retried, even after a restart`, async () => {
     const { begin, job, live, still, tried } = createArrivalsFixture(mode, [
       { source: "quote", final: "aborted", sent: false, reasons: [canceledByUserReason] },
       onePagePrinted,
@@ -68,7 +68,7 @@ for (const mode of ["direct", "tracked"] as const) {
     assert.deepEqual([tried.length, still()?.state], [1, "pending-held"]);
   });
 
-  test(`${mode}: what a crash before SENDING left goes on`, async () => {
+  test(`${mode}: a job interrupted by a crash before sending began is printed`, async () => {
     const { begin, job, live, still, tried, act } = createArrivalsFixture(mode, [onePagePrinted]);
     await act({
       name: "accept-job",
@@ -97,7 +97,7 @@ for (const mode of ["direct", "tracked"] as const) {
   });
 }
 
-test("a person who wants to choose what is printed finds it waiting, but on a tracked queue, which holds nothing", async () => {
+test("a user who prefers manual release gets their jobs held, except on a tracking-only queue", async () => {
   for (const [mode, release, prints] of [
     ["direct", "manual", false],
     ["direct", "automatic", true],
@@ -114,7 +114,7 @@ test("a person who wants to choose what is printed finds it waiting, but on a tr
   }
 });
 
-test("a silent printer is not tried; a tracked job goes on when it answers, hours later, a direct one waits for a card", async () => {
+test("when a printer returns after hours, tracked jobs print and direct jobs wait for a card", async () => {
   for (const [mode, prints] of [
     ["tracked", true],
     ["direct", false],
@@ -134,7 +134,7 @@ test("a silent printer is not tried; a tracked job goes on when it answers, hour
   }
 });
 
-test("a printer that answers and takes nothing all day is tried ever rarer, below what a job may be tried", async () => {
+test("retries back off for a printer that rejects jobs all day, and stay under the attempt limit", async () => {
   const { begin, job, live, tried } = createArrivalsFixture("tracked", [printerOffFault]);
   const arrivals = begin();
   arrivals.accepted(job);
@@ -142,7 +142,7 @@ test("a printer that answers and takes nothing all day is tried ever rarer, belo
   assert.ok(tried.length > 20 && tried.length < 190, `${tried.length} times`);
 });
 
-test("what a person released and stopped before anything was sent is not printed behind their back", async () => {
+test("a job that the user released and stopped before sending is not printed automatically", async () => {
   const { begin, job, live, act, still, tried } = createArrivalsFixture("direct", [onePagePrinted]);
   await act({
     name: "accept-job",
@@ -164,7 +164,7 @@ test("what a person released and stopped before anything was sent is not printed
   assert.deepEqual([tried.length, still()?.state], [0, "pending-held"]);
 });
 
-test("an engine that gave up is asked twice more; then its word stands", async () => {
+test("a failed inspection is retried twice before the failure is final", async () => {
   const better = createArrivalsFixture("tracked", [onePagePrinted], [unreadable, unreadable, onePage]);
   const arrivals = better.begin();
   arrivals.accepted(better.job);
@@ -205,7 +205,7 @@ for (const [mode, prints] of [
     if (!prints) assert.ok(still()?.document?.facts, "it is read, and ready for whoever comes");
   });
 
-  test(`${mode}: a job whose document the disk gives out only a quarter of an hour later ${goesOn}`, async () => {
+  test(`${mode}: a job whose file is unreadable for a quarter of an hour ${goesOn}`, async () => {
     // Fail the first 180 inspections. Retries are five seconds apart.
     const busy = Array.from({ length: 180 }, () => printerOffFault);
     const { begin, job, live, still, tried } = createArrivalsFixture(
@@ -220,7 +220,7 @@ for (const [mode, prints] of [
     assert.deepEqual([tried.length, still() === undefined], prints ? [1, true] : [0, false]);
   });
 
-  test(`${mode}: a job nobody looked into before a stop of hours ${goesOn}`, async () => {
+  test(`${mode}: a job not yet inspected when the box stopped for hours ${goesOn}`, async () => {
     const { act, begin, job, live, still, tried, clock } = createArrivalsFixture(mode, [onePagePrinted]);
     await act({ name: "accept-job", by: byBox, job });
     clock.advance(180 * minute);
@@ -240,7 +240,7 @@ for (const [mode, prints] of [
   });
 }
 
-test("direct: a job that can be read at the second look, minutes after it came, prints by itself", async () => {
+test("direct: a job whose inspection succeeds on the second try prints automatically", async () => {
   const { begin, job, live, still, clock } = createArrivalsFixture(
     "direct",
     [onePagePrinted],
@@ -262,7 +262,7 @@ for (const [mode, marksTwice, alone] of [
   ["direct", false, 2],
   ["tracked", true, 2],
 ] as const)
-  test(`${mode}, sent twice, ${marksTwice ? "" : "not "}marked: ${alone} of 2 print by themselves, also after a restart`, async () => {
+  test(`${mode}, with duplicates ${marksTwice ? "" : "not "}flagged: ${alone} of 2 identical jobs print, even after a restart`, async () => {
     const { accounting, begin, job, live, tried } = createArrivalsFixture(
       mode,
       [onePagePrinted],
@@ -282,7 +282,7 @@ for (const [mode, marksTwice, alone] of [
   });
 
 for (const mode of ["direct", "tracked"] as const)
-  test(`${mode}: a job sent for the night goes out in the night, hours after its sender left, also after a restart`, async () => {
+  test(`${mode}: a job scheduled for the night prints at night, even after a restart`, async () => {
     const { begin, job, live, still, tried, clock } = createArrivalsFixture(mode, [onePagePrinted]);
     while (localHourAndWeekday(clock.now(), "UTC").hour !== 20) clock.advance(60 * minute);
     const arrivals = begin();
@@ -299,7 +299,7 @@ for (const mode of ["direct", "tracked"] as const)
     assert.deepEqual([tried.length, still()], [1, undefined]);
   });
 
-test("what its owner deleted, and could still have back, does not go out when its hour strikes or its printer answers", async () => {
+test("a job with a pending deletion does not print when its time comes or its printer returns", async () => {
   const { begin, job, live, still, tried, clock, leaving } = createArrivalsFixture("direct", [
     onePagePrinted,
   ]);
@@ -316,7 +316,7 @@ test("what its owner deleted, and could still have back, does not go out when it
   assert.deepEqual([tried.length, still()], [1, undefined], "it was kept after all");
 });
 
-test("whoever sent a job for the night hears once why it did not go out", async () => {
+test("the sender of a night job is told once why it did not print", async () => {
   const { accounting, act, begin, job, live, clock } = createArrivalsFixture("direct", [onePagePrinted]);
   await act({
     name: "set-notices",

@@ -41,7 +41,7 @@ for (const [name, quirks, perCopy] of [
   ["sheets only", { counts: "sheets" }, false],
   ["nothing", { counts: "none" }, false],
 ] as const)
-  test(`ten copies at a printer that makes four and counts ${name}: three jobs, and thirty sides are paid`, async (t) => {
+  test(`ten copies on a printer limited to four that counts ${name} take three jobs and cost thirty sides`, async (t) => {
     const profile = { perCopy, copiesProven: true, countsBlankBacks: false, calibratedAt: 1 } as const;
     const { printer, device, record } = await setUp(t, { quirks }, profile);
     const order = tenCopies();
@@ -64,7 +64,7 @@ for (const [name, quirks, perCopy] of [
     );
   });
 
-test("stopped in the second job, what came out of both is paid, and no third begins", async (t) => {
+test("stopping the second batch of copies charges what both printed, and starts no third", async (t) => {
   const { printer, device, record } = await setUp(
     t,
     { pageMs: 5 },
@@ -94,7 +94,7 @@ test("stopped in the second job, what came out of both is paid, and no third beg
   });
 });
 
-test("a printer that refuses the second job has printed the first, and that is paid", async (t) => {
+test("if the printer refuses the second batch of copies, the first is charged", async (t) => {
   const { printer, device } = await setUp(t);
   const order = tenCopies();
   const following = createRecordingWatcher();
@@ -112,7 +112,7 @@ test("a printer that refuses the second job has printed the first, and that is p
   assert.deepEqual(evidence.reasons, ["printer-refuses"]);
 });
 
-test("after a restart the jobs that were sent are told together, and the rest is not sent", async (t) => {
+test("after a restart, the batches of copies already sent are reported together and no more are sent", async (t) => {
   const { printer, device } = await setUp(t);
   const order = tenCopies();
   const following = createRecordingWatcher();
@@ -131,7 +131,7 @@ test("after a restart the jobs that were sent are told together, and the rest is
   assert.equal(printer.jobs.length, 3);
 });
 
-test("a printer whose former calibration counted one copy of two gets a job for each, and is charged for each", async (t) => {
+test("a printer calibrated as counting only one copy gets a separate, charged job for each copy", async (t) => {
   const { printer, device, record } = await setUp(
     t,
     { ignoresCopies: true },
@@ -169,7 +169,7 @@ test("copies that are in the document are not multiplied for a printer that coun
   }
 });
 
-test("at a printer without Create-Job a job that never arrived is not taken for the one before it", async (t) => {
+test("without Create-Job, a batch that never reached the printer is not confused with the previous one", async (t) => {
   const { printer, device } = await setUp(t, { createsJobs: false });
   const order = tenCopies();
   const following = createRecordingWatcher();
@@ -184,7 +184,7 @@ test("at a printer without Create-Job a job that never arrived is not taken for 
   assert.deepEqual([printer.paper.length, evidence.impressions, recalled.impressions], [12, 12, 12]);
 });
 
-test("as many copies as it makes are one job, as ever", async (t) => {
+test("copies within the printer's limit are sent as one job", async (t) => {
   const { printer, device } = await setUp(t);
   const following = createRecordingWatcher();
   await device.print(buildPrintOrder(12, { ticket: { copies: 4 } }), following);

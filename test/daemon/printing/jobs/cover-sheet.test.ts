@@ -94,7 +94,7 @@ function setUp() {
   return { send, release, printed, speak: (next: Language) => void (language = next) };
 }
 
-test("it comes right before the document, in its turn, with name and title; nobody gets one who did not ask", async () => {
+test("a cover sheet with name and title prints right before the document, only on request", async () => {
   const { send, release, printed } = setUp();
   const job = await send({ coverSheet: true });
   assert.deepEqual(await release(job), [`cover.${job.id}`, "of no job", "sending", "r"]);
@@ -104,7 +104,7 @@ test("it comes right before the document, in its turn, with name and title; nobo
   assert.deepEqual(await release(await send({})), ["sending", "r"]);
 });
 
-test("its date follows the language of the box without a restart", async () => {
+test("the cover sheet's date follows the box's language without a restart", async () => {
   const { send, release, printed, speak } = setUp();
   const texts: string[] = [];
   for (const language of ["fr", "en"] as const) {
@@ -118,20 +118,20 @@ test("its date follows the language of the box without a restart", async () => {
   assert.notEqual(texts[0], texts[1]);
 });
 
-test("one that the printer refuses is left away", async () => {
+test("a cover sheet that the printer refuses is skipped", async () => {
   const { send, release } = setUp();
   const job = await send({ coverSheet: true });
   assert.deepEqual(await release(job, "printed", "refused"), [`cover.${job.id}`, "sending", "r"]);
 });
 
-test("a document that the printer refuses again and again has one sheet before it, not one for each try", async () => {
+test("a document that is retried gets one cover sheet, not one for each attempt", async () => {
   const { send, release } = setUp();
   const job = await send({ coverSheet: true });
   assert.deepEqual(await release(job, "refused"), [`cover.${job.id}`, "of no job", "sending", "r"]);
   assert.deepEqual(await release(job, "refused"), ["sending", "r"]);
 });
 
-test("whoever stops a document after its sheet has the next one only behind a page of their own", async () => {
+test("a user who cancels after the cover sheet gets no further one until they have printed a page", async () => {
   const { send, release } = setUp();
   const jobs = [
     await send({ coverSheet: true }),

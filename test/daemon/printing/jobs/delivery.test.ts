@@ -78,7 +78,7 @@ function setUp() {
   return { clock, calls, steps, logged, delivery, deliver, nth };
 }
 
-test("SENDING is on disk before the driver is called, and the handle before the first byte", async () => {
+test("a delivery is recorded on disk before the driver runs, and the printer's job id before the first byte", async () => {
   const { steps, deliver, nth } = setUp();
   const delivering = deliver("a");
   const call = await nth(0);
@@ -107,7 +107,7 @@ test("a second job waits, says so, and is recorded as being sent only when its t
   assert.deepEqual(await second, canceled);
 });
 
-test("a job stopped at a jam ends with the jam among its reasons; one that went on, or came out, without", async () => {
+test("a job's end reasons include a jam only if it was stopped during that jam", async () => {
   const ends = async (
     evidence: Evidence,
     ...states: Progress["state"][]
@@ -129,7 +129,7 @@ test("a job stopped at a jam ends with the jam among its reasons; one that went 
   assert.equal(await ends(done, "stopped"), undefined);
 });
 
-test("those who wait behind a jam are told of it, whenever they came, and when it is over", async () => {
+test("jobs queued behind a jam are notified of it, and again when it is cleared", async () => {
   const { deliver, nth } = setUp();
   const first = deliver("a");
   const early = createRecordingWatcher();
@@ -164,7 +164,7 @@ test("those who wait behind a jam are told of it, whenever they came, and when i
   await third;
 });
 
-test("a record that cannot be written ends the delivery with nothing sent", async () => {
+test("nothing is sent to the printer if the delivery record cannot be written", async () => {
   const { delivery, calls, clock } = setUp();
   const full = createDelivery({
     clock,
@@ -189,7 +189,7 @@ test("a record that cannot be written ends the delivery with nothing sent", asyn
   );
 });
 
-test("a fault before the first byte goes up; after it, the job's end is unknown, never a fault", async () => {
+test("an error before the first byte is thrown, and a later one makes the job's outcome unknown", async () => {
   const { deliver, nth, logged } = setUp();
   const first = deliver("a");
   (await nth(0)).fail(new Fault("printer-failed", "not there", { retry: "later" }));
@@ -223,7 +223,7 @@ async function startStalledDelivery(
   return { ...on, call, following, delivering };
 }
 
-test("after 2 minutes the person may stop, and by doing so cancels", async () => {
+test("after a printer has been stopped for 2 minutes, the user may cancel the job", async () => {
   const before = await startStalledDelivery(2 * minute - 1);
   assert.equal(
     before.following.told.some(({ mayStop }) => mayStop),
@@ -243,14 +243,14 @@ test("after 2 minutes the person may stop, and by doing so cancels", async () =>
   assert.deepEqual(await delivering, { ...canceled, interrupted: true, reasons: ["media-jam"] });
 });
 
-test("after 5 minutes it is canceled, whoever waits", async () => {
+test("a job is canceled after its printer has been stopped for 5 minutes", async () => {
   const { call, delivering } = await startStalledDelivery(5 * minute);
   assert.equal(call.following.signal.aborted, true);
   call.end(canceled);
   assert.deepEqual(await delivering, { ...canceled, interrupted: true, reasons: ["media-jam"] });
 });
 
-test("who leaves a printer that has stood for 2 minutes has the job canceled at once; before that, at 2 minutes", async () => {
+test("if the user leaves a stopped printer, the job is canceled once the stop has lasted 2 minutes", async () => {
   const leaving = new AbortController();
   const late = await startStalledDelivery(3 * minute, { left: leaving.signal });
   assert.equal(late.call.following.signal.aborted, false);
@@ -262,7 +262,7 @@ test("who leaves a printer that has stood for 2 minutes has the job canceled at 
   assert.equal(early.call.following.signal.aborted, true);
 });
 
-test("who leaves a printer that works is printed for", async () => {
+test("a job keeps printing if the user leaves a working printer", async () => {
   const { deliver, nth, clock } = setUp();
   const delivering = deliver("a", { ...createRecordingWatcher(), left: AbortSignal.abort() });
   const call = await nth(0);
@@ -273,7 +273,7 @@ test("who leaves a printer that works is printed for", async () => {
   assert.deepEqual(await delivering, done);
 });
 
-test("a driver that does not end is given up, gets no further byte, and the next job goes on", async () => {
+test("a hanging driver is abandoned and gets no more data, and the next job proceeds", async () => {
   const { deliver, nth, clock, logged } = setUp();
   const first = deliver("a");
   const second = deliver("b");
@@ -293,7 +293,7 @@ test("a driver that does not end is given up, gets no further byte, and the next
   assert.deepEqual(await second, done);
 });
 
-test("a recalled job is asked about at once, whoever has the printer, and is under the same policy", async () => {
+test("a job recovered after a restart is queried at once, and has the same timeouts", async () => {
   const { delivery, deliver, nth, clock } = setUp();
   const first = deliver("b");
   const printing = await nth(0);

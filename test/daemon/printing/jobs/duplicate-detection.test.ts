@@ -46,7 +46,7 @@ function isDuplicate(change: Partial<Job>, before: Partial<Job> = {}): boolean {
   );
 }
 
-test("the same person, document, title and options within half a minute is one thing sent twice; anything else is not", () => {
+test("a job is a duplicate only with the same user, document, title and options within 30 seconds", () => {
   assert.equal(isDuplicate({}), true);
   assert.equal(isDuplicate({ createdAt: first.createdAt + duplicateWindowMs }), true);
   assert.equal(isDuplicate({ createdAt: first.createdAt + duplicateWindowMs + 1 }), false);
@@ -63,13 +63,13 @@ test("the same person, document, title and options within half a minute is one t
   assert.equal(isDuplicate({ ticket: { ...plainTicket, pageRanges: [[1, 2]] } }), false);
 });
 
-test("where nobody is known to own it, the address is who sent it", () => {
+test("duplicate detection uses the sender's address when the owner is unknown", () => {
   assert.equal(isDuplicate({ sender: stranger }, { sender: stranger }), true);
   assert.equal(isDuplicate({ sender: { ...stranger, address: "192.0.2.8" } }, { sender: stranger }), false);
   assert.equal(isDuplicate({ sender: stranger }), false, "ann's and a stranger's are two people's");
 });
 
-test("one job that is told of again is one job; a third is taken for the second", () => {
+test("a job is never its own duplicate, and a third copy is matched to the second", () => {
   const lately = new DuplicateDetector();
   const at = (id: string, ms: number): Job => ({
     ...first,
@@ -82,7 +82,7 @@ test("one job that is told of again is one job; a third is taken for the second"
   assert.deepEqual(results, [false, false, true, true, false]);
 });
 
-test("what is remembered has an end: the oldest go first", () => {
+test("duplicate detection has bounded memory and drops the oldest jobs first", () => {
   const lately = new DuplicateDetector();
   lately.markDuplicate(first);
   for (let n = 0; n < 2_000; n++)

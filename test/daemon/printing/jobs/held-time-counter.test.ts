@@ -58,7 +58,7 @@ async function createBox(t: TestContext) {
   return box;
 }
 
-test("a job sent just before the power is cut ends a day later, at the time that its owner was told", async (t) => {
+test("a job sent just before a power cut still expires at the announced time", async (t) => {
   const box = await createBox(t);
   await box.run(10 * minuteMs);
   box.send();
@@ -73,7 +73,7 @@ test("a job sent just before the power is cut ends a day later, at the time that
   assert.equal(box.job, undefined);
 });
 
-test("the nights count as soon as the clock is trusted again, however many boots later", async (t) => {
+test("time switched off counts towards a job's expiry once the clock is trusted, even several boots later", async (t) => {
   const box = await createBox(t);
   box.send();
   await box.run(hourMs);
@@ -103,7 +103,7 @@ test("a hardware clock is believed after five minutes, unless a time server has 
   }
 });
 
-test("a step of the clock ends no job, also when the hardware clock repeats it after a boot", async (t) => {
+test("a clock jump expires no job, even if the hardware clock repeats it after a boot", async (t) => {
   for (const state of ["stepped", "network"] as const) {
     const box = await createBox(t);
     box.send();
@@ -123,7 +123,7 @@ test("a step of the clock ends no job, also when the hardware clock repeats it a
   assert.ok(box.job, "the step was made while the daemon was stopped");
 });
 
-test("a job does not end before the time that its owner was told, when a night is learnt of later", async (t) => {
+test("a job never expires before the announced time, even if downtime is discovered later", async (t) => {
   const box = await createBox(t);
   box.send();
   await box.run(minuteMs);

@@ -27,7 +27,7 @@ import {
 
 const seconds = 1000;
 
-test("a document taken whole is a held job, told once, and fresh until its record is committed", async (t) => {
+test("a fully received document becomes a held job, announced once and pending until committed", async (t) => {
   const { spool, intake, accepted, clock } = await createIntakeFixture(t);
   const document = randomDocument(100_000);
   const job = assertAccepted(
@@ -54,7 +54,7 @@ test("a document taken whole is a held job, told once, and fresh until its recor
   assert.equal(await intake.whenRecorded(job.id), true);
 });
 
-test("a closed queue takes nothing", async (t) => {
+test("a closed queue accepts no job", async (t) => {
   const { spool, intake, accepted } = await createIntakeFixture(t);
   const { queue } = buildSubmission();
   const closed = { ...buildSubmission(), queue: { ...queue, closed: true } };
@@ -66,7 +66,7 @@ test("a closed queue takes nothing", async (t) => {
   assert.deepEqual([accepted, await spool.ids()], [[], []]);
 });
 
-test("waiting for a commit that does not come ends", async (t) => {
+test("waiting for a new job's commit times out", async (t) => {
   const { intake, clock } = await createIntakeFixture(t);
   const job = assertAccepted(await intake.submit(buildSubmission(), pdf, streamOfChunks(randomDocument(10))));
   const before = clock.waiting;
@@ -76,7 +76,7 @@ test("waiting for a commit that does not come ends", async (t) => {
   assert.equal(clock.waiting, before);
 });
 
-test("what a held job waits for is said: an owner, its client, its release", async (t) => {
+test("a held job reports whether it waits for an owner, its client or a release", async (t) => {
   const { intake } = await createIntakeFixture(t);
   const nobody: Sender = { strength: "named", named: "mobile", address: "10.0.0.7" };
   const reasons = async (more: Partial<Submission>): Promise<readonly string[]> =>
@@ -140,7 +140,7 @@ test("Create-Job, Send-Document: open until the last document, then held", async
   );
 });
 
-test("a document that is not the last waits for Close-Job, an empty Send-Document, or the end of patience", async (t) => {
+test("a job awaiting more documents is closed by Close-Job, an empty Send-Document or a timeout", async (t) => {
   const { intake, accepted, clock } = await createIntakeFixture(t);
   const jobs = [
     assertAccepted(await intake.open(buildSubmission())),
@@ -171,7 +171,7 @@ test("a document that is not the last waits for Close-Job, an empty Send-Documen
   );
 });
 
-test("an open job nobody sends to vanishes after four minutes, and says why when asked", async (t) => {
+test("a job that gets no document is dropped after four minutes, and reports why", async (t) => {
   const { spool, intake, accepted, clock } = await createIntakeFixture(t);
   const silent = assertAccepted(await intake.open(buildSubmission()));
   const slow = assertAccepted(await intake.open(buildSubmission()));
@@ -218,7 +218,7 @@ test("Close-Job, or a last Send-Document, without any document ends the job", as
   assert.deepEqual(await listJobFiles(directory), [`${patient.id}.job`]);
 });
 
-test("a Send-Document that breaks ends its job; two at once do not mix", async (t) => {
+test("a broken Send-Document aborts its job, and two concurrent ones do not mix", async (t) => {
   const { intake, accepted, directory } = await createIntakeFixture(t);
   const broken = assertAccepted(await intake.open(buildSubmission()));
   const busy = assertAccepted(await intake.open(buildSubmission()));
@@ -246,7 +246,7 @@ test("a Send-Document that breaks ends its job; two at once do not mix", async (
   assert.deepEqual(await listJobFiles(directory), [`${busy.id}.job`]);
 });
 
-test("an open job is canceled, even while its document comes in; an accepted one is not intake's to cancel", async (t) => {
+test("job intake can cancel a job that is still uploading, but not one already accepted", async (t) => {
   const { intake, accepted, directory } = await createIntakeFixture(t);
   const idle = assertAccepted(await intake.open(buildSubmission()));
   const busy = assertAccepted(await intake.open(buildSubmission()));
@@ -263,7 +263,7 @@ test("an open job is canceled, even while its document comes in; an accepted one
   assert.deepEqual(await intake.abandon("none" as JobId), { refused: "job-not-found" });
 });
 
-test("vanished jobs are remembered, but not without end", async (t) => {
+test("only a bounded number of dropped jobs is remembered", async (t) => {
   const { intake } = await createIntakeFixture(t);
   const numbers: number[] = [];
   for (let count = 0; count < 205; count++) {
@@ -275,7 +275,7 @@ test("vanished jobs are remembered, but not without end", async (t) => {
   assert.equal(intake.fresh(numbers.at(-1) ?? 0)?.state, "canceled");
 });
 
-test("a crowd is told to come back, not taken in", async (t) => {
+test("too many simultaneous submissions are told to retry later", async (t) => {
   const { spool, clock } = await createIntakeFixture(t);
   const intake = createIntake({
     spool,
@@ -298,7 +298,7 @@ test("a crowd is told to come back, not taken in", async (t) => {
   intake.stop();
 });
 
-test("a client with as many open jobs and documents as it may have leaves the others theirs, and gets its own back", async (t) => {
+test("one client reaching its limit of open jobs does not block others, and regains its slots", async (t) => {
   const { spool, clock } = await createIntakeFixture(t);
   const limits = { mostOpenJobsEach: 2, mostIncomingEach: 1 };
   const intake = createIntake({

@@ -43,7 +43,7 @@ async function holdTimes(
   return HoldTimes.open({ clock: wall, log: discardingLog, time }, file);
 }
 
-test("only held jobs grow too old, the one that waited longest goes first", () => {
+test("only held jobs expire, oldest first", () => {
   const hours = new Map<JobId, number>();
   const aged = (waited: number, more: Partial<Job> = {}): Job => {
     const job = buildSpoolJob(more);
@@ -63,7 +63,7 @@ test("only held jobs grow too old, the one that waited longest goes first", () =
   assert.deepEqual(findOverdueJobs([aged(24)], 24 * hour, waited), []);
 });
 
-test("a file is destroyed at the second look that finds it unneeded", () => {
+test("a spool file is destroyed after two sweeps find it unneeded", () => {
   const [a, b, c] = ["a", "b", "c"] as JobId[] as [JobId, JobId, JobId];
   const first = findUnneededFiles([a, b, c], (id) => id === a, new Set());
   assert.deepEqual(first, { destroy: [], watch: new Set([b, c]) });
@@ -71,7 +71,7 @@ test("a file is destroyed at the second look that finds it unneeded", () => {
   assert.deepEqual(second, { destroy: [c], watch: new Set() });
 });
 
-test("the bytes of a job that ended are gone within a minute, those of a held one stay, a cancel that fails is tried again", async (t) => {
+test("a finished job's file is destroyed within a minute, a held job's stays, and failed cancels are retried", async (t) => {
   const spool = await openSpool(t, await createTempDirectory(t));
   const clock = new ManualClock();
   const held = buildSpoolJob();
@@ -120,7 +120,7 @@ test("the bytes of a job that ended are gone within a minute, those of a held on
   assert.deepEqual(await left(), []);
 });
 
-test("a printed document stays as long as it may, one that was canceled does not", async (t) => {
+test("a printed document is kept for its retention time, but a canceled one is not", async (t) => {
   const spool = await openSpool(t, await createTempDirectory(t));
   const clock = new ManualClock();
   const printed = buildSpoolJob();
@@ -152,7 +152,7 @@ test("a printed document stays as long as it may, one that was canceled does not
   assert.deepEqual([await spool.ids(), retention.keeps(printed.id)], [[], false]);
 });
 
-test("a document that arrives for longer than two looks is left alone", async (t) => {
+test("the spool cleanup leaves a slowly uploading document alone", async (t) => {
   const { spool, intake, accepted, clock } = await createIntakeFixture(t);
   const line = createPausedStream(randomDocument(1000));
   const answer = intake.submit(buildSubmission(), pdf, line.stream);
@@ -175,7 +175,7 @@ test("a document that arrives for longer than two looks is left alone", async (t
   assert.deepEqual([accepted.length, await spool.ids()], [1, [job.id]]);
 });
 
-test("a clock set by months, ahead or back, makes no job old; the time that passes does", async (t) => {
+test("jobs expire by elapsed time, not by changes to the clock", async (t) => {
   const spool = await openSpool(t, await createTempDirectory(t));
   const month = 30 * 24 * hour;
   for (const [atFirst, later] of [
@@ -220,7 +220,7 @@ test("a clock set by months, ahead or back, makes no job old; the time that pass
   }
 });
 
-test("how long a document has waited outlasts restarts; the hours that the machine was off count where its clock can be trusted", async (t) => {
+test("a job's hold time survives restarts, and includes downtime if the clock is trusted", async (t) => {
   const job = { id: "j", createdAt: 0 };
   for (const [trusted, waitedMs] of [
     [true, 10 * hour],
@@ -258,7 +258,7 @@ test("a damaged record of hold times destroys nothing", async (t) => {
   assert.equal(holds.of("j"), 0);
 });
 
-test("the owner of a document that waits a day is warned after twenty hours, once, and it goes at the end of the day", async (t) => {
+test("with a one-day hold, the owner is warned once after twenty hours and the job then expires", async (t) => {
   const spool = await openSpool(t, await createTempDirectory(t));
   const clock = new ManualClock();
   const job = buildSpoolJob();

@@ -90,7 +90,7 @@ async function lockedJob(t: TestContext) {
 
 const jobs = (world: World): Job[] => [...world.scan("/q/job/")];
 
-test("the right word: an open copy of the same owner, title and options waits instead", async (t) => {
+test("the right password replaces a protected document with an unlocked copy of the job", async (t) => {
   const { parts, world, job, settled, directory } = await lockedJob(t);
   const locks = new Locks(parts);
   assert.deepEqual(await settled(locks.unlock(job.id, "sésame", ann, always)), { done: true });
@@ -110,7 +110,7 @@ test("the right word: an open copy of the same owner, title and options waits in
   assert.deepEqual(await locks.unlock(job.id, "sésame", ann, always), refuse("job-not-possible"), "once");
 });
 
-test("five wrong words, and the right one waits for a quarter of an hour, too", async (t) => {
+test("five wrong document passwords block even the right one for 15 minutes", async (t) => {
   const { parts, job, world } = await lockedJob(t);
   const locks = new Locks(parts);
   for (let tried = 0; tried < 5; tried++)
@@ -120,7 +120,7 @@ test("five wrong words, and the right one waits for a quarter of an hour, too", 
   assert.equal(jobs(world).length, 1);
 });
 
-test("a job of another box is opened there; one that is silent says that it has the document", async (t) => {
+test("a protected job is unlocked on the box that stores it, which is named if unreachable", async (t) => {
   const { parts, job, settled } = await lockedJob(t);
   let serve: Parameters<DocumentPeers["serve"]>[1] | undefined;
   const calls: string[] = [];
@@ -150,7 +150,7 @@ test("a job of another box is opened there; one that is silent says that it has 
   assert.deepEqual(calls, ["unlock", "box-1 unlock", "unlock", "box-1 unlock"]);
 });
 
-test("a job sent with a PIN is opened by it for a visit, and by nothing after five guesses", async (t) => {
+test("a job's PIN unlocks it for one session, and five wrong guesses block it", async (t) => {
   const { parts, clock } = await lockedJob(t);
   const pin = `slowly ${createHash("sha256").update("2468").digest("hex")}`;
   const job = (await parts.intake.submit(
@@ -178,7 +178,7 @@ test("a job sent with a PIN is opened by it for a visit, and by nothing after fi
   assert.ok(isRefusal(refused) && refused.refused === "locked");
 });
 
-test("what is deleted, or given to somebody else, while its password is tried does not come back to who typed it", async (t) => {
+test("a job deleted or reassigned during its password check is not recreated for that user", async (t) => {
   for (const meanwhile of ["deleted", "given away"] as const) {
     const { parts, world, job, settled } = await lockedJob(t);
     world.must({

@@ -95,7 +95,7 @@ async function setUpPool(
 
 const further = { partOf: "j1" as JobId };
 
-test("an empty tray is no standstill while the printer only warns of it", () => {
+test("a printer that only warns of an empty tray does not count as stopped", () => {
   const reasons = [
     "media-empty",
     "media-empty-error",
@@ -108,7 +108,7 @@ test("an empty tray is no standstill while the printer only warns of it", () => 
   assert.deepEqual(still, [true, true, false, false, true, false]);
 });
 
-test("the owner hears that a pool stands still, and then where the document came out, though they turned that message off", async () => {
+test("the owner is told that a printer pool is stalled and later where the job printed, despite opting out", async () => {
   const { act, stopped, sent, send, wait, messages } = await setUpPool([hall, attic]);
   await act({ name: "choose-notice", by: operator, user: ann, event: "printed", notice: "none" });
   await act({ name: "choose-notice", by: operator, user: ann, event: "refused", notice: "info" });
@@ -132,7 +132,7 @@ test("jobs that arrive together go to different printers", async () => {
   assert.deepEqual(sent, ["j1 hall", "j2 attic"]);
 });
 
-test("a job of which a byte has left is not tried at another printer", async () => {
+test("a job is not retried on another printer once any byte was sent", async () => {
   const { accounting, sent, send, wait } = await setUpPool([hall, attic], async () => ({
     ...onePagePrinted,
     final: "aborted",

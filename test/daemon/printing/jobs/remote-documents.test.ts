@@ -66,7 +66,7 @@ async function setUp(
   return { job, spool, log, asked: offsets, take };
 }
 
-test("it comes whole, and is picked up where its line broke", async (t) => {
+test("a document fetched from another box arrives complete, resuming after a broken connection", async (t) => {
   const {
     job,
     spool,
@@ -81,7 +81,7 @@ test("it comes whole, and is picked up where its line broke", async (t) => {
   assert.deepEqual(offsets, [0, 100_000, 200_000]);
 });
 
-test("a box that is busy with other boxes is asked again, but not for ever", async (t) => {
+test("fetching a document from a busy box is retried a limited number of times", async (t) => {
   let busyAnswers = 20;
   const { job, spool, take } = await setUp(t, (from) => {
     if (busyAnswers-- > 0) throw Object.assign(new Error("too many documents"), { code: "busy" });
@@ -102,7 +102,7 @@ const wrongDocuments: Readonly<Record<string, Uint8Array>> = {
   "that is empty": Buffer.alloc(0),
 };
 for (const [what, sent] of Object.entries(wrongDocuments))
-  test(`a document ${what} is not printed: nothing of it stays, and the job can be asked for again`, async (t) => {
+  test(`a fetched document ${what} is discarded unprinted, and the job can be released again`, async (t) => {
     let isRight = false;
     const { job, spool, log, take } = await setUp(t, (from) => pieces(isRight ? document : sent, from));
     await assert.rejects(take(), (error) => isFault(error, "document-elsewhere"));
@@ -113,7 +113,7 @@ for (const [what, sent] of Object.entries(wrongDocuments))
     assert.equal(sha256(await readAll(spool.read(job.id))), sha256(document));
   });
 
-test("a box whose line breaks again and again is given up, and nothing of its document stays", async (t) => {
+test("a fetch from another box is abandoned after repeated disconnects, leaving no partial file", async (t) => {
   const {
     job,
     spool,

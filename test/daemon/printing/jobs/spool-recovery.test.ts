@@ -17,7 +17,7 @@ import {
   randomDocument,
 } from "../spool-fixture.ts";
 
-test("a document that only boxes out of reach could tell of is nobody's to destroy until one answers, and then it is taken up", async (t) => {
+test("a spool file of unknown status is kept until the cluster is reachable, and then recovered", async (t) => {
   const data = await createTempDirectory(t);
   const clock = new ManualClock();
   const box = "box-1" as BoxId;
@@ -56,7 +56,7 @@ test("a document that only boxes out of reach could tell of is nobody's to destr
   assert.equal(isUnsure(job.id), false);
 });
 
-test("a job number in the outbox counts for the box that gave it, whichever box ended the job", () => {
+test("a job number in a pending ledger row counts for the box that issued it, not the one that ended the job", () => {
   const rows = [
     { row: { kind: "job", number: 7, spoolBox: "box-1", box: "box-2" } },
     { row: { kind: "job", number: 90, spoolBox: "box-2", box: "box-1" } },

@@ -78,7 +78,7 @@ async function startStuckJob({ out = 0 } = {}) {
   return { parts, job, accounting, clock, spendable };
 }
 
-test("what came out is charged, the rest refunded, and the answer says both", async () => {
+test("stopping a print charges the printed pages, refunds the rest and reports both", async () => {
   const { parts, job, spendable } = await startStuckJob({ out: 1 });
   const stopped = await new Stops(parts).stop({ job: job.id, by });
   assert.ok(!isRefusal(stopped));
@@ -91,7 +91,7 @@ test("what came out is charged, the rest refunded, and the answer says both", as
   assert.deepEqual(await new Stops(parts).stop({ job: job.id, by }), refuse("job-not-found"));
 });
 
-test("where nothing had come out, a stopped job waits again, and a deleted one is gone", async () => {
+test("if nothing was printed, a stopped job is held again and a deleted one is removed", async () => {
   const stopped = await startStuckJob();
   assert.match(
     stoppedSentence("en", (await new Stops(stopped.parts).stop({ job: stopped.job.id, by })) as never, "EUR"),
@@ -109,7 +109,7 @@ test("where nothing had come out, a stopped job waits again, and a deleted one i
   assert.deepEqual([stopped.spendable(), deleted.spendable()], [50_000, 50_000]);
 });
 
-test("a printer that takes its time is told of as that: no amount is said before it is known, and the job is deleted once it is", async () => {
+test("if a printer is slow to stop, the charge and the job's deletion wait for its final count", async () => {
   const { parts, job, accounting, clock } = await startStuckJob();
   const { promise, resolve } = Promise.withResolvers<void>();
   const slow = { stop: (id: never) => promise.then(() => parts.recovery.stop(id, by)) };
@@ -125,7 +125,7 @@ test("a printer that takes its time is told of as that: no amount is said before
   while (accounting.query({ name: "job", id: job.id })) await new Promise((turn) => setImmediate(turn));
 });
 
-test("a job that another box prints is stopped there; where that box is silent, its printer is named", async (t) => {
+test("a job printing on another box is stopped there, or its printer is named if that box is unreachable", async (t) => {
   const { parts, job, spendable } = await startStuckJob({ out: 1 });
   let serve: Parameters<DocumentPeers["serve"]>[1] | undefined;
   const peers: DocumentPeers = {

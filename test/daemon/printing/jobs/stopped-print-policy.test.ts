@@ -20,7 +20,7 @@ const stoppedAt = (at: number, more: Partial<DeliveryWatch> = {}): DeliveryWatch
 });
 const stepAt = (watch: DeliveryWatch, now: number) => decideNextStep(watch, now, defaultDeliveryLimits);
 
-test("PROMISES: 2 minutes to the offer, 5 to the cancel, at once for one who left", () => {
+test("a stalled print can be canceled after 2 minutes, and is canceled after 5 or once the user has left", () => {
   assert.deepEqual(stepAt(stoppedAt(minute), 2 * minute), { do: "wait", until: 3 * minute });
   assert.deepEqual(stepAt(stoppedAt(minute), 3 * minute), { do: "offer" });
   assert.deepEqual(stepAt(stoppedAt(minute, { offered: true }), 3 * minute), {
@@ -39,7 +39,7 @@ test("PROMISES: 2 minutes to the offer, 5 to the cancel, at once for one who lef
   assert.deepEqual(stepAt({ ...initialWatch, left: true }, 2 * minute), { do: "wait", until: 16 * minute });
 });
 
-test("a job has 15 minutes and 20 s for each side, and no printer more than 6 hours", () => {
+test("a print's timeout is 15 minutes plus 20 s a side, and at most 6 hours", () => {
   assert.deepEqual(stepAt(initialWatch, 16 * minute), { do: "cancel", why: "too-slow" });
   assert.equal(
     startDeliveryWatch(0, { ...expected, impressions: 1_000_000 }, defaultDeliveryLimits).limitMs,
@@ -47,7 +47,7 @@ test("a job has 15 minutes and 20 s for each side, and no printer more than 6 ho
   );
 });
 
-test("a printer that moves again has its next stop counted anew", () => {
+test("the stall timer restarts when a printer resumes", () => {
   let watch = applyProgress(initialWatch, { state: "stopped" }, 0);
   watch = { ...applyProgress(watch, { state: "stopped" }, minute), offered: true };
   assert.equal(watch.stoppedAt, 0);
@@ -56,7 +56,7 @@ test("a printer that moves again has its next stop counted anew", () => {
   assert.equal(applyProgress(watch, { state: "stopped" }, 3 * minute).stoppedAt, 3 * minute);
 });
 
-test("whatever a printer says, a job ends by its limit, and waits are always into the future", () => {
+test("whatever a printer reports, a job ends by its deadline and timers are never set in the past", () => {
   const steps = fc.array(
     fc.record({
       ms: fc.nat(10 * minute),

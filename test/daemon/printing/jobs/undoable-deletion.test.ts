@@ -29,7 +29,7 @@ function setUp() {
 
 const flushPromises = () => new Promise((resolve) => setImmediate(resolve));
 
-test("a deletion is done once its time is over, and not at all when it is undone", async () => {
+test("a delayed deletion happens after its delay, unless it is undone", async () => {
   const { clock, deletions, done, begin } = setUp();
   for (const job of [firstJob, secondJob, firstJob]) begin(job);
   assert.deepEqual(
@@ -48,7 +48,7 @@ test("a deletion is done once its time is over, and not at all when it is undone
   assert.deepEqual([deletions.has(firstJob), deletions.undo(firstJob, operator)], [false, false]);
 });
 
-test("an operator's deletion replaces the owner's, who cannot undo it; an owner's replaces none", async () => {
+test("an operator's pending deletion overrides the owner's, but not the other way round", async () => {
   const { clock, deletions, done, begin } = setUp();
   begin(firstJob);
   clock.advance(5_000);
@@ -68,7 +68,7 @@ test("an operator's deletion replaces the owner's, who cannot undo it; an owner'
   assert.equal(deletions.undo(secondJob, operator), true);
 });
 
-test("a deletion that no box could decide is tried again, and can be undone between two tries", async () => {
+test("a deletion that could not be committed is retried, and can be undone between attempts", async () => {
   const { clock, deletions, done, begin } = setUp();
   begin(firstJob, operator, [false, true]);
   begin(secondJob, operator, [false]);
@@ -83,7 +83,7 @@ test("a deletion that no box could decide is tried again, and can be undone betw
   assert.deepEqual([done.slice(2), deletions.has(firstJob), clock.waiting], [["one by desk"], false, 0]);
 });
 
-test("a box that goes does at once what was said", async () => {
+test("pending deletions are carried out immediately at shutdown", async () => {
   const { clock, deletions, done, begin } = setUp();
   begin(firstJob, owner, [false]);
   await deletions.finish();

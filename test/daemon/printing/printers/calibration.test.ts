@@ -57,13 +57,13 @@ const table: readonly [
   [1_000_000, 2, true, "counts-in-no-known-way"],
 ];
 for (const [impressions, copies, duplex, derived] of table) {
-  test(`${impressions} for ${copies} copies ${duplex ? "on both sides" : "one-sided"}: ${JSON.stringify(derived)}`, () => {
+  test(`calibration with ${impressions} sides counted for ${copies} copies ${duplex ? "on both sides" : "one-sided"} gives ${JSON.stringify(derived)}`, () => {
     assert.deepEqual(deriveProfile(evidenceWith(impressions), { copies, duplex }), derived);
     assert.equal(deriveProfile(evidenceWith(impressions, "canceled"), { copies, duplex }), "not-finished");
   });
 }
 
-test("of one that counts its sheets and no sides, these are enough", () => {
+test("a printer that counts only sheets can be calibrated", () => {
   const evidence: Evidence = { source: "ipp", final: "completed", sent: true, sheets: 4 };
   assert.deepEqual(deriveProfile(evidence, { copies: 2, duplex: true }), total);
   assert.deepEqual(deriveProfile({ ...evidence, sheets: 2 }, { copies: 2, duplex: true }), single);
@@ -106,7 +106,7 @@ const printers: readonly [quirks: Quirks, profile: Partial<Calibration["profile"
   [{ counts: "sheets" }, { ...total, inSheets: true }, 2],
 ];
 for (const [quirks, profile, prints] of printers) {
-  test(`a printer with ${JSON.stringify(quirks)} is learnt, and its next job charged for what came out`, async () => {
+  test(`a printer with ${JSON.stringify(quirks)} is calibrated, and its next job is charged correctly`, async () => {
     const result = await calibrateFakePrinter({ quirks }, async (device, { profile: learnt }) => {
       const order = buildPrintOrder(6, { ticket: { copies: 2, sides: "two-sided-long-edge" } });
       const evidence = await device.print(
@@ -130,7 +130,7 @@ for (const [quirks, profile, prints] of printers) {
   });
 }
 
-test("a printer that puts out one copy of two is not taken for one that counts one copy", async () => {
+test("calibration distinguishes printing only one copy from counting only one", async () => {
   const { printer, calibration } = await calibrateFakePrinter({ ignoresCopies: true });
   assert.equal(printer.paper.length, 3);
   assert.partialDeepStrictEqual(calibration.profile, single);
@@ -142,7 +142,7 @@ test("a printer that counts nothing, or too many, stays uncalibrated", async () 
   assert.equal((await why({ overcount: 1 })).profile, undefined);
 });
 
-test("one copy where there are no more, on one side where there is one", async () => {
+test("calibration uses one copy or one side on printers without copies or duplex", async () => {
   const { printer, calibration } = await calibrateFakePrinter({ mostCopies: 1, duplex: false, color: false });
   assert.deepEqual(
     [printer.paper.length, calibration.profile && { ...calibration.profile, calibratedAt: 0 }],
@@ -150,7 +150,7 @@ test("one copy where there are no more, on one side where there is one", async (
   );
 });
 
-test("a printer without PDF says what it lacks and prints nothing", async () => {
+test("calibration reports missing PDF support and prints nothing", async () => {
   const { printer, calibration } = await calibrateFakePrinter({ formats: ["image/urf"] });
   assert.deepEqual([calibration, printer.paper.length], [{ why: "lacks", lacks: ["document-format"] }, 0]);
 });

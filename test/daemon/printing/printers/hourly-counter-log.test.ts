@@ -29,7 +29,7 @@ async function setUpCounter(t: TestContext) {
   };
 }
 
-test("pages are told by the hour they came in, colours beside them, and last over a restart", async (t) => {
+test("counter increases are logged by hour, with colour pages, and survive a restart", async (t) => {
   const { clock, open, pages, note, seen } = await setUpCounter(t);
   assert.equal(pages.of("hall"), undefined);
   note(500, 100);
@@ -47,7 +47,7 @@ test("pages are told by the hour they came in, colours beside them, and last ove
   assert.deepEqual((await open()).of("hall"), pages.of("hall"));
 });
 
-test("what comes while a job is there is told once it is over, and what the box printed for itself is not", async (t) => {
+test("counter increases during a job are logged after it, excluding the box's own pages", async (t) => {
   const { state, pages, note, seen } = await setUpCounter(t);
   note(500);
   state.busy = true;
@@ -62,7 +62,7 @@ test("what comes while a job is there is told once it is over, and what the box 
   await pages.close();
 });
 
-test("one sheet of the box's own among the pages of jobs hides none of them: their rows explain as many", async (t) => {
+test("a sheet that the box prints for itself between jobs hides none of their pages from the counter log", async (t) => {
   const { pages, note, seen } = await setUpCounter(t);
   note(500);
   pages.printedOwn("hall", { min: 1, max: 1 });
@@ -72,7 +72,7 @@ test("one sheet of the box's own among the pages of jobs hides none of them: the
   await pages.close();
 });
 
-test("a count that goes back begins anew, as does a damaged file", async (t) => {
+test("the counter log starts afresh when the counter decreases or its file is damaged", async (t) => {
   const { file, open, pages, note, seen } = await setUpCounter(t);
   note(500);
   note(3);
@@ -83,7 +83,7 @@ test("a count that goes back begins anew, as does a damaged file", async (t) => 
   assert.equal((await open()).of("hall"), undefined);
 });
 
-test("a test page that the counter shows late, even after a restart, is still the box's own; one that never shows hides nothing", async (t) => {
+test("a test page is excluded from the counter log even if counted late, and hides nothing if never counted", async (t) => {
   const { clock, open, pages, note } = await setUpCounter(t);
   note(500);
   pages.printedOwn("hall", { min: 1, max: 1 });

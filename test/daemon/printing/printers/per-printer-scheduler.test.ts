@@ -20,7 +20,7 @@ function gate(): { open: () => void; passed: Promise<void> } {
   return { open, passed };
 }
 
-test("in the order they came, each told how many are before it", async () => {
+test("a printer's jobs run in arrival order, and each learns its queue position", async () => {
   const lanes = createPrinterQueues<string>(new ManualClock());
   const gates: ReturnType<typeof gate>[] = [gate(), gate(), gate()];
   const notices: string[] = [];
@@ -53,7 +53,7 @@ test("in the order they came, each told how many are before it", async () => {
   assert.deepEqual([ran, notices, lanes.length("p")], [[0, 1, 2], ["1:1", "2:2", "2:1"], 0]);
 });
 
-test("one that fails, or gives up waiting, frees its place", async () => {
+test("a job that fails or stops waiting frees its place in the printer's queue", async () => {
   const lanes = createPrinterQueues<string>(new ManualClock());
   const first = gate();
   const stop = new AbortController();
@@ -94,7 +94,7 @@ test("one that fails, or gives up waiting, frees its place", async () => {
   );
 });
 
-test("bounded in number and in time", async () => {
+test("a printer's queue is limited in length and waiting time", async () => {
   const clock = new ManualClock();
   const lanes = createPrinterQueues<string>(clock);
   const first = gate();
@@ -131,7 +131,7 @@ test("bounded in number and in time", async () => {
   await running;
 });
 
-test("one who waits comes next, or after somebody else; whoever runs stays", async () => {
+test("waiting jobs can be reordered, but the running job stays", async () => {
   const lanes = createPrinterQueues<string>(new ManualClock());
   const first = gate();
   const ran: string[] = [];

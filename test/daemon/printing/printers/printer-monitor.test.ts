@@ -122,7 +122,7 @@ test("calibrating a printer that is off says that it does not answer", async (t)
   assert.match(toSentence(refused), /Calibrating hall failed: it does not answer/);
 });
 
-test("a copier that takes its time for each answer is not told as one that is off", async (t) => {
+test("a slow copier is not reported as offline", async (t) => {
   let limit = new AbortController();
   const { monitor } = await setUp(t, await printerAt(t, {}), undefined, {
     clock: { ...systemClock, timeout: () => limit.signal },
@@ -170,7 +170,7 @@ test("a box that stops does not wait for a silent printer, nor call it unreachab
   assert.equal(monitor.condition(hall).state, "unknown");
 });
 
-test("a job that ends after the box has stopped reads nothing from its store", async (t) => {
+test("a job that ends after shutdown does not read the closed store", async (t) => {
   const { monitor, accounting } = await setUp(t, await printerAt(t, {}));
   monitor.close();
   const ask = t.mock.method(accounting, "query");
@@ -178,7 +178,7 @@ test("a job that ends after the box has stopped reads nothing from its store", a
   assert.equal(ask.mock.callCount(), 0);
 });
 
-test("a printer on record from before is asked about each format in the first round", async (t) => {
+test("a printer stored by an earlier version is queried for each format at the first poll", async (t) => {
   const byFormat = {
     "image/jpeg": [range("copies-supported", 1, 1), keyword("sides-supported", "one-sided")],
   };
@@ -202,12 +202,12 @@ test("a printer on record from before is asked about each format in the first ro
   assert.deepEqual([capabilities.urfDpi, capabilities.urfTypes], [[600], ["sgray_8", "sgray_16", "srgb_8"]]);
 });
 
-test("calibrating a printer that takes no PDF says that", async (t) => {
+test("calibrating a printer without PDF support reports that reason", async (t) => {
   const { monitor, delivery } = await setUp(t, await printerAt(t, { formats: ["image/urf"] }));
   assert.match(toSentence(await monitor.calibrate(hall, delivery)), /it doesn't accept PDF/);
 });
 
-test("that a printer counts nothing is learnt by calibrating it, until it counts", async (t) => {
+test("calibration marks a printer as not counting pages, until it does count", async (t) => {
   const quirks = { counts: "none" as "none" | "total" };
   const { monitor, delivery, world } = await setUp(t, await printerAt(t, { pageMs: 1, quirks }));
   const known = () => countingOf(world.get(keys.printer(hall)) as Printer);
@@ -219,7 +219,7 @@ test("that a printer counts nothing is learnt by calibrating it, until it counts
   assert.deepEqual([known(), profile], [profile, { ...(profile as object), perCopy: false, source: "ipp" }]);
 });
 
-test("a release at a printer that is off waits again and says why", async (t) => {
+test("a job released to a printer that is off is held again, with the reason", async (t) => {
   const { releases, hold } = await setUp(t, await findUnusedAddress());
   const { id: job } = hold("letter", ann);
   const running = await releases.release({ job, printer: hall, ticket: plainTicket, by: operator });
@@ -234,7 +234,7 @@ async function selfSigned(): Promise<{ key: string; cert: string }> {
   return { key, cert };
 }
 
-test("a printer with another certificate is told as that, and trusted again once the operator sets it again", async (t) => {
+test("a changed printer certificate is reported, and trusted once the operator saves the printer again", async (t) => {
   const first = await startFakePrinter({ tls: await selfSigned() });
   const { monitor } = await setUp(t, first.uri);
   assert.ok(!isRefusal(await monitor.probeAnew(hall)));
@@ -252,7 +252,7 @@ test("a printer with another certificate is told as that, and trusted again once
   assert.equal(monitor.conditions()[0]?.state, "idle");
 });
 
-test("what became of a job is asked of the device it was sent to, whatever address its printer has by then", async (t) => {
+test("a job's outcome is queried at its original device, even if the printer's address has changed", async (t) => {
   const sentTo = await printerAt(t, { pages: 2 });
   const { delivery, world, sent } = await setUp(t, sentTo);
   const reservation = { id: "j1.r" as ReservationId, printer: hall, quote: { impressions: 2 } as Quote };
@@ -269,7 +269,7 @@ test("what became of a job is asked of the device it was sent to, whatever addre
   assert.equal((await delivery.recall(reservation, sent.handle)).final, "unknown");
 });
 
-test("what a printer says of its toner is known after a look, and stays so while it prints or is silent", async (t) => {
+test("a printer's toner levels stay known while it prints or is unreachable", async (t) => {
   const supplies = [nameValue("marker-names", "Black"), integer("marker-levels", 4)];
   const { monitor } = await setUp(t, await printerAt(t, { supplies }));
   let changes = 0;
@@ -283,7 +283,7 @@ test("what a printer says of its toner is known after a look, and stays so while
   assert.deepEqual([monitor.condition(hall).state, monitor.condition(hall).supplies], ["processing", black]);
 });
 
-test("other paper that somebody loads is known from the round after next", async (t) => {
+test("newly loaded paper is detected within two polls", async (t) => {
   const a4 = "iso_a4_210x297mm";
   const letter = "na_letter_8.5x11in";
   const printer = await startFakePrinter({ ready: [a4] });
@@ -298,7 +298,7 @@ test("other paper that somebody loads is known from the round after next", async
   assert.deepEqual(ready(), [letter]);
 });
 
-test("toner at 9 % that only the printer's SNMP agent knows of is told as low", {
+test("toner at 9 % reported only by SNMP is shown as low", {
   skip: needs("snmpd"),
 }, async (t) => {
   const agent = await startSnmpAgent({ supplies: [{ name: "Black", level: 9, color: "black" }] });
@@ -313,7 +313,7 @@ test("toner at 9 % that only the printer's SNMP agent knows of is told as low", 
   });
 });
 
-test("a printer is read as its own user, else as everybody's; and who is refused is told why", {
+test("SNMP uses the printer's own user or else the site's, and a rejection is explained", {
   skip: needs("snmpd"),
 }, async (t) => {
   const who = {
@@ -347,7 +347,7 @@ test("a printer is read as its own user, else as everybody's; and who is refused
   assert.equal(await reported("none"), 9);
 });
 
-test("a printer that knows no user of the site is read by the community, as before there was one", {
+test("SNMP falls back to the community string if a printer does not know the site's user", {
   skip: needs("snmpd"),
 }, async (t) => {
   const who = {
@@ -378,7 +378,7 @@ test("a printer that knows no user of the site is read by the community, as befo
   assert.equal(monitor.condition(hall).snmp, "snmp-user", "one with a user of its own is read as that alone");
 });
 
-test("an agent that refused is asked at once when somebody asks its printer again", {
+test("a manual printer refresh immediately retries an SNMP agent that refused", {
   skip: needs("snmpd"),
 }, async (t) => {
   const who = {
@@ -404,7 +404,7 @@ test("an agent that refused is asked at once when somebody asks its printer agai
   );
 });
 
-test("a printer that counts nothing over IPP is calibrated by the life count of its agent", {
+test("a printer with no IPP page count is calibrated by its SNMP lifetime counter", {
   skip: needs("snmpd"),
 }, async (t) => {
   const paperFile = join(await createTempDirectory(t), "paper");

@@ -43,7 +43,7 @@ test("a document over the limit is refused while it streams, or before when its 
   assert.equal(spool.usage().bytes, 0);
 });
 
-test("a forged name fills its forger's quota, never its victim's", async (t) => {
+test("jobs sent under a forged name use the forger's spool quota, not the victim's", async (t) => {
   const limits = { ...generousSpoolLimits, personBytes: 100 * kib };
   const spool = await openSpool(t, await createTempDirectory(t), { limits });
   const forged = sender({ strength: "named", address: "10.0.0.66" });
@@ -71,7 +71,7 @@ test("a forged name fills its forger's quota, never its victim's", async (t) => 
   );
 });
 
-test("jobs are counted, too: for each sender and for the box, over a restart, and given back one by one", async (t) => {
+test("the spool limits the number of jobs per sender and in total, across restarts", async (t) => {
   const directory = await createTempDirectory(t);
   const limits = { ...generousSpoolLimits, personJobs: 2, totalJobs: 3 };
   const first = await openSpool(t, directory, { limits });
@@ -95,7 +95,7 @@ test("jobs are counted, too: for each sender and for the box, over a restart, an
   assert.deepEqual(await again.create(buildSpoolJob()), tooMany);
 });
 
-test("many small jobs cost whole blocks, and quotas stand again after a restart", async (t) => {
+test("small jobs count as whole disk blocks, and spool quotas are rebuilt after a restart", async (t) => {
   const directory = await createTempDirectory(t);
   const limits = { ...generousSpoolLimits, personBytes: 41 * kib, totalBytes: 80 * kib };
   const first = await openSpool(t, directory, { limits });
@@ -122,7 +122,7 @@ test("many small jobs cost whole blocks, and quotas stand again after a restart"
   );
 });
 
-test("a delivery is on the disk before it is acknowledged, with its handle; a later attempt replaces it", async (t) => {
+test("a delivery record is on disk before it is acknowledged, and a later attempt replaces it", async (t) => {
   const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);
   const id = buildSpoolJob().id;
@@ -151,7 +151,7 @@ test("a closed spool records no delivery, so that nothing is sent after the box 
   assert.deepEqual(await readdir(directory), ["numbers"]);
 });
 
-test("a torn delivery line was never acknowledged; any other damage is a fault, never a silent 'nothing was sent'", async (t) => {
+test('a torn last delivery record is ignored, but other damage is an error rather than "nothing sent"', async (t) => {
   const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);
   const id = "0-job" as JobId;

@@ -27,7 +27,9 @@ const skip = needs("gs");
 const colorPattern = ({ pages }: DocumentFacts): string =>
   pages.map(({ color }) => (color ? "c" : "m")).join("");
 
-test("a PDF becomes what each printer takes, as many sides in the colours asked for", { skip }, async (t) => {
+test("a PDF converts to each printer format with the right side count and colour mode", {
+  skip,
+}, async (t) => {
   const conversion = await createTestConversion(t);
   const inspection = createInspection({ clock: systemClock, log: quietLog });
   t.after(() => inspection.close());
@@ -93,7 +95,7 @@ test("a PDF becomes what each printer takes, as many sides in the colours asked 
   );
 });
 
-test("slides are read from left to right and down, however the sheet is held for it", { skip }, async (t) => {
+test("n-up slides run left to right and top to bottom in either sheet orientation", { skip }, async (t) => {
   const conversion = await createTestConversion(t);
   /** Returns the first page's distance from the top of a portrait sheet, in tenths of its height. */
   const firstOf = async (numberUp: number): Promise<number> => {
@@ -114,7 +116,7 @@ test("slides are read from left to right and down, however the sheet is held for
   );
 });
 
-test("the direction of a page's text does not turn the page", { skip }, async (t) => {
+test("conversion does not rotate a page to match its text direction", { skip }, async (t) => {
   const conversion = await createTestConversion(t);
   const convert = async (pdf: Uint8Array, spec: Partial<ConversionSpec>): Promise<Buffer> =>
     readConverted(
@@ -140,7 +142,7 @@ test("the direction of a page's text does not turn the page", { skip }, async (t
   );
 });
 
-test("the languages of older printers begin as they must", { skip }, async (t) => {
+test("output in older printer languages starts with the right header", { skip }, async (t) => {
   const conversion = await createTestConversion(t);
   const start = async (making: Partial<ConversionSpec>): Promise<string> =>
     (
@@ -157,7 +159,7 @@ test("the languages of older printers begin as they must", { skip }, async (t) =
   assert.match(await start({ target: "application/vnd.hp-PCL" }), /^\x1bE.*\x1b&l/s);
 });
 
-test("PCL 5 asks for the sides that were ordered, in black and in colour, and a back is no new sheet", {
+test("PCL 5 output requests the chosen duplex mode, and back sides start no new sheet", {
   skip,
 }, async (t) => {
   const conversion = await createTestConversion(t);
@@ -185,7 +187,7 @@ test("PCL 5 asks for the sides that were ordered, in black and in colour, and a 
   }
 });
 
-test("the back of a sheet lies as the printer wants it", { skip }, async (t) => {
+test("back sides are oriented as the printer requires", { skip }, async (t) => {
   const conversion = await createTestConversion(t);
   /** Returns how many raster lines lower the text starts on the second side than on the first. */
   const lower = async (back: ConversionSpec["back"]): Promise<number> => {
@@ -203,7 +205,7 @@ test("the back of a sheet lies as the printer wants it", { skip }, async (t) => 
   assert.ok((await lower("rotated")) > 10, "its margin at the bottom is the wider one");
 });
 
-test("of a page that is cut out of a larger one that part is printed", { skip }, async (t) => {
+test("only the visible part of a cropped page is printed", { skip }, async (t) => {
   const conversion = await createTestConversion(t);
   const whiteAbove = async (name: string, page: number, making: Partial<ConversionSpec>): Promise<number> =>
     Math.round(
@@ -217,7 +219,7 @@ test("of a page that is cut out of a larger one that part is printed", { skip },
   assert.equal(await whiteAbove("middle.pdf", 0, { impressions: 1 }), 9);
 });
 
-test("a page of another size than the paper is on it to its edges, in its own proportions", {
+test("a page of another size is scaled to the paper, keeping its proportions", {
   skip,
 }, async (t) => {
   const conversion = await createTestConversion(t);
@@ -253,7 +255,7 @@ test("a page of another size than the paper is on it to its edges, in its own pr
   }
 });
 
-test("what cannot be made is a fault that leaves nothing behind", { skip }, async (t) => {
+test("a failed conversion reports an error and leaves no file", { skip }, async (t) => {
   const hurried: Clock = { ...systemClock, after: (_, act) => systemClock.after(300, act) };
   const failed = (error: unknown): boolean => isFault(error, "engine-failed");
   const conversion = await createTestConversion(t);

@@ -76,12 +76,14 @@ test("PostScript and TIFF come to the printer as PDF, with the pages that were p
   }
 });
 
-test("a PDF goes as it came", async () => {
+test("a PDF is sent to the printer unconverted", async () => {
   const sent = await deliverFixture("onepage-a4.pdf", "a");
   assert.deepEqual([sent.format, sent.bytes], ["application/pdf", 1]);
 });
 
-test("a program that prints more than was priced is not printed", { skip: needs("gs") }, async () => {
+test("a PostScript program that yields more pages than were priced is not printed", {
+  skip: needs("gs"),
+}, async () => {
   await assert.rejects(deliverFixture("document-a4.ps", "a"), (error) => isFault(error, "data-damaged"));
   assert.ok(!isRefusal(await inspectFixture(inspection, await fixture("onepage-a4.ps"))));
 });

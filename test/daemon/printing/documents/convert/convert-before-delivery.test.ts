@@ -30,7 +30,7 @@ import { createTestConversion } from "./conversion-fixture.ts";
 const able = { makeModel: "", color: true, duplex: true, copies: 99, media: [], askedAt: 1 };
 const sent: Evidence = { source: "ipp", final: "completed", impressions: 2, sent: true };
 
-test("an iPhone's raster comes out of a printer of PCL, and of one of PDF without Ghostscript", {
+test("an iPhone's raster prints on a PCL printer, and on a PDF printer without Ghostscript", {
   skip: needs("gs"),
 }, async (t) => {
   const inspection = createInspection({ clock: systemClock, log: quietLog });
@@ -75,7 +75,7 @@ test("an iPhone's raster comes out of a printer of PCL, and of one of PDF withou
   assert.deepEqual([pdf?.order.format, pdf?.start], ["application/pdf", "%PDF-1.7"]);
 });
 
-test("a document that cannot be made leaves its job held and its owner's money alone, and says why in their language", async () => {
+test("a failed conversion leaves the job held and uncharged, with a translated reason", async () => {
   const { world, hold, deps } = fakeBox(new ManualClock());
   const operator = { kind: "operator", name: "cli" } as const;
   const ann = "u-ann" as UserId;

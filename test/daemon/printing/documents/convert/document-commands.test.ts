@@ -34,7 +34,7 @@ const exit = "\x1b%-12345X";
 const long = "two-sided-long-edge";
 const short = "two-sided-short-edge";
 
-test("the first comments of PostScript say copies and sides", () => {
+test("copies and duplex are read from PostScript header comments", () => {
   const settingsIn = (...lines: string[]) =>
     readCommentSettings(`%!PS-Adobe-3.0\r\n${lines.join("\r\n")}\r\n`);
   assert.deepEqual(settingsIn("%%Title: x", "%%Requirements: numcopies(3) collate duplex(tumble)"), {
@@ -85,7 +85,7 @@ const cases: readonly (readonly [
     "letter",
   ],
 ];
-test("PostScript asks its printer while it runs", { skip: needs("gs") }, async (t) => {
+test("print options that PostScript sets at run time are detected", { skip: needs("gs") }, async (t) => {
   const inspection = createInspection({ clock: systemClock, log: quietLog });
   t.after(() => inspection.close());
   for (const [what, document, copies, sides, size = "a4"] of cases) {
@@ -112,7 +112,7 @@ const facts = (more: Partial<PackedFacts>): PackedFacts => ({
   ...more,
 });
 
-test("two copies in the document and two of its client are two; what the client leaves open the document says", () => {
+test("copies set by both document and client are not multiplied, and the document fills in unset options", () => {
   const requested = (
     ticket: Partial<Ticket>,
     own: Partial<PackedFacts>,
@@ -136,7 +136,7 @@ test("two copies in the document and two of its client are two; what the client 
   );
 });
 
-test("paper that PJL names is the job's, unless its client named another; PCL goes on naming its own", () => {
+test("a PJL paper size applies unless the client chose another, while PCL keeps its own", () => {
   const requested = (format: DocumentFormat, media?: string) => {
     const { ticket, facts: left } = mergeDocumentSettings(
       { ...plainTicket, ...(media ? { media } : {}) },
@@ -160,7 +160,7 @@ const able: Capabilities = {
   askedAt: 1,
 };
 
-test("sides that only the document asked for are left aside by a printer without them; a person's are not", () => {
+test("a simplex printer ignores duplex requested by the document, but not by the user", () => {
   const simplex = { ...able, duplex: false };
   const way = (own: Partial<PackedFacts>) =>
     planPrint({ ...plainTicket, sides: long }, facts(own), "application/pdf", simplex);
@@ -219,7 +219,7 @@ async function atPrinter(
   return { told: delivered, papers };
 }
 
-test("PCL 5 goes to its printer with the copies and sides of its job, told once", async (t) => {
+test("PCL 5 is sent with the job's copies and duplex set exactly once", async (t) => {
   const document = Buffer.from(
     `${exit}@PJL SET COPIES=3\r\n@PJL ENTER LANGUAGE=PCL\r\n\x1bE\x1b&l3x1Sone\ftwo\f\x1bE${exit}`,
     "latin1",
@@ -239,7 +239,7 @@ test("PCL 5 goes to its printer with the copies and sides of its job, told once"
   );
 });
 
-test("so does PCL XL", { skip: needs("gs") }, async (t) => {
+test("PCL XL is sent with the job's copies and duplex set exactly once", { skip: needs("gs") }, async (t) => {
   const { path } = await fixture("document-a4.ps");
   const args = [
     "-q",
@@ -263,7 +263,7 @@ test("so does PCL XL", { skip: needs("gs") }, async (t) => {
 
 const onlyA4: Capabilities = { ...able, media: [a4], mediaDefault: a4 };
 
-test("PCL in Letter comes out on A4 where there is no Letter, with as many pages", async (t) => {
+test("Letter-size PCL 5 prints on A4 with the same page count if there is no Letter paper", async (t) => {
   const text = "line\r\n".repeat(130);
   const at = async (document: string, has: Capabilities) =>
     (await atPrinter(t, Buffer.from(document, "latin1"), "application/vnd.hp-PCL", {}, has)).papers;
@@ -272,7 +272,9 @@ test("PCL in Letter comes out on A4 where there is no Letter, with as many pages
   assert.equal(await at(`${exit}@PJL SET PAPER=LETTER\r\n\x1bE${text}\x1bE`, able), "lll");
 });
 
-test("so does PCL XL", { skip: needs("gs") }, async (t) => {
+test("Letter-size PCL XL prints on A4 with the same page count if there is no Letter paper", {
+  skip: needs("gs"),
+}, async (t) => {
   const { path } = await fixture("document-letter.ps");
   const device = ["-sDEVICE=pxlmono", "-r75", "-sOutputFile=%stdout"];
   const document = execFileSync("gs", ["-q", "-dSAFER", "-dBATCH", "-dNOPAUSE", ...device, path], {
@@ -283,7 +285,7 @@ test("so does PCL XL", { skip: needs("gs") }, async (t) => {
   assert.deepEqual([await at(able), await at(onlyA4)], ["llll", "aaaa"]);
 });
 
-test("PCL that would be cut is not printed there; what is smaller is", () => {
+test("PCL too large for the printer's paper is refused, and smaller pages are printed", () => {
   const way = (pages: string) => planPrint(plainTicket, facts({ pages }), "application/vnd.hp-PCL", onlyA4);
   assert.deepEqual(way("b"), { lacks: ["media"] });
   assert.deepEqual(way("x"), { lacks: ["media"] });

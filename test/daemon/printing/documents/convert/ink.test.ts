@@ -137,7 +137,7 @@ for (const [format, samples] of Object.entries(documents) as [
   Readonly<Record<string, Sample>>,
 ][]) {
   for (const [name, { bytes, skip = false, ...seen }] of Object.entries(samples))
-    test(`${name}: on paper as it was drawn`, { skip: skip || needs("pdftoppm") }, async () =>
+    test(`${name}: the printed picture matches the original`, { skip: skip || needs("pdftoppm") }, async () =>
       assertBlocks(inspection, format, bytes(), seen),
     );
 }

@@ -64,7 +64,7 @@ for (const [format, endings] of Object.entries(kinds) as [OfficeFormat, Readonly
   for (const [kind, source] of Object.entries(endings)) {
     if (!isSweep && !fewKinds.has(kind)) continue;
     const { of, part } = sources[source];
-    test(`${kind}: coloured fields are on paper as they were drawn`, {
+    test(`${kind}: coloured areas print as in the original`, {
       skip: skip || needs(part),
     }, async () => {
       const flat = join(folder, `blocks.${source}`);

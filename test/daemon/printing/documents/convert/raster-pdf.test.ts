@@ -26,7 +26,7 @@ const pictures = [
   "a3-300dpi.jpg",
 ];
 
-test("each becomes a PDF of as many pages, as large and in the same colours", async (t) => {
+test("rasters and images become PDFs with the same page count, size and colours", async (t) => {
   const inspection = createInspection({ clock: systemClock, log: quietLog });
   t.after(() => inspection.close());
   for (const name of pictures) {
@@ -45,7 +45,7 @@ function pixelsOf(pdf: Buffer): Buffer {
   return inflateSync(pdf.subarray(start, start + Number(length)));
 }
 
-test("every pixel is where it was, also where a line ends early and is white", () => {
+test("converting a raster to PDF keeps every pixel, also in lines that end early", () => {
   const page = {
     width: 700,
     height: 900,
@@ -77,7 +77,7 @@ test("every pixel is where it was, also where a line ends early and is white", (
   );
 });
 
-test("a raster that breaks off has the pages that were whole", async () => {
+test("a truncated raster yields a PDF of its complete pages", async () => {
   const { path } = await fixture("half.pwg");
   const pdf = Buffer.concat([
     ...convertRasterToPdf(readFileSync(path), (drawing) => createPwgDecoder(inspectDefaults, drawing)),

@@ -12,7 +12,7 @@ const pixelOf = (drawn: PngToWrite, x: number, y: number): number[] => {
   return [...picture.rgb.subarray(at, at + 3)];
 };
 
-test("colours, greys and palettes, however their lines were filtered and sent", () => {
+test("colour, grey and palette PNGs decode with any filter and interlacing", () => {
   const pixel = (x: number, y: number) => [x, (x * y) % 256, 255 - y];
   for (const interlaced of [false, true]) {
     for (let i = 0; i < 25; i++) {
@@ -29,7 +29,7 @@ test("colours, greys and palettes, however their lines were filtered and sent", 
   }
 });
 
-test("what is see-through shows the paper", () => {
+test("transparent PNG pixels are composited onto white", () => {
   assert.deepEqual(pixelOf({ type: "rgba", pixel: () => [255, 0, 0, 0] }, 5, 5), [255, 255, 255]);
   const cut = (pixel: readonly number[]) =>
     pixelOf({ type: "rgb", pixel: () => pixel, unseen: [9, 8, 7] }, 5, 5);

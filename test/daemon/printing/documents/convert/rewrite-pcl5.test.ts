@@ -49,7 +49,7 @@ const table: readonly (readonly [what: string, document: string, order: PclOrder
   ],
 ];
 for (const [what, document, order, expected] of table) {
-  test(`what PCL 5 says of the job: ${what}`, async () => {
+  test(`rewriting the job options in PCL 5: ${what}`, async () => {
     for (const pieceBytes of [1_000, 7, 1])
       assert.equal(await applyOrder(document, order, pieceBytes), expected);
   });

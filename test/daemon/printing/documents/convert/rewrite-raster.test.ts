@@ -63,7 +63,7 @@ const transformsOf = (bytes: Buffer): number[][] =>
     bytes.readInt32BE(index + 460),
   ]);
 
-test("backs lie as each kind of printer wants them, and PWG headers say so", async (t) => {
+test("raster back sides are oriented as each printer requires, with matching PWG headers", async (t) => {
   const rewrite = await rewriter(t);
   const page = pageOf("12", "34");
   for (const [back, edge, rows, transform] of [
@@ -95,7 +95,7 @@ test("backs lie as each kind of printer wants them, and PWG headers say so", asy
   }
 });
 
-test("a finer printer gets each dot repeated, a coarser one their average", async (t) => {
+test("a raster is upscaled by repeating pixels and downscaled by averaging them", async (t) => {
   const rewrite = await rewriter(t);
   assert.deepEqual(rowsOf(await rewrite(urfFile([pageOf("12", "34")]), { dpi: 144 })), [
     "1122",
@@ -109,7 +109,7 @@ test("a finer printer gets each dot repeated, a coarser one their average", asyn
   ]);
 });
 
-test("any page keeps its dots through both formats, and its size at any resolution", async (t) => {
+test("a raster page keeps its pixels through both formats, and its size at any resolution", async (t) => {
   const rewrite = await rewriter(t);
   const size = fc.integer({ min: 1, max: 300 });
   const pages = fc.record({ width: size, height: size, run: size, dpi: fc.integer({ min: 40, max: 150 }) });
@@ -134,7 +134,7 @@ test("any page keeps its dots through both formats, and its size at any resoluti
   await fc.assert(keepsDots, { numRuns: 10 });
 });
 
-test("colour becomes the grey or black that a printer names", async (t) => {
+test("a colour raster is converted to the grey or black type that the printer supports", async (t) => {
   const rewrite = await rewriter(t);
   const colors = [
     [255, 255, 255],
@@ -154,7 +154,7 @@ test("colour becomes the grey or black that a printer names", async (t) => {
   assert.deepEqual([...decodeRasterPage(await rewrite(bits, {}), 0).rgb], [0, 0, 0, 255, 255, 255]);
 });
 
-test("copies follow each other whole or sheet by sheet, and no header asks for more", async (t) => {
+test("raster copies are written collated or uncollated, and no header requests more", async (t) => {
   const rewrite = await rewriter(t);
   const file = pwgFile(["1", "2", "3", "4"].map((dot) => ({ ...pageOf(dot), copies: 5 })));
   const pagesOf = async (more: Partial<ConversionSpec>): Promise<string> => {
@@ -183,7 +183,9 @@ test("a raster that is cut short, or has other pages than were priced, is not se
   await assert.rejects(rewrite(file, { dpi: 72 * 40_000 }), failed);
 });
 
-test("PCLm has the printer's strips, and backs that are turned once", { skip: needs("gs") }, async (t) => {
+test("PCLm output uses the printer's strip height and rotates back sides once", {
+  skip: needs("gs"),
+}, async (t) => {
   const conversion = await createTestConversion(t);
   const draw = async (more: Partial<ConversionSpec>): Promise<Buffer> => {
     const pclm = await readConverted(

@@ -11,7 +11,7 @@ import { startFakePrinter } from "../../../../fakes/printer.ts";
 import { needs } from "../../../../setup/tools.ts";
 import { createTestConversion } from "./conversion-fixture.ts";
 
-test("a printer that takes no PDF learns the box how it counts", { skip: needs("gs") }, async (t) => {
+test("a printer without PDF support can be calibrated", { skip: needs("gs") }, async (t) => {
   const printer = await startFakePrinter({
     formats: ["image/urf"],
     urf: ["CP99"],

@@ -20,7 +20,7 @@ function encodeText(text: string, encoding: string): Buffer {
   );
 }
 
-test("Unicode, with its mark and without", async () => {
+test("Unicode text is detected with or without a byte order mark", async () => {
   for (const text of ["Élève : 5 €\n", "ستكون المدرسة مغلقة غدا\n", "Hello\n"]) {
     assert.equal(await decodeText(Buffer.from(text)), text);
     assert.equal(await decodeText(Buffer.from(`\ufeff${text}`)), text);
@@ -31,7 +31,7 @@ test("Unicode, with its mark and without", async () => {
   }
 });
 
-test("a byte from another file spoils no other letter", async () => {
+test("one stray byte does not corrupt the rest of a text file", async () => {
   const text = "Fermé à Noël, 3,50 € – merci\n";
   for (const letter of ["é", "ë", "€"]) {
     const [before = "", after = ""] = text.split(letter);
@@ -68,7 +68,7 @@ const saved: readonly (readonly [encoding: string, ...texts: string[]])[] = [
   ["euc-kr", "내일은 학교가 쉽니다.\n"],
 ];
 
-test("other encodings are told by the language that they make, after any number of plain lines", async () => {
+test("legacy text encodings are detected by language, even after many ASCII lines", async () => {
   for (const [encoding, ...texts] of saved) {
     for (const text of texts) {
       const long = "one two three\n".repeat(10_000);
@@ -82,7 +82,7 @@ test("other encodings are told by the language that they make, after any number 
   }
 });
 
-test("text of DOS programs", async () => {
+test("text in DOS code pages is decoded", async () => {
   assert.equal(
     await decodeText(Buffer.from("Pur\x82e de pommes de terre \x85 3 F\n", "latin1")),
     "Purée de pommes de terre à 3 F\n",

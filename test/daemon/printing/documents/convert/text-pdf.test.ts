@@ -17,7 +17,7 @@ const glyphsOf = (text: string, font = 0): (number | undefined)[] =>
 const shape = (text: string) => shaper.shapeLine(text);
 const places = (text: string): number[] => shape(text).glyphs.map(({ x }) => Math.round(x * 1000));
 
-test("Arabic letters stand from right to left, joined", () => {
+test("Arabic is rendered right to left with joined letters", () => {
   const { glyphs, isRightToLeft } = shape("سلام");
   assert.ok(isRightToLeft);
   // Compare with Unicode's presentation forms: initial seen, the lam-alif ligature, and an isolated meem.
@@ -28,7 +28,7 @@ test("Arabic letters stand from right to left, joined", () => {
   assert.deepEqual(places("سلام"), [0, 602, 1204]);
 });
 
-test("Hebrew stands from right to left, its brackets and numbers as they are read", () => {
+test("Hebrew is rendered right to left, with brackets and numbers in reading order", () => {
   const { glyphs } = shape("חדר (12)");
   assert.equal(glyphs.map(({ text }) => text).join(""), ")12( רדח");
   assert.deepEqual(
@@ -37,13 +37,13 @@ test("Hebrew stands from right to left, its brackets and numbers as they are rea
   );
 });
 
-test("within a French line a word from the right keeps its place", () => {
+test("a right-to-left word keeps its position inside a French line", () => {
   const { glyphs, isRightToLeft } = shape("mot שלום ici");
   assert.equal(isRightToLeft, false);
   assert.equal(glyphs.map(({ text }) => text).join(""), "mot םולש ici");
 });
 
-test("marks stand on their letters", () => {
+test("combining marks are placed on their base letters", () => {
   assert.deepEqual(places("q\u0301b"), [0, 0, 602]);
 });
 
@@ -70,7 +70,7 @@ function inkOf(pdf: Buffer): readonly [from: number, to: number] {
   ];
 }
 
-test("a page's text begins where its readers begin, and can be searched", {
+test("rendered text starts on its script's side of the page and is searchable", {
   skip: needs("pdftoppm"),
 }, async () => {
   for (const [text, from, to] of [
@@ -85,7 +85,7 @@ test("a page's text begins where its readers begin, and can be searched", {
   }
 });
 
-test("text with letters that no font here has is refused; a sign without a picture spoils nothing", async () => {
+test("text with letters that no font has is refused, but a missing symbol is tolerated", async () => {
   assert.deepEqual(await convertTextToPdf(Buffer.from("Dear Sir, \u{11f04}\n"), textFont, {}, 100), {
     refused: "document-font-missing",
   });

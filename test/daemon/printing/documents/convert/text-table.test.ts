@@ -5,7 +5,7 @@ import { alignColumns } from "../../../../../daemon/printing/documents/convert/t
 
 const lines = (text: string, columns = 40): string[] => alignColumns(text, columns).split("\n");
 
-test("columns stand below each other, numbers at the right, whatever separates them", () => {
+test("delimited text prints in aligned columns with numbers right-aligned, for any separator", () => {
   const people = [
     ["Name", "Class", "Credit"],
     ["Zoé", "3A", "12,50 €"],
@@ -23,7 +23,7 @@ test("columns stand below each other, numbers at the right, whatever separates t
   ]);
 });
 
-test("a field in quotes keeps its separators and quotes, on one line", () => {
+test("a quoted CSV field prints on one line with its separators and quotes", () => {
   assert.deepEqual(lines('a;b\n"x;y";"He said ""yes"""\n"one\ntwo";z'), [
     "a        b",
     'x;y      He said "yes"',
@@ -31,7 +31,7 @@ test("a field in quotes keeps its separators and quotes, on one line", () => {
   ]);
 });
 
-test("a long column is folded; columns that do not fit follow on pages of their own", () => {
+test("wide table columns wrap, and columns that do not fit move to further pages", () => {
   const long = "one two three four five six seven eight";
   assert.deepEqual(lines(`a;b\n1;${long}\n2;c`, 30), [
     "a  b",
@@ -49,7 +49,7 @@ test("a long column is folded; columns that do not fit follow on pages of their 
   );
 });
 
-test("letters, poems, programs and notes are no lists", () => {
+test("letters, poems, programs and notes are not mistaken for tables", () => {
   const texts = [
     "Dear Ann, dear Bob, dear all,\nwe meet, as ever, at noon,\nin, say, the hall,\n",
     "int a;\nint b;\nint c;\n",

@@ -15,7 +15,7 @@ const extractJpegs = (tiff: Buffer): readonly (Uint8Array | undefined)[] => {
   return (readTiffPages(document, 10) ?? []).map((page) => joinJpegStrips(page, document));
 };
 
-test("fourteen strips are one JPEG, for a reader that knows nothing of TIFF", () => {
+test("a TIFF's fourteen JPEG strips are joined into one standard JPEG", () => {
   const [bytes] = extractJpegs(scan());
   assert.ok(bytes);
   const { width, height, data } = jpeg.decode(bytes, { useTArray: true });
@@ -23,7 +23,7 @@ test("fourteen strips are one JPEG, for a reader that knows nothing of TIFF", ()
   assert.deepEqual(readBlocks({ width, height, rgb: data.filter((_, i) => i % 4 < 3) }), blocks);
 });
 
-test("a scan changed or cut anywhere is joined or left to libtiff, and never ends the program", () => {
+test("a corrupt or truncated TIFF is decoded or left to libtiff, and never causes a crash", () => {
   const whole = scan();
   fc.assert(
     fc.property(

@@ -214,7 +214,7 @@ test("a black page, an annotation or an unfinished clip does not hide the waterm
   for (const page of await renderPages(pdf, "gs")) assertAtFoot(page, 9, 0);
 });
 
-test("each side is stamped once with several pages on it, in a booklet, in a range and in every copy", {
+test("each side gets one watermark with n-up, booklets, page ranges and copies", {
   skip,
 }, async (t) => {
   const five = buildPdf(...Array(5).fill(["", "0.8 g 60 60 475 722 re f"]));
@@ -228,7 +228,7 @@ test("each side is stamped once with several pages on it, in a booklet, in a ran
     assertStamped(await print(t, five, options), sides);
 });
 
-test("two pages on a side are stamped below both, along the sheet's long edge", { skip }, async (t) => {
+test("a 2-up side gets its watermark below both pages, along the long edge", { skip }, async (t) => {
   const pdf = await print(t, buildPdf(["", "60 60 475 722 re f"], [""]), { ticket: { numberUp: 2 } });
   const words = execFileSync("pdftotext", ["-bbox", "-", "-"], { input: pdf }).toString();
   assert.ok(Number(/xMin="([\d.]+)".*>Roux</.exec(words)?.[1]) > 550, words);
@@ -237,7 +237,7 @@ test("two pages on a side are stamped below both, along the sheet's long edge", 
   assert.equal(rgb[inLowerHalf * 3], 0, "the first page lies where it does without a watermark");
 });
 
-test("the blank back that a driver adds, which is free, stays blank", { skip }, async (t) => {
+test("a blank back side added by a driver gets no watermark", { skip }, async (t) => {
   const page = ["", "99 99 9 9 re f"] as const;
   const pdf = await print(t, buildPdf(page, [""], page, [""]), {
     ticket: { sides: "two-sided-long-edge" },
@@ -249,7 +249,7 @@ test("the blank back that a driver adds, which is free, stays blank", { skip }, 
   );
 });
 
-test("names are stamped in any script, and as text whatever signs they hold", { skip }, async (t) => {
+test("watermarks show names in any script, with special characters escaped", { skip }, async (t) => {
   const words = ["Nguyễn", "Дмитрий", "王小明", "김민준", "கமல", "(a\\b)Tj"];
   const watermark = { message: "محمد שרה", diagonal: true } as const;
   const [text = ""] = readPages(await print(t, buildPdf([""]), { name: words.join(" "), watermark }));
@@ -257,7 +257,9 @@ test("names are stamped in any script, and as text whatever signs they hold", { 
     assert.ok(text.includes(word), `${word} in ${text}`);
 });
 
-test("nothing is sent if a page is too small, or no font has the name", { skip }, async (t) => {
+test("nothing is printed if the page is too small for the watermark or no font can show it", {
+  skip,
+}, async (t) => {
   const failure = { code: "watermark-failed" };
   await assert.rejects(print(t, buildPdf([""], ["/MediaBox[0 0 60 40]"])), failure);
   await assert.rejects(print(t, buildPdf([""]), { name: "\u{11f12}\u{11f13}" }), failure);
@@ -285,7 +287,7 @@ const incoming = [
   "cmyk-black.pdf",
 ];
 for (const name of isSweep ? incoming : incoming.slice(0, 1))
-  test(`${name} is stamped on every page, and keeps the sizes and colours that were priced`, {
+  test(`${name} gets a watermark on every page, and keeps the sizes and colours that were priced`, {
     skip,
   }, async (t) => {
     const bytes = readFileSync((await fixture(name)).path);
@@ -333,7 +335,7 @@ for (const format of isSweep ? producibleFormats : (["image/pwg-raster"] as cons
   });
 
 if (isSweep)
-  test("a raster stays one for a printer of rasters, with its picture and every copy", {
+  test("a watermarked raster stays a raster, with its image and all copies", {
     skip,
   }, async (t) => {
     const page = { width: 1240, height: 1754, dpi: 150, kind: "srgb", pixel: () => [0, 0, 200] } as const;

@@ -38,7 +38,7 @@ function stream(file: string, chunkBytes = 1_000): AsyncIterable<Uint8Array> {
 const textOf = async (chunks: AsyncIterable<Uint8Array>): Promise<string> =>
   (await buffer(chunks)).toString("latin1");
 
-test("a document is recognised behind any header, and never taken for its source text", async () => {
+test("a document's format is detected behind any driver header, and never mistaken for plain text", async () => {
   const formatOf = async (file: string, declared?: DocumentFormat) => {
     const { format } = await recognizeDocument(stream(file), { format: declared });
     return isRefusal(format) ? format.refused : format;
@@ -78,7 +78,7 @@ function factsOf(file: string, format?: DocumentFormat): DocumentFacts {
   return facts;
 }
 
-test("the header says copies, sides, paper, grey and the options of its printer", () => {
+test("copies, duplex, paper, greyscale and printer options are read from the driver's header", () => {
   const header = pjl(
     "SET QTY=&copies;",
     "SET QTY=3",
@@ -111,7 +111,7 @@ test("the header says copies, sides, paper, grey and the options of its printer"
   });
 });
 
-test("grey counts only where every document of the file is asked for in grey", () => {
+test("a driver file counts as greyscale only if all its documents are", () => {
   const gray = pjl("SET RENDERMODE=GRAYSCALE");
   const color = pjl("SET RENDERMODE=COLOR");
   const isGray = (file: string): boolean => factsOf(file).driver?.gray === true;
@@ -127,13 +127,13 @@ test("grey counts only where every document of the file is asked for in grey", (
   );
 });
 
-test("a second document that is not counted with the first one is refused, not left away", () => {
+test("a driver file with an uncounted second document is refused, not silently cut", () => {
   assert.deepEqual(read(inPjl("") + inPjl("", "free pages", "PCL")), {
     refused: "document-format-not-supported",
   });
 });
 
-test("features with code are options; those without only describe the printer", () => {
+test("PostScript features count as print options only if they contain code", () => {
   const feature = (name: string, code: string): string => `%%BeginFeature: *${name}\n${code}\n%%EndFeature\n`;
   const setup =
     feature("Stapler Installed", "") +
@@ -159,7 +159,7 @@ const original = (
   chunkBytes?: number,
 ): Promise<string> => textOf(streamOriginal(stream(file, chunkBytes), { ...plain, ...orders }));
 
-test("an original keeps every byte of a harmless file, however it is cut into pieces", async () => {
+test("a harmless driver file is passed through byte for byte, however it is chunked", async () => {
   const parts = [
     exit,
     pjl("SET TRAY=TRAY2"),
@@ -208,7 +208,7 @@ test("commands that change the printer, store the job or make unpaid pages are t
   assert.equal(await original(inPjl("") + exit + pjl("DEFAULT PAPER=A3")), inPjl("") + exit);
 });
 
-test("a locked print stays locked, and is stored for reprints only where that is how the printer locks", async () => {
+test("a PIN-locked print stays locked, and is stored on the printer only if locking requires it", async () => {
   const held = (mode: string): string =>
     inPjl(pjl(`SET HOLD=${mode}`, "SET HOLDTYPE=PRIVATE", "SET HOLDKEY=2468"));
   assert.deepEqual(factsOf(held("STORE")).driver?.options, ["locked-print"]);
@@ -216,7 +216,7 @@ test("a locked print stays locked, and is stored for reprints only where that is
   assert.equal(await original(held("STORE"), { isLocked: true, locksByStoring: true }), held("STORE"));
 });
 
-test("PostScript loses its commands for lasting changes and storing, and keeps those words in its text", async () => {
+test("PostScript commands that change or store on the printer are removed, but not the same words in text", async () => {
   const text = "(never call exitserver or startjob here) show % startjob\n";
   const file = `%!PS\nserverdict begin 0 exitserver\ntrue 0 startjob pop\n(me) {storedprint} stopped\n${text}`;
   assert.equal(
@@ -227,7 +227,7 @@ test("PostScript loses its commands for lasting changes and storing, and keeps t
   assert.equal(factsOf(`%!PS\n${text}`).driver, undefined);
 });
 
-test("the box's order for grey comes after the driver's lines, in PJL and in PostScript", async () => {
+test("the box's greyscale command comes after the driver's settings, in PJL and PostScript", async () => {
   const sent = await original(inPjl(pjl("SET DATAMODE=GRAYSCALE"), `%!PS\n%%Title: x\n${page}`), {
     gray: true,
   });
@@ -237,7 +237,7 @@ test("the box's order for grey comes after the driver's lines, in PJL and in Pos
   );
 });
 
-test("without its commands a file keeps all of its PCL documents", async () => {
+test("stripping a driver file's commands keeps all its PCL documents", async () => {
   const both = inPjl(pjl("SET QTY=9"), "\x1bEone\f", "PCL") + inPjl("", "\x1bEtwo\f", "PCL");
   assert.equal(
     await textOf(stripDriverCommands(stream(both))),
@@ -245,7 +245,7 @@ test("without its commands a file keeps all of its PCL documents", async () => {
   );
 });
 
-test("the pages of an original's own jobs add up, and only the box's job ends it", () => {
+test("pages of jobs nested in a driver file are summed, and only the box's outer job ends the print", () => {
   const jobs = new NestedJobs("token");
   const pages = [1, 2, 1, 1, 2].map((page) => jobs.translate({ kind: "page", page }));
   assert.deepEqual(
@@ -257,7 +257,7 @@ test("the pages of an original's own jobs add up, and only the box's job ends it
   assert.deepEqual(jobs.translate({ ...end, pages: 0 }), { ...end, pages: 5 });
 });
 
-test("PostScript is counted without its printer's procedures, with its grey and its blank backs", {
+test("driver PostScript is counted without printer-specific procedures, noting greyscale and blank backs", {
   skip: needs("gs"),
 }, async (t) => {
   const inspection = createInspection({ clock: systemClock, log: quietLog });

@@ -116,7 +116,7 @@ for (const [name, document] of Object.entries(markupDocuments))
       assert.equal(printed[titles.indexOf(title)], color, title);
   });
 
-test("the red letters of a note are found in an encrypted document, too", async () => {
+test("red text in a PDF annotation is detected in an encrypted document too", async () => {
   for (const useObjectStreams of [true, false]) {
     const document = await PDFDocument.create();
     document.encrypt({ ownerPassword: "owner", userPassword: "" });

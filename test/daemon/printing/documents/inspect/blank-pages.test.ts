@@ -15,7 +15,7 @@ const white = jpegOf(
   80,
 );
 
-test("what a page hides is known by its picture", () => {
+test("a page with an unreadable image is not mistaken for a blank page", () => {
   const hides = (about: string, bytes: Uint8Array): boolean => {
     const pdf = Buffer.concat([...writePicturePdf({ width: side, height: side, stream: { about, bytes } })]);
     return hasUnrenderedPicture(

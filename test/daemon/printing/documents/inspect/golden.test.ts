@@ -66,7 +66,9 @@ const skipReasonFor = (name: string): string | false => makers[name.slice(name.l
 const poppler = await findProgram("pdftoppm");
 
 for (const engine of ["auto", "pdfium", "poppler"] as const) {
-  describe(`engine ${engine}`, { skip: engine === "poppler" && poppler === undefined }, () => {
+  describe(`inspection with the engine ${engine}`, {
+    skip: engine === "poppler" && poppler === undefined,
+  }, () => {
     let inspection: Inspection;
     before(() => {
       inspection = createInspection({ clock: systemClock, log: quietLog, settings: { engine } });
@@ -98,7 +100,7 @@ for (const engine of ["auto", "pdfium", "poppler"] as const) {
   // Except in the extended test run (`npm run sweeps`), test only the "auto" engine setting. That setting
   // covers both rendering engines, because it makes one attempt with each.
   if (engine !== "auto" && !isSweep) continue;
-  test(`a document that unpacks without end is refused by ${engine}`, {
+  test(`a decompression bomb is refused by ${engine}`, {
     skip: engine === "poppler" && poppler === undefined,
   }, async () => {
     const inspection = createInspection({
@@ -121,7 +123,7 @@ for (const engine of ["auto", "pdfium", "poppler"] as const) {
   });
 }
 
-test("a scan of 16 bits may be as long as any other: its plain pages are packed", {
+test("a 16-bit scan may have as many pages as any other, because its pages are compressed", {
   skip: skipReasonFor("deep.tiff"),
 }, async () => {
   const inspection = createInspection({
@@ -139,7 +141,7 @@ test("a scan of 16 bits may be as long as any other: its plain pages are packed"
 });
 
 for (const name of psBombs) {
-  test(`${name}: a program without end is given up, and what it wrote takes no room from the next`, {
+  test(`${name}: an endless program is aborted, and its output is freed for the next document`, {
     skip: skipReasonFor(name),
   }, async () => {
     // This test checks that file-bomb.ps is stopped when it has filled its scratch folder. So do not give it

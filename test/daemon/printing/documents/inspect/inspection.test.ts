@@ -57,7 +57,7 @@ async function* asSingleChunk(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   yield bytes;
 }
 
-test("nobody is started before a document comes, and nobody stays when none does", async () => {
+test("inspector processes start on demand and exit when idle", async () => {
   const inspection = inspectionWith({ idleMs: 50 });
   assert.deepEqual(inspection.inspectors(), []);
   await inspectFixture(inspection, await fixture("onepage-a4.pdf"));
@@ -69,7 +69,7 @@ test("nobody is started before a document comes, and nobody stays when none does
   assert.ok(!isRefusal(again));
 });
 
-test("a document whose inspector is killed is looked at again, the others never notice", async () => {
+test("a document is inspected again if its process is killed, without affecting others", async () => {
   const inspection = inspectionWith();
   const bytes = readFileSync((await fixture("one-in-21.pdf")).path);
   let opened = 0;
@@ -94,7 +94,7 @@ test("a document whose inspector is killed is looked at again, the others never 
   assert.ok(!inspection.inspectors().includes(victim));
 });
 
-test("a document whose inspector dies twice is unreadable", async () => {
+test("a document that crashes its inspector process twice is marked unreadable", async () => {
   const inspection = inspectionWith({ inspectors: 1 });
   const bytes = readFileSync((await fixture("document-a4.pdf")).path);
   const looking = inspection.inspect("application/pdf", () => stallHalfway(bytes), bytes.length);
@@ -107,14 +107,16 @@ test("a document whose inspector dies twice is unreadable", async () => {
   assert.ok(!isRefusal(await inspectFixture(inspection, await fixture("document-a4.pdf"))));
 });
 
-test("an inspector that says nothing is killed in time", async () => {
+test("an unresponsive inspector process is killed after a timeout", async () => {
   const inspection = inspectionWith({ inspectors: 1, timeoutMs: 300 });
   const bytes = readFileSync((await fixture("document-a4.pdf")).path);
   const found = await inspection.inspect("application/pdf", () => stallHalfway(bytes), bytes.length);
   assert.deepEqual(found, { refused: "document-unreadable" });
 });
 
-test("poppler ends with the inspector that started it", { skip: !hasPoppler || !hasSetpriv }, async () => {
+test("poppler exits with the inspector process that started it", {
+  skip: !hasPoppler || !hasSetpriv,
+}, async () => {
   const inspection = inspectionWith({ engine: "poppler", inspectors: 1 });
   const looking = inspectFixture(inspection, await fixture("mixed-100.pdf"));
   const poppler = await eventually(() => {
@@ -128,7 +130,7 @@ test("poppler ends with the inspector that started it", { skip: !hasPoppler || !
   assert.ok(!isRefusal(await looking));
 });
 
-test("plain bytes have no name: a large document leaves nothing behind, even after kill −9", async () => {
+test("inspecting a large document leaves no plaintext file behind, even after SIGKILL", async () => {
   const inspection = inspectionWith({ inspectors: 1 });
   const before = scratchFiles();
   const bytes = Buffer.alloc(40 * 1024 * 1024, "%PDF-1.4\n");
@@ -149,7 +151,7 @@ test("plain bytes have no name: a large document leaves nothing behind, even aft
   assert.deepEqual(scratchFiles(), before);
 });
 
-test("a source that fails hands its own fault on, and the next document is served", async () => {
+test("a read error during inspection is passed on, and the next document is processed", async () => {
   const inspection = single;
   const bytes = readFileSync((await fixture("document-a4.pdf")).path);
   const broken = async function* (): AsyncGenerator<Uint8Array> {
@@ -160,7 +162,7 @@ test("a source that fails hands its own fault on, and the next document is serve
   assert.ok(!isRefusal(await inspectFixture(inspection, await fixture("document-a4.pdf"))));
 });
 
-test("who gives up is answered at once, waiting or amid work", async () => {
+test("aborting an inspection returns at once, whether it is queued or running", async () => {
   const inspection = inspectionWith({ inspectors: 1 });
   const bytes = readFileSync((await fixture("document-a4.pdf")).path);
   const stop = new AbortController();
@@ -173,7 +175,7 @@ test("who gives up is answered at once, waiting or amid work", async () => {
   assert.ok(!isRefusal(await inspectFixture(inspection, await fixture("document-a4.pdf"))));
 });
 
-test("closing waits for nobody: what runs and what waits is told to come again later", async () => {
+test("shutdown fails running and queued inspections at once with a retry-later error", async () => {
   const inspection = inspectionWith({ inspectors: 1 });
   const bytes = readFileSync((await fixture("document-a4.pdf")).path);
   const look = (): Promise<unknown> =>
@@ -186,7 +188,7 @@ test("closing waits for nobody: what runs and what waits is told to come again l
   assert.equal(isRunning(pid), false);
 });
 
-test("forty documents at once, good and bad, each get their own answer", async () => {
+test("forty valid and invalid documents inspected concurrently each get their own result", async () => {
   const inspection = inspectionWith();
   const names = [
     "document-a4.pdf",
@@ -216,7 +218,7 @@ test("forty documents at once, good and bad, each get their own answer", async (
   assert.ok(inspection.inspectors().length <= 2);
 });
 
-test("too many waiting is a fault that says later", async () => {
+test("a full inspection queue gives a retry-later error", async () => {
   const inspection = inspectionWith({ inspectors: 1, mostWaiting: 2 });
   const made = await fixture("onepage-a4.pdf");
   const resume = inspection.pause();
@@ -226,7 +228,7 @@ test("too many waiting is a fault that says later", async () => {
   for (const found of await Promise.all(waiting)) assert.ok(!isRefusal(found));
 });
 
-test("a document too large to hold is refused before a byte is read, a raster is not", async () => {
+test("a document too large to buffer is refused unread, unless it is a raster", async () => {
   const inspection = narrow;
   const never = (): AsyncIterable<Uint8Array> => assert.fail("was read");
   assert.deepEqual(await inspection.inspect("application/pdf", never, 5_000), {
@@ -243,7 +245,9 @@ test("a document longer than it was said to be is refused by the inspector", asy
   assert.ok(isRefusal(found) && found.refused === "document-too-large");
 });
 
-test("an inspector reads no file of ours and reaches nobody", { skip: !hasPoppler }, async () => {
+test("an inspector process can neither read the box's files nor use the network", {
+  skip: !hasPoppler,
+}, async () => {
   const inspection = single;
   await inspectFixture(inspection, await fixture("onepage-a4.pdf"));
   const pid = inspection.inspectors()[0] as number;

@@ -60,7 +60,7 @@ for (const [name, bytes] of [
   });
 }
 
-test("a spot counts by its size on paper, not in the picture", () => {
+test("a colour spot in a JPEG is judged by its printed size, not its size in pixels", () => {
   const spot = (side: number, across: number): Buffer =>
     jpegOf(
       picture(across, Math.round(across * 1.4), (x, y) =>
@@ -72,7 +72,7 @@ test("a spot counts by its size on paper, not in the picture", () => {
   assert.equal(isColor(spot(2, 1654), 24), false, "a quarter of a millimetre");
 });
 
-test("noise that is almost grey stays grey, tinted paper too", () => {
+test("near-grey noise and tinted paper do not count as colour", () => {
   const next = noise(99);
   const bytes = jpegOf(
     picture(800, 1131, () => {
@@ -84,7 +84,7 @@ test("noise that is almost grey stays grey, tinted paper too", () => {
   assert.equal(isColor(bytes, inspectDefaults.colorThreshold), false);
 });
 
-test("a JPEG changed anywhere or cut anywhere ends as facts or a refusal, soon", () => {
+test("a corrupt or truncated JPEG is quickly either analysed or refused", () => {
   const samples = [jpegOf(photo(), 30), progressivePhoto(), restartPhoto(), progressiveFullPhoto()];
   fc.assert(
     fc.property(

@@ -46,7 +46,9 @@ const drivers = [
 ] as const;
 
 for (const [device, more, expected] of drivers) {
-  test(`four pages by the driver ${device}, in pieces of any length`, { skip: needs("gs") }, async () => {
+  test(`four pages from the driver ${device} are counted as four, however they are chunked`, {
+    skip: needs("gs"),
+  }, async () => {
     const { path } = await fixture("document-a4.ps");
     const args = [
       "-q",
@@ -64,7 +66,7 @@ for (const [device, more, expected] of drivers) {
   });
 }
 
-test("text by hand: form feeds end pages, a reset ends one that is written on", () => {
+test("in PCL a form feed ends a page, and a reset ends a page that has content", () => {
   assert.equal(summarize("\x1bEone\ftwo\f\x1bE"), "aa x1");
   assert.equal(summarize("\x1bEone\ftwo\x1bE"), "aa x1");
   assert.equal(summarize("\x1bE\x1b&l27A\x1b&l2x1Splan\f"), "b x2 two-sided-long-edge");
@@ -101,19 +103,19 @@ for (const [what, setup, most] of perPage) {
   });
 }
 
-test("the feed of a last line that fits ends its page, and a form feed then leaves a blank one", () => {
+test("in PCL a line feed on the last line ends the page, and a form feed after it adds a blank one", () => {
   assert.equal(summarize(`\x1bE${lines(3 * 64)}\x1bE`), "aaa x1");
   assert.equal(summarize(`\x1bE${lines(3 * 64)}\f\x1bE`), "aaaa x1");
 });
 
-test("a carriage return may end the line, and rows and columns are no lines", () => {
+test("PCL page counting honours the line termination mode, and does not count cursor moves as lines", () => {
   assert.equal(summarize(`\x1bE\x1b&k1G${"line\r".repeat(65)}\x1bE`), "aa x1");
   assert.equal(summarize(`\x1bE${"line\r".repeat(65)}\x1bE`), "a x1");
   assert.equal(summarize(`\x1bE\x1b&a60Rlow${lines(5)}\x1bE`), "aa x1");
   assert.equal(summarize(`\x1bE\x1b*p3300Yat the foot\nnext\x1bE`), "aa x1");
 });
 
-test("a page ends where the other side, another paper, source or orientation is asked for, unless nothing stands on it", () => {
+test("in PCL a change of side, paper, tray or orientation ends the page unless it is empty", () => {
   assert.equal(summarize("\x1bE\x1b&l1Sfront\x1b&a2Gback\x1b&a1Gfront\x1bE"), "aaa x1 two-sided-long-edge");
   for (const command of ["&l26A", "&l1O", "&l4H", "&l0S", "&a0G"]) {
     assert.equal(summarize(`\x1bEone\x1b${command}two\x1bE`).split(" ")[0], "aa", command);
@@ -122,7 +124,7 @@ test("a page ends where the other side, another paper, source or orientation is 
   assert.equal(summarize("\x1bEone\x1b&l0Otwo\x1bE"), "a x1", "it is upright already");
 });
 
-test("what a macro says happens where it is called; drawings and shown control characters end no page", () => {
+test("PCL macros count where they are called, and graphics or displayed control codes end no page", () => {
   const macro = "\x1b&f7Y\x1b&f0Xhead\fbody\x1b&f1X";
   assert.equal(summarize(`\x1bE${macro}\x1bE`), "document-empty");
   assert.equal(summarize(`\x1bE${macro}\x1b&f7y2X\x1b&f2X\x1bE`), "aaa x1");
@@ -131,7 +133,7 @@ test("what a macro says happens where it is called; drawings and shown control c
   assert.equal(summarize("\x1bE\x1bYshown\f\f\x1bZ\x1bE"), "a x1");
 });
 
-test("a picture may come in one long escape, and rows without a dot leave the page blank", () => {
+test("a PCL image may be one long escape sequence, and empty rows leave the page blank", () => {
   assert.equal(summarize("\x1bE\x1b*r1A\x1b*b3v\f\f\f2v\f\f1W\f\x1b*rC\x1bE"), "a x1");
   assert.equal(summarize("\x1bE\x1b*r1A\x1b*b0W\x1b*b0W\x1b*rC\x1bE"), "document-empty");
 });
@@ -140,7 +142,7 @@ test("a picture may come in one long escape, and rows without a dot leave the pa
 const description =
   '*PPD-Adobe: "4.3"\n*DefaultPageSize: A4\n*PageSize A4: ""\n*PaperDimension A4: "595 842"\n';
 const rastertohp = "/usr/lib/cups/filter/rastertohp";
-test("four pages by the driver of CUPS are four, on one side or both", {
+test("four pages from CUPS's PCL driver are counted as four, simplex or duplex", {
   skip: needs("gs", "cupsd"),
 }, async (t) => {
   const { path } = await fixture("document-a4.ps");
@@ -181,11 +183,11 @@ test("four pages by the driver of CUPS are four, on one side or both", {
   }
 });
 
-test("form feeds among the bytes of fonts and pictures are no pages", () => {
+test("form feed bytes inside fonts and images are not counted as pages", () => {
   assert.equal(summarize("\x1bE\x1b(s4W\f\f\f\f\x1b)s2W\f\f\x1b&p3X\f\f\fa\x1b*b5W\f\f\f\f\f\f"), "a x1");
 });
 
-test("what PJL says before the document counts, and a document may go on in another language", () => {
+test("page counting honours PJL headers and follows a switch of printer language", () => {
   const pjl =
     "\x1b%-12345X@PJL JOB\r\n@PJL SET DUPLEX=ON\r\n@PJL SET BINDING=SHORTEDGE\r\n@PJL SET QTY=4\r\n";
   assert.equal(
@@ -195,11 +197,11 @@ test("what PJL says before the document counts, and a document may go on in anot
   assert.equal(summarize(`${pjl}\x1bEone\f`), "a x4 two-sided-short-edge");
 });
 
-test("too many pages are given up", () => {
+test("PCL page counting stops at the page limit", () => {
   assert.equal(summarize("x\f".repeat(1_000)), "document-too-large");
 });
 
-test("any bytes are answered", () => {
+test("the PCL page counter returns a result for arbitrary bytes", () => {
   const piece = fc.constantFrom(
     "\x1b&l1L\x1b&s0C",
     "\x1b&f0X",

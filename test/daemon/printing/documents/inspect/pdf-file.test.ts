@@ -39,7 +39,7 @@ const pagesIn = (bytes: Uint8Array): number => {
   return isRefusal(tree) ? 0 : tree.pages.length;
 };
 
-test("what is written is read back", () => {
+test("PDF objects round-trip through the writer and the parser", () => {
   const { value } = fc.letrec<{ value: PdfValue }>((tie) => ({
     value: fc.oneof(
       { depthSize: "small" },
@@ -65,7 +65,7 @@ test("what is written is read back", () => {
   );
 });
 
-test("strings, names, numbers and comments as the standard allows them", () => {
+test("the PDF parser accepts all standard forms of strings, names, numbers and comments", () => {
   const read = (text: string): PdfValue => new PdfScanner(Buffer.from(text, "latin1")).value();
   assert.deepEqual(read("(a\\(b\\)(c)\\101\\\nd\\n)"), Uint8Array.from(Buffer.from("a(b)(c)Ad\n")));
   assert.deepEqual(read("<48 65 6C6c6>"), Buffer.from("Hell`"));
@@ -81,7 +81,7 @@ test("strings, names, numbers and comments as the standard allows them", () => {
   ]);
 });
 
-test("mended counts are what poppler then counts", async (t) => {
+test("poppler agrees with a PDF's repaired page counts", async (t) => {
   const pdfinfo = await findProgram("pdfinfo");
   if (pdfinfo === undefined) return t.skip("poppler-utils is not installed");
   const packed = Buffer.from(await pagesPdf([{}, {}, {}]));
@@ -113,7 +113,7 @@ test("mended counts are what poppler then counts", async (t) => {
   }
 });
 
-test("a leaf that some reader prints is a page, whatever it calls itself; what says two things is refused", () => {
+test("a PDF page tree leaf that any viewer prints counts as a page, and an ambiguous one is refused", () => {
   const counted = (more: string): number | string => {
     const bytes = hiddenPages(more);
     const tree = walkPages(new PdfFile(sourceOf(bytes)), 100);
@@ -137,7 +137,7 @@ test("a leaf that some reader prints is a page, whatever it calls itself; what s
     assert.throws(() => counted(leaf), PdfContradiction, leaf);
 });
 
-test("what is counted is never less than what Ghostscript prints", async (t) => {
+test("a PDF's counted pages are never fewer than Ghostscript prints", async (t) => {
   const gs = await findProgram("gs");
   if (gs === undefined) return t.skip("ghostscript is not installed");
   for (const more of [
@@ -158,7 +158,7 @@ test("what is counted is never less than what Ghostscript prints", async (t) => 
   }
 });
 
-test("encrypted documents: opened where no password is needed, even what lies in encrypted object streams", async () => {
+test("encrypted PDFs that need no password are read, including their object streams", async () => {
   for (const name of ["owner-aes256.pdf", "owner-aes128.pdf", "owner-rc4-128.pdf", "owner-rc4-40.pdf"]) {
     const bytes = readFileSync((await fixture(name)).path);
     const file = new PdfFile(sourceOf(bytes));
@@ -171,7 +171,7 @@ test("encrypted documents: opened where no password is needed, even what lies in
   }
 });
 
-test("pages in a tree of any shape are counted once each", () => {
+test("each page in a PDF page tree of any shape is counted once", () => {
   const { tree } = fc.letrec<{ tree: "page" | unknown[] }>((tie) => ({
     tree: fc.oneof({ maxDepth: 4 }, fc.constant("page" as const), fc.array(tie("tree"), { maxLength: 4 })),
   }));
@@ -198,7 +198,7 @@ test("pages in a tree of any shape are counted once each", () => {
   );
 });
 
-test("a PDF changed or cut anywhere is read, refused or damaged, and never loops", async () => {
+test("a corrupt or truncated PDF never makes the parser loop", async () => {
   const samples = [
     wrongBranchCount(),
     brokenXref(),

@@ -8,7 +8,7 @@ import { PdfDamage, PdfTooLarge } from "../../../../../daemon/printing/documents
 const read = (bytes: Uint8Array, ...names: string[]): Buffer =>
   Buffer.from(decodeStreamFilters(bytes, names, 10_000));
 
-test("each filter gives back what was written, one after the other, too", () => {
+test("each PDF stream filter decodes correctly, alone or chained", () => {
   const lzw = Buffer.from("800b6050220c0c8501", "hex");
   assert.deepEqual([...read(lzw, "LZWDecode")], [45, 45, 45, 45, 45, 65, 45, 45, 45, 66]);
   assert.equal(read(Buffer.from('87cURD]i,"Ebo80~>'), "A85").toString(), "Hello World!");
@@ -18,7 +18,7 @@ test("each filter gives back what was written, one after the other, too", () => 
   assert.equal(read(twice, "AHx", "Fl").toString(), "/F Do");
 });
 
-test("a picture's filter, and what unpacks without end, are no instructions", () => {
+test("image filters and decompression bombs are not decoded as page content", () => {
   assert.throws(() => read(Buffer.alloc(9), "DCTDecode"), PdfDamage);
   assert.throws(() => read(deflateSync(Buffer.alloc(1_000_000)), "FlateDecode"), PdfTooLarge);
 });

@@ -17,7 +17,7 @@ async function* asSingleChunk(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
 const picture = (bytes: Uint8Array, page: number) =>
   inspection.picture(() => asSingleChunk(bytes), bytes.length, page);
 
-test("a page of A4 is a PNG of its size; another page is another picture", async () => {
+test("an A4 page renders to a PNG of the right size, and different pages give different images", async () => {
   const document = buildCalibrationPdf();
   const first = await picture(document, 1);
   const second = await picture(document, 2);
@@ -28,7 +28,7 @@ test("a page of A4 is a PNG of its size; another page is another picture", async
   assert.notDeepEqual(first, second);
 });
 
-test("a page that is not there, and what is no PDF, have no picture; the next document has", async () => {
+test("a missing page or a non-PDF gets no preview, and the next document still does", async () => {
   assert.equal(await picture(buildCalibrationPdf(), 99), undefined);
   assert.equal(await picture(await readFile((await fixture("color.urf")).path), 1), undefined);
   assert.ok(await picture(buildCalibrationPdf(), 3));

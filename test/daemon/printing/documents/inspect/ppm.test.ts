@@ -10,7 +10,7 @@ const limits = { pictures: 10, pixels: 1_000 };
 const ppm = (width: number, height: number, pixels: readonly number[]): Buffer =>
   Buffer.concat([Buffer.from(`P6\n${width} ${height}\n255\n`), Buffer.from(pixels)]);
 
-test("colour is more than two pixels over the threshold, wherever the stream is cut", () => {
+test("a page is colour if over two pixels exceed the threshold, however the stream is chunked", () => {
   const pixel = fc.tuple(
     fc.integer({ min: 0, max: 255 }),
     fc.integer({ min: -60, max: 60 }),
@@ -46,7 +46,7 @@ test("colour is more than two pixels over the threshold, wherever the stream is 
   );
 });
 
-test("what is no picture, too large, or one too many is refused", () => {
+test("invalid, oversized or surplus images from pdftoppm are refused", () => {
   const refuses = (bytes: Buffer): boolean => !createPpmReader(rule, limits).push(bytes);
   assert.ok(refuses(Buffer.from(`P5\n1 1\n255\n${"x".repeat(80)}`)));
   assert.ok(refuses(ppm(100, 100, [])));

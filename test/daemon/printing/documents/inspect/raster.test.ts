@@ -23,7 +23,7 @@ function decode(
   return decoder.finish();
 }
 
-test("the same is found however the bytes are cut", async () => {
+test("raster inspection gives the same result however the data is chunked", async () => {
   for (const [name, make] of [
     ["cmyk.pwg", createPwgDecoder],
     ["duplex.urf", createUrfDecoder],
@@ -44,7 +44,7 @@ test("the same is found however the bytes are cut", async () => {
   }
 });
 
-test("every byte in a chunk of its own", async () => {
+test("raster inspection works when fed one byte at a time", async () => {
   const page: RasterPageToWrite = {
     width: 100,
     height: 40,
@@ -89,7 +89,7 @@ function colouredCells({ width, height, dpi, pixel }: RasterPageToWrite): number
   ).length;
 }
 
-test("adding up only coloured pixels finds the colour that averaging all of them finds", () => {
+test("the fast raster colour check agrees with averaging all pixels", () => {
   const spot = fc.record({
     x: fc.integer({ min: 0, max: 119 }),
     y: fc.integer({ min: 0, max: 79 }),
@@ -125,7 +125,7 @@ test("adding up only coloured pixels finds the colour that averaging all of them
   );
 });
 
-test("sizes, sides and copies come from the header", async () => {
+test("paper size, duplex and copies are read from the raster header", async () => {
   const page: RasterPageToWrite = {
     width: 1169,
     height: 1654,
@@ -168,7 +168,7 @@ test("copies that a client drew into a raster are counted, collated or not", () 
   );
 });
 
-test("a page header that contradicts itself is refused, whatever it says", () => {
+test("an inconsistent raster page header is refused", () => {
   const page: RasterPageToWrite = { width: 100, height: 100, dpi: 100, kind: "srgb", pixel: () => [0, 0, 0] };
   const file = pwgFile([page]);
   const field = fc.constantFrom(...Object.values(pwgOffsets));
@@ -190,7 +190,7 @@ test("a page header that contradicts itself is refused, whatever it says", () =>
   );
 });
 
-test("any bytes at all end as facts or a refusal", () => {
+test("arbitrary bytes are either analysed as a raster or refused", () => {
   const pages = [pwgFile, urfFile].map((write) =>
     write([{ width: 60, height: 30, dpi: 60, kind: "srgb", pixel: (x, y) => [x * 4, y * 8, 99] }]),
   );
@@ -212,7 +212,7 @@ test("any bytes at all end as facts or a refusal", () => {
   );
 });
 
-test("pages without end are refused where the limit is", () => {
+test("an endless raster is refused at the page limit", () => {
   const page: RasterPageToWrite = { width: 8, height: 1, dpi: 50, kind: "sgray", pixel: () => [255] };
   const found = decode(
     createUrfDecoder({ ...inspectDefaults, mostPages: 10 }),

@@ -22,7 +22,7 @@ const facts = {
 const answer = (found: unknown): Uint8Array =>
   Buffer.from(JSON.stringify({ found, spent: false, resident: 1 }));
 
-test("facts and refusals come through as they are, without anything added", () => {
+test("an inspector's valid results and refusals are passed on without extra fields", () => {
   assert.deepEqual(parseInspectorResult(answer({ ...facts, extra: 1 }), 10)?.found, facts);
   const refused = { refused: "document-too-large", with: { page: 3, path: "/etc/passwd" } };
   assert.deepEqual(parseInspectorResult(answer(refused), 10)?.found, {
@@ -31,7 +31,7 @@ test("facts and refusals come through as they are, without anything added", () =
   });
 });
 
-test("anything else is no answer", () => {
+test("a malformed inspector result is rejected", () => {
   const wrong: unknown[] = [
     null,
     [],
@@ -53,7 +53,7 @@ test("anything else is no answer", () => {
   assert.equal(parseInspectorResult(Buffer.from("{"), 10), undefined);
 });
 
-test("frames arrive whole however they are cut; bytes may come in pieces", () => {
+test("frames from the inspector process are reassembled however they are chunked", () => {
   const document = Buffer.from("0123456789".repeat(50));
   const stream = Buffer.concat([
     encodeJsonFrame(frameKinds.begin, { format: "image/urf" }),

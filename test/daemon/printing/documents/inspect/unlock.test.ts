@@ -22,7 +22,7 @@ const unlockFixture = async (name: string, password: string) => {
 };
 
 for (const name of ["user-aes256.pdf", "user-aes128.pdf", "user-rc4-40.pdf"]) {
-  test(`${name} opens with its password, as it stands, and with no other`, async () => {
+  test(`${name} opens only with its exact password`, async () => {
     assert.deepEqual(await unlockFixture(name, "Secret"), { refused: "document-password-error" });
     const open = await unlockFixture(name, "secret");
     assert.ok(!isRefusal(open));
@@ -37,7 +37,7 @@ for (const name of ["user-aes256.pdf", "user-aes128.pdf", "user-rc4-40.pdf"]) {
   });
 }
 
-test("whoever heard a password is gone with its document", async () => {
+test("an inspector process that received a password exits after that document", async () => {
   await inspection.idle();
   const open = await unlockFixture("user-aes256.pdf", "secret");
   assert.ok(!isRefusal(open));

@@ -32,7 +32,7 @@ const parts = (port: number) => ({
 const discoveryBy = (port: number) => createDiscovery(parts(port));
 const discovery = discoveryBy(161);
 
-test("a printer that announces itself is found with its model, and its address prints", {
+test("a printer advertised by DNS-SD is discovered with its model and a working address", {
   skip: noIppeveprinter(),
 }, async (t) => {
   const printer = await startIppeveprinter();
@@ -46,7 +46,7 @@ test("a printer that announces itself is found with its model, and its address p
   assert.equal(probed?.printer?.makeModel, "Example Printer");
 });
 
-test("a printer on a cable of this box is found beside those of the network", async (t) => {
+test("USB printers are discovered alongside network printers", async (t) => {
   const folder = await mkdtemp(join(tmpdir(), "quoin-usb-"));
   t.after(() => rm(folder, { recursive: true }));
   const usb = usbPlacesIn(folder);
@@ -57,7 +57,7 @@ test("a printer on a cable of this box is found beside those of the network", as
   assert.deepEqual(found[0], { name: "Example Desk 2", uri: "usb:/dev/usb/lp3", model: "Example Desk 2" });
 });
 
-test("an address without a path is tried until a printer answers", async (t) => {
+test("probing an address without a path tries paths until a printer answers", async (t) => {
   const printer = await startFakePrinter();
   t.after(() => printer.close());
   const { host } = new URL(printer.uri.replace("ipp:", "http:"));
@@ -66,7 +66,7 @@ test("an address without a path is tried until a printer answers", async (t) => 
   assert.match(probed.uri, new RegExp(`^ipps?://${host}/`));
 });
 
-test("a machine that is no printer says so, and one that is silent is silent", async (t) => {
+test("probing distinguishes a device that is not a printer from one that does not answer", async (t) => {
   const web = createServer((_request, response) => void response.writeHead(404).end()).listen(0, "127.0.0.1");
   await once(web, "listening");
   const { port } = web.address() as { port: number };
@@ -82,7 +82,7 @@ test("a machine that is no printer says so, and one that is silent is silent", a
   t.diagnostic(`${probed.length} paths were tried`);
 });
 
-test("an old printer that speaks no IPP is found where it takes documents; a port that says nothing only if it is named", async (t) => {
+test("a printer without IPP is found on its print port, and a silent port only if given explicitly", async (t) => {
   const talking = await startPjlPrinter({ host: "127.0.91.7", port: 9100 });
   t.after(() => talking.close());
   const [found, ...others] = ((await discovery.at("127.0.91.7")) ?? []).filter(
@@ -100,7 +100,7 @@ test("an old printer that speaks no IPP is found where it takes documents; a por
   assert.ok((await discovery.at("socket://127.0.91.7"))?.[0]?.printer);
 });
 
-test("what is typed is an address, or is said to be none", () => {
+test("a typed printer address is parsed or reported as invalid", () => {
   const first = (typed: string) => listCandidateUris(typed)?.[0];
   assert.deepEqual(first("192.0.2.7"), ["ipps://192.0.2.7/ipp/print", "ipp://192.0.2.7/ipp/print"]);
   assert.deepEqual(first("2001:db8::7"), ["ipps://[2001:db8::7]/ipp/print", "ipp://[2001:db8::7]/ipp/print"]);
@@ -130,7 +130,7 @@ test("what is typed is an address, or is said to be none", () => {
     assert.equal(listCandidateUris(wrong), undefined, wrong);
 });
 
-test("a printer that announces itself nowhere is found by its SNMP agent, once, with the address that prints", {
+test("an unadvertised printer is discovered once through SNMP, with a working address", {
   skip: needs("snmpd", "root"),
 }, async (t) => {
   const agent = await startSnmpAgent({ place: "Room 12" });
@@ -160,7 +160,7 @@ test("a printer that announces itself nowhere is found by its SNMP agent, once, 
   );
 });
 
-test("one that speaks SNMP version 3 alone is tried with the box's user only in the printers' networks", {
+test("discovery sends the box's SNMPv3 user only into the configured printer networks", {
   skip: needs("snmpd", "root"),
 }, async (t) => {
   const who = {
@@ -190,7 +190,7 @@ test("one that speaks SNMP version 3 alone is tried with the box's user only in 
   assert.deepEqual(await around(["127.0.0.0/8"]), [["socket://127.0.0.1", "Heidelberg Tiegel 400"]]);
 });
 
-test("of a small network each other address is asked, of a large one those around and the whole", () => {
+test("discovery probes every address of a small subnet, and neighbours plus broadcast in a large one", () => {
   assert.deepEqual(addressesAround({ address: "192.0.2.6", netmask: "255.255.255.252" }), [
     "192.0.2.7",
     "192.0.2.5",

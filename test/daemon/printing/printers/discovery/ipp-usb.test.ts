@@ -20,7 +20,7 @@ import { buildPrintOrder, createRecordingWatcher } from "../drivers/driver-fixtu
 const here = "box-1" as BoxId;
 const there = "box-2" as BoxId;
 
-test("it is found under localhost, whatever address this machine's name has, and prints what is counted", async (t) => {
+test("an IPP-over-USB printer is discovered under localhost, and its pages are printed and counted", async (t) => {
   const printer = await startFakePrinter();
   t.after(() => printer.close());
   const cable = await startIppUsb(printer, "Example Desk 4 (USB)");

@@ -5,7 +5,7 @@ import { EventEmitter } from "node:events";
 import { test } from "node:test";
 import { openMulticastDns } from "../../../../../daemon/printing/printers/discovery/browse.ts";
 
-test("a packet is read that holds as many records as it says, and one that says more is dropped unread", async () => {
+test("an mDNS packet that claims more records than it holds is dropped", async () => {
   const wire = new EventEmitter();
   const line = await openMulticastDns(wire as Socket, { bind: false });
   const packetTypes: string[] = [];

@@ -22,7 +22,7 @@ const hallRecords = (type = service): DnsRecord[] => [
   { name: "brw1234.local", type: "A", data: "192.0.2.20" },
 ];
 
-test("name, model, place, address and what it can do, from one answer", () => {
+test("a printer's name, model, location, address and capabilities are read from one DNS-SD response", () => {
   const announcements = new Announcements();
   announcements.add(hallRecords(), "192.0.2.20");
   assert.deepEqual(announcements.printers(), [
@@ -37,7 +37,7 @@ test("name, model, place, address and what it can do, from one answer", () => {
   assert.deepEqual(announcements.missing(), []);
 });
 
-test("what an answer left out is asked for, and the printer is there once it came", () => {
+test("missing DNS-SD records are queried, and the printer appears once they arrive", () => {
   const [pointer, server, facts, address] = hallRecords() as [DnsRecord, DnsRecord, DnsRecord, DnsRecord];
   const announcements = new Announcements();
   announcements.add([pointer], "192.0.2.20");
@@ -57,7 +57,7 @@ test("what an answer left out is asked for, and the printer is there once it cam
   assert.equal(announcements.printers()[0]?.uri, "ipp://192.0.2.99/ipp/print");
 });
 
-test("with and without TLS it is one printer, and TLS is taken; two of one name on two machines are two", () => {
+test("a printer's plain and TLS records merge into one TLS entry, but same-named hosts stay separate", () => {
   const announcements = new Announcements();
   announcements.add([...hallRecords(), ...hallRecords("_ipps._tcp.local")], "192.0.2.20");
   assert.deepEqual(
@@ -71,14 +71,14 @@ test("with and without TLS it is one printer, and TLS is taken; two of one name 
   assert.equal(announcements.printers().length, 2);
 });
 
-test("a goodbye takes it away", () => {
+test("an mDNS goodbye packet removes the printer", () => {
   const announcements = new Announcements();
   announcements.add(hallRecords(), "192.0.2.20");
   announcements.add([{ ...(hallRecords()[0] as DnsRecord), ttl: 0 }], "192.0.2.20");
   assert.deepEqual(announcements.printers(), []);
 });
 
-test("names that carry scripts, marks or nothing stay short and on one line; other ports and paths stand in the address", () => {
+test("discovered names are sanitised, and non-default ports and paths are kept in the address", () => {
   const announcements = new Announcements();
   const name = `<script>\u202e\n${"x".repeat(500)}.${service}`;
   announcements.add(
@@ -96,7 +96,7 @@ test("names that carry scripts, marks or nothing stay short and on one line; oth
   assert.equal(printer?.model, undefined);
 });
 
-test("no record at all, whatever it holds, ends the search", () => {
+test("no malformed DNS record aborts printer discovery", () => {
   const anything = fc.record({
     name: fc.oneof(fc.constant(service), fc.constant(`x.${service}`), fc.string()),
     type: fc.constantFrom("PTR", "SRV", "TXT", "A", "AAAA"),

@@ -14,7 +14,7 @@ import { noCupsd, startCupsd } from "../../../../fakes/cupsd.ts";
 import { startFakePrinter } from "../../../../fakes/printer.ts";
 import { buildPrintOrder, createFastClock, createRecordingWatcher } from "./driver-fixture.ts";
 
-test("the bytes arrive, the job is found again by id and by name, and its count is not believed", {
+test("a job sent to CUPS arrives and is found by id and name, but CUPS's page count is not trusted", {
   skip: noCupsd(),
 }, async (t) => {
   const cupsd = await startCupsd();
@@ -52,7 +52,7 @@ test("the bytes arrive, the job is found again by id and by name, and its count 
   );
 });
 
-test("a queue of this machine with its maker's driver prints for a printer that understands nothing else, and proves nothing", {
+test("a local CUPS queue with a vendor driver can print, but its page count is unverified", {
   skip: noCupsd(),
 }, async (t) => {
   const cupsd = await startCupsd(undefined, "drv:///sample.drv/laserjet.ppd");
@@ -80,7 +80,7 @@ test("a queue of this machine with its maker's driver prints for a printer that 
   assert.equal((await calibrate(calibration, createRecordingWatcher())).why, "passes-on");
 });
 
-test("a document that a print server's filters cannot read is given up there at once, and the next one prints", {
+test("a job that CUPS's filters cannot read is canceled at once, and the next one prints", {
   skip: noCupsd(),
 }, async (t) => {
   const cupsd = await startCupsd(undefined, "drv:///sample.drv/generic.ppd");
@@ -100,7 +100,7 @@ test("a document that a print server's filters cannot read is given up there at 
   assert.equal((await print("a.b.1.2", buildCalibrationPdf())).final, "completed");
 });
 
-test("of a print server's job that is stopped nobody knows what came out: what it passed on is no page", async (t) => {
+test("the printed page count of a stopped CUPS job is reported as unknown", async (t) => {
   const printer = await startFakePrinter({ pages: 5, pageMs: 5, supplies: [text("cups-version", "2.4.2")] });
   t.after(() => printer.close());
   const device = createIppPrinter(printer.uri, {

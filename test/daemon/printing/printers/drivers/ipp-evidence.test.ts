@@ -47,14 +47,14 @@ const table: readonly [counts: (number | undefined)[], impressions: number | und
     [[4_000_000, 3], 3, true],
   ];
 for (const [counts, impressions, wentBack] of table) {
-  test(`a counter that shows ${counts.join(", ") || "nothing"} proves ${impressions}`, () => {
+  test(`a job counter that shows ${counts.join(", ") || "nothing"} gives ${impressions} printed sides`, () => {
     const evidence = evidenceAfter(...counts);
     assert.equal(evidence.impressions, impressions);
     assert.equal(evidence.reasons?.includes(counterWentBackReason) ?? false, wentBack);
   });
 }
 
-test("never more than the printer ever showed, whatever the order", () => {
+test("the final page count never exceeds the highest that the printer reported", () => {
   fc.assert(
     fc.property(fc.array(fc.option(fc.nat(), { nil: undefined })), (counts) => {
       const { impressions } = evidenceAfter(...counts);
@@ -64,7 +64,7 @@ test("never more than the printer ever showed, whatever the order", () => {
   );
 });
 
-test("a job's attributes are read for what they are, whatever else they hold", () => {
+test("a printer's job attributes are parsed safely despite unexpected values", () => {
   assert.deepEqual(readJob(undefined), { reasons: [] });
   assert.deepEqual(
     readJob(
@@ -91,7 +91,7 @@ test("a job's attributes are read for what they are, whatever else they hold", (
   );
 });
 
-test("stopped and incomplete as IPP tells them", () => {
+test("stopped and incomplete jobs are recognised from their IPP state", () => {
   assert.ok(isStopped({ state: "processing-stopped", reasons: [] }));
   assert.ok(isStopped({ state: "processing", reasons: ["printer-stopped"] }));
   assert.ok(!isStopped({ state: "processing", reasons: ["job-printing"] }));
@@ -101,7 +101,7 @@ test("stopped and incomplete as IPP tells them", () => {
   assert.ok(!isIncomplete({ state: "processing", reasons: [] }));
 });
 
-test("names are cut between characters, and tokens differ", () => {
+test("job names are truncated at character boundaries, and job tokens are unique", () => {
   fc.assert(
     fc.property(fc.string({ unit: "grapheme" }), fc.nat(40), (text, octets) => {
       const short = truncateToBytes(text, octets);

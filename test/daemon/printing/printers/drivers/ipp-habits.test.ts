@@ -64,7 +64,7 @@ test("a job at a printer of IPP/1.1 is found again after a restart, too", async 
   );
 });
 
-test("a printer whose cups-version is cups-version is no print server: its count is believed", async (t) => {
+test("a printer with a placeholder cups-version is not taken for CUPS, so its count is trusted", async (t) => {
   const { device } = await start(t, { pages: 10, supplies: [text("cups-version", "cups-version")] });
   assert.equal((await device.capabilities(testTimeout())).passesOn, undefined);
   assert.partialDeepStrictEqual(await device.print(buildPrintOrder(10), createRecordingWatcher()), {
@@ -87,7 +87,7 @@ const temporaryRefusals: Record<string, (printer: FakePrinter, times: number) =>
   "HTTP 503": (printer, times) => printer.refuseHttp(503, times),
 };
 for (const [how, say] of Object.entries(temporaryRefusals)) {
-  test(`a printer that says "not now" as ${how} is waited for`, async (t) => {
+  test(`a printer that signals busy with ${how} is waited for`, async (t) => {
     const { printer, device } = await start(t);
     say(printer, 3);
     const following = createRecordingWatcher();
@@ -96,7 +96,7 @@ for (const [how, say] of Object.entries(temporaryRefusals)) {
     assert.equal(printer.paper.length, 1);
   });
 
-  test(`and one that goes on saying ${how} is given up, with nothing sent`, async (t) => {
+  test(`a printer that keeps signalling busy with ${how} is abandoned with nothing sent`, async (t) => {
     const { printer, device } = await start(t, {}, 200);
     say(printer, 1_000_000);
     const order = buildPrintOrder(1);
@@ -108,7 +108,7 @@ for (const [how, say] of Object.entries(temporaryRefusals)) {
   });
 }
 
-test("a printer that refuses a job for the letters in its names gets it once more in plain ones", async (t) => {
+test("a job refused for non-ASCII names is retried once with plain names", async (t) => {
   for (const status of [statuses.badRequest, statuses.internalError]) {
     const { printer, device } = await start(t);
     printer.refuse(operations.createJob, status, 1);
@@ -122,7 +122,7 @@ test("a printer that refuses a job for the letters in its names gets it once mor
   }
 });
 
-test("a printer that refuses a job under plain names refuses it", async (t) => {
+test("a job refused even with plain ASCII names counts as refused", async (t) => {
   const { printer, device } = await start(t);
   printer.refuse(operations.createJob, statuses.badRequest, 1);
   await assert.rejects(

@@ -28,7 +28,7 @@ const old: Capabilities = {
   askedAt: 0,
 };
 
-test("a printer that staples is told so in its own numbers, and told to leave sheets loose where nobody asks", () => {
+test("a printer gets its own finishing codes for stapling, and an explicit none otherwise", () => {
   const numbers = (finishing: Ticket["finishing"], finishings: NonNullable<Capabilities["finishings"]>) =>
     ticketAttributes({ ...plainTicket, ...(finishing ? { finishing } : {}) }, { ...everything, finishings })
       .filter(({ name }) => name === "finishings")
@@ -38,7 +38,7 @@ test("a printer that staples is told so in its own numbers, and told to leave sh
   assert.deepEqual([numbers("none", { staple: 4 }), numbers(undefined, { punch: 5 })], [[3], [3]]);
 });
 
-test("all of a ticket is said, defaults too, to a printer that announces it; nothing to one that does not", () => {
+test("job options, including defaults, are sent only to a printer that advertises them", () => {
   const names = (ticket: Partial<Ticket>, to: Capabilities) =>
     ticketAttributes({ ...plainTicket, ...ticket }, to).map(({ name }) => name);
   assert.deepEqual(names({}, everything), ["copies", "sides", "print-color-mode", "number-up"]);

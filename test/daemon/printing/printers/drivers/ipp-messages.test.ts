@@ -60,7 +60,7 @@ const answer: Message = {
 };
 const good = encode(answer);
 
-test("read as it was meant", () => {
+test("a valid printer response is parsed correctly", () => {
   assert.deepEqual(readAnnouncedCapabilities(answer, 9), {
     makeModel: "Make Model",
     formats: ["application/pdf", "image/urf"],
@@ -89,7 +89,7 @@ test("read as it was meant", () => {
   );
 });
 
-test("mutated answers are read within bounds, or refused", () => {
+test("mutated printer responses give values within bounds or are refused", () => {
   const change = fc.record({
     at: fc.nat(good.length - 1),
     kind: fc.constantFrom("set", "cut", "insert", "double" as const),
@@ -138,7 +138,7 @@ test("mutated answers are read within bounds, or refused", () => {
   );
 });
 
-test("a printer that announces without end is cut to what a store can hold", () => {
+test("huge capability lists from a printer are truncated to fit the store", () => {
   const many = Array.from({ length: 5_000 }, (_, i) => `media-${i}`) as [string, ...string[]];
   const announced = readAnnouncedCapabilities(
     {

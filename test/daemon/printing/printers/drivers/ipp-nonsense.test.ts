@@ -22,7 +22,7 @@ const open = async () => {
 };
 
 for (const kind of kindsOfNonsense) {
-  test(`${kind} to everything: nothing is sent`, async () => {
+  test(`if a printer answers every request with ${kind}, no document is sent`, async () => {
     const { printer, device } = await open();
     printer.answer(kind);
     const order = buildPrintOrder(3);
@@ -34,7 +34,7 @@ for (const kind of kindsOfNonsense) {
     await printer.close();
   });
 
-  test(`${kind} to the document: the job is watched or stopped, and judged on what it says`, async () => {
+  test(`if a printer answers the document with ${kind}, the job's later status decides the outcome`, async () => {
     const { printer, device } = await open();
     printer.answer(kind, [operations.sendDocument]);
     const order = buildPrintOrder(3);
@@ -45,7 +45,7 @@ for (const kind of kindsOfNonsense) {
     await printer.close();
   });
 
-  test(`${kind} to every question after it: unknown once stopped, and nothing charged without proof`, async () => {
+  test(`if a printer answers every status query with ${kind}, no unproven page is charged`, async () => {
     const { printer, device } = await open();
     printer.answer(kind, [operations.getJobAttributes, operations.getJobs]);
     const order = buildPrintOrder(3);
@@ -65,7 +65,7 @@ for (const kind of kindsOfNonsense) {
   });
 }
 
-test("an endless answer does not fill the memory", async () => {
+test("an endless printer response does not exhaust memory", async () => {
   const { printer, device } = await open();
   printer.answer("endless");
   const before = process.memoryUsage().rss;

@@ -39,7 +39,7 @@ async function sendAndDie(
 const countSends = (printer: FakePrinter): number =>
   printer.asked.filter((each) => each === operations.sendDocument || each === operations.printJob).length;
 
-test("a job that was printed meanwhile is proven by its id", async (t) => {
+test("after a restart, a job that finished meanwhile is confirmed by its id", async (t) => {
   const printer = await start(t, { pages: 4 });
   const order = buildPrintOrder(4);
   const handle = await sendAndDie(printer, order, () => printer.paper.length === 4);
@@ -50,7 +50,7 @@ test("a job that was printed meanwhile is proven by its id", async (t) => {
   );
 });
 
-test("a job still printing is watched to its end", async (t) => {
+test("after a restart, a job that is still printing is monitored to its end", async (t) => {
   const printer = await start(t, { pages: 10, pageMs: 30 });
   const order = buildPrintOrder(10);
   const handle = await sendAndDie(printer, order, () => printer.paper.length >= 2);
@@ -63,7 +63,7 @@ test("a job still printing is watched to its end", async (t) => {
   assert.ok(following.told.some(({ state }) => state === "printing"));
 });
 
-test("a jammed job is canceled when the signal says so, and what came out is proven", async (t) => {
+test("after a restart, a jammed job can be canceled and its printed pages are counted", async (t) => {
   const printer = await start(t, { pages: 10 });
   printer.jam(3);
   const order = buildPrintOrder(10);
@@ -76,7 +76,7 @@ test("a jammed job is canceled when the signal says so, and what came out is pro
   assert.deepEqual([evidence.final, evidence.impressions, printer.paper.length], ["canceled", 3, 3]);
 });
 
-test("a job sent by Print-Job, whose id was never heard, is found by the token in its name", async (t) => {
+test("a Print-Job whose id was never received is found by the token in its name", async (t) => {
   const printer = await start(t, { pages: 2, createsJobs: false });
   await deviceOf(printer).print(
     buildPrintOrder(1, { reference: "another.job.1.1" }),
@@ -101,7 +101,7 @@ test("a job whose document did not arrive in full is canceled, not waited for", 
   );
 });
 
-test("without a handle nothing was sent, and the empty job is removed", async (t) => {
+test("a job with no recorded printer job id counts as unsent, and its empty job is removed", async (t) => {
   const printer = await start(t);
   const order = buildPrintOrder(1);
   void deviceOf(printer).print(order, {
@@ -113,7 +113,7 @@ test("without a handle nothing was sent, and the empty job is removed", async (t
   assert.deepEqual([evidence.sent, printer.jobs.map(({ state }) => state)], [false, ["canceled"]]);
 });
 
-test("a printer switched off and on does not pass another's job for ours", async (t) => {
+test("after a printer's power cycle, another job with the same id is not mistaken for ours", async (t) => {
   const printer = await start(t, { pages: 2 });
   const order = buildPrintOrder(2);
   const handle = await sendAndDie(printer, order, () => printer.paper.length === 2);
@@ -131,7 +131,7 @@ test("a printer switched off and on does not pass another's job for ours", async
   assert.deepEqual(evidence, { source: "ipp", final: "unknown", sent: true });
 });
 
-test("a printer that cannot be reached is a fault, so that it is asked again", async (t) => {
+test("recovering a job from an unreachable printer fails, so that it is retried", async (t) => {
   const printer = await start(t);
   printer.vanish();
   await assert.rejects(
@@ -140,7 +140,7 @@ test("a printer that cannot be reached is a fault, so that it is asked again", a
   );
 });
 
-test("a handle that is no handle is searched for by name", async (t) => {
+test("a job with an invalid recorded id is looked up by name", async (t) => {
   const printer = await start(t, { pages: 2 });
   const order = buildPrintOrder(2);
   await deviceOf(printer).print(order, createRecordingWatcher());

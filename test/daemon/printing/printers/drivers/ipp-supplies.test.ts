@@ -31,7 +31,7 @@ const octets = (...all: [string, ...string[]]) =>
     ...(all.map((each) => Buffer.from(each)) as [Buffer, ...Buffer[]]),
   );
 
-test("levels in percent, low by the printer's own measure, colours side by side", () => {
+test("supply levels are read as percentages with their colours, using the printer's own low threshold", () => {
   assert.deepEqual(
     read(
       names("Black Cartridge HP 305A", "Color", "Drum"),
@@ -49,7 +49,7 @@ test("levels in percent, low by the printer's own measure, colours side by side"
   );
 });
 
-test("-1 and -2 are not known, -3 is something, and none of them is low or 0 %", () => {
+test("the special supply levels -1, -2 and -3 are never shown as low or 0 %", () => {
   assert.deepEqual(read(names("a", "b", "c", "d"), integer("marker-levels", -1, -2, -3, 101)), [
     { name: "a", colors: [] },
     { name: "b", colors: [] },
@@ -71,7 +71,7 @@ test("a waste box is nearly full at the level the printer names, and never low f
   assert.deepEqual(waste(3), { name: "Waste", level: 3, waste: true, colors: [] });
 });
 
-test("printer-supply says it where there are no markers", () => {
+test("printer-supply is used when a printer has no marker attributes", () => {
   assert.deepEqual(
     read(
       octets(
@@ -92,7 +92,7 @@ test("printer-supply says it where there are no markers", () => {
   assert.equal(read(octets("type=toner;level=9;unit=percent;"), described)[0]?.name, "Black Toner");
 });
 
-test("of lists that do not fit together nothing is made up", () => {
+test("no supply level is invented from mismatched attribute lists", () => {
   const [first, second] = read(
     names("Black", "Cyan"),
     integer("marker-levels", 3),
@@ -117,7 +117,7 @@ test("of lists that do not fit together nothing is made up", () => {
   );
 });
 
-test("ten thousand markers with long names are cut, and what cannot be seen is left out", () => {
+test("huge supply lists and names are truncated, and invisible characters removed", () => {
   const all = Array.from({ length: 10_000 }, (_, i) => `${i} ${"\u202e<script>alert(1)</script>".repeat(4)}`);
   const [first, ...more] = all as [string, ...string[]];
   const supplies = read(
@@ -143,7 +143,7 @@ test("ten thousand markers with long names are cut, and what cannot be seen is l
   assert.deepEqual([endless?.name, endless?.level], ["T", 50]);
 });
 
-test("trays are read with their level or their code; the automatic choice and nonsense are no trays", () => {
+test("tray levels are parsed, and the auto tray and malformed entries are skipped", () => {
   const trays = [
     "type=other;maxcapacity=500;level=-3;status=0;name=auto;",
     "type=sheetFeedAutoRemovableTray;maxcapacity=200;level=50;status=0;name=Lower tray;unit=sheets;",

@@ -28,7 +28,7 @@ const start = async (t: TestContext, options: FakePrinterOptions = {}, times = 1
 const beforeTheDocument = (printer: FakePrinter): readonly number[] =>
   printer.asked.slice(0, printer.asked.indexOf(operations.sendDocument));
 
-test("the job exists and its handle is kept before a byte of the document is asked for", async (t) => {
+test("the printer's job is created and its id saved before the document is read", async (t) => {
   const { printer, device } = await start(t, { pages: 3 });
   const order = buildPrintOrder(3);
   const following = createRecordingWatcher();
@@ -84,7 +84,7 @@ test("copies, sides, colour, number-up and page ranges reach the paper", async (
   assert.deepEqual([evidence.impressions, evidence.sheets], [6, 4]);
 });
 
-test("a staple and holes are asked of a printer that announces them, and of no other", async (t) => {
+test("stapling and punching are requested only from printers that advertise them", async (t) => {
   const { printer, device } = await start(t, { pages: 2, finishings: [3, 5, 20, 28] });
   assert.deepEqual((await device.capabilities(AbortSignal.timeout(10_000))).finishings, {
     staple: 20,
@@ -104,7 +104,7 @@ test("a staple and holes are asked of a printer that announces them, and of no o
   assert.deepEqual(without.printer.jobs, []);
 });
 
-test("what the printer no longer announces since the job was priced is said before a job is created there", async (t) => {
+test("a capability that the printer lost since pricing is reported before a job is created", async (t) => {
   const { printer, device } = await start(t, { pages: 2, mostCopies: 1 });
   const order = buildPrintOrder(4, { ticket: { copies: 2, numberUp: 16 } });
   const following = createRecordingWatcher();
@@ -112,7 +112,7 @@ test("what the printer no longer announces since the job was priced is said befo
   assert.deepEqual([order.pulled, following.handles.length, printer.jobs.length], [0, 0, 0]);
 });
 
-test("the title follows the token in the job's name, without control characters and cut between characters", async (t) => {
+test("the job name sent to a printer is a token plus the sanitised, truncated title", async (t) => {
   const { printer, device } = await start(t, { pages: 1 });
   await device.print(buildPrintOrder(1, { title: `a\u0000b\n${"é".repeat(300)}` }), createRecordingWatcher());
   const name = printer.jobs[0]?.name ?? "";
@@ -120,7 +120,7 @@ test("the title follows the token in the job's name, without control characters 
   assert.ok(Buffer.byteLength(name) <= 255 && Buffer.byteLength(name) > 250);
 });
 
-test("a printer with Print-Job only gets the document once, under a name that finds it", async (t) => {
+test("a printer with only Print-Job gets the document once, under a traceable name", async (t) => {
   const { printer, device } = await start(t, { pages: 2, createsJobs: false });
   const order = buildPrintOrder(2);
   const following = createRecordingWatcher();
@@ -142,7 +142,7 @@ const counting: readonly [name: string, quirks: Quirks, impressions: number | un
     ["down at the end", { goesBack: 7 }, 6, "quoin-counter-went-back"],
   ];
 for (const [name, quirks, expected, reason] of counting) {
-  test(`a printer that counts ${name} is reported as it counts`, async (t) => {
+  test(`the driver passes on the raw count of a printer that counts ${name}`, async (t) => {
     const { printer, device } = await start(t, { pages: 3, pageMs: 30, quirks }, 5);
     const order = buildPrintOrder(6, { ticket: { copies: 2, sides: "two-sided-long-edge" } });
     const evidence = await device.print(order, createRecordingWatcher());
@@ -157,14 +157,14 @@ for (const [name, quirks, expected, reason] of counting) {
   });
 }
 
-test("a printer that never shows a number ends completed with 0, as it said", async (t) => {
+test("a job on a printer that never counts pages is reported as completed with 0", async (t) => {
   const { device } = await start(t, { pages: 1, quirks: { zeroAtEnd: true } });
   const evidence = await device.print(buildPrintOrder(1), createRecordingWatcher());
   assert.deepEqual([evidence.final, evidence.impressions], ["completed", 0]);
 });
 
 for (const tellsJam of ["job", "reasons", "printer"] as const) {
-  test(`a jam told by the ${tellsJam} is told on; stopped there, exactly what came out is evidence`, async (t) => {
+  test(`a jam signalled by the ${tellsJam} is reported, and canceling gives the exact printed count`, async (t) => {
     const { printer, device } = await start(t, { pages: 5, pageMs: 5, quirks: { tellsJam } });
     printer.jam(2);
     const following = createRecordingWatcher();
@@ -178,7 +178,7 @@ for (const tellsJam of ["job", "reasons", "printer"] as const) {
   });
 }
 
-test("a jammed printer that does not drop the job when it is told to: the rest may come out later, and that is said", async (t) => {
+test("if a jammed printer ignores a cancel, the result warns that more pages may print", async (t) => {
   const { printer, device } = await start(t, { pages: 5, pageMs: 5 });
   printer.jam(2);
   printer.refuse(operations.cancelJob, statuses.notPossible, 1_000_000);
@@ -189,7 +189,7 @@ test("a jammed printer that does not drop the job when it is told to: the rest m
   assert.partialDeepStrictEqual(await printing, { final: "unknown", impressions: 2, keeps: true });
 });
 
-test("a jam that is cleared ends in one evidence for the whole job", async (t) => {
+test("a job whose jam is cleared ends with one page count for the whole job", async (t) => {
   const { printer, device } = await start(t, { pages: 5, pageMs: 5 });
   printer.jam(3);
   const following = createRecordingWatcher();
@@ -200,7 +200,7 @@ test("a jam that is cleared ends in one evidence for the whole job", async (t) =
   assert.deepEqual([evidence.final, evidence.impressions, printer.paper.length], ["completed", 5, 5]);
 });
 
-test("a printer that takes no more bytes is told on as stopped, and canceled with nothing out", async (t) => {
+test("a printer that stops accepting data is reported as stopped, and the job canceled with no pages", async (t) => {
   const { printer, device } = await start(t, { pages: 5 }, 20);
   printer.stall(200_000);
   const order = buildPrintOrder(5, { chunks: 1000 });
@@ -218,7 +218,7 @@ test("a printer that takes no more bytes is told on as stopped, and canceled wit
   );
 });
 
-test("a printer that is not there is a fault before the first byte", async (t) => {
+test("an unreachable IPP printer causes an error before any data is sent", async (t) => {
   const { printer, device } = await start(t, {}, 50);
   printer.vanish();
   const order = buildPrintOrder(1);
@@ -230,7 +230,7 @@ test("a printer that is not there is a fault before the first byte", async (t) =
   assert.deepEqual([order.pulled, following.handles], [0, []]);
 });
 
-test("a connection that breaks amid the bytes is evidence, never a fault, and is not tried again", async (t) => {
+test("a connection lost mid-document gives a print result, not an error, and is not retried", async (t) => {
   const { printer, device } = await start(t, { pages: 3 }, 50);
   printer.vanish({ bytes: 300_000 });
   const evidence = await device.print(buildPrintOrder(3, { chunks: 500 }), createRecordingWatcher());
@@ -239,7 +239,7 @@ test("a connection that breaks amid the bytes is evidence, never a fault, and is
   assert.equal(printer.asked.filter((each) => each === operations.sendDocument).length, 0);
 });
 
-test("a printer that vanishes while it prints and comes back is asked on", async (t) => {
+test("polling resumes when a printer disappears mid-job and comes back", async (t) => {
   const { printer, device } = await start(t, { pages: 6, pageMs: 20 }, 50);
   printer.vanish({ impressions: 2 });
   const following = createRecordingWatcher();
@@ -251,7 +251,7 @@ test("a printer that vanishes while it prints and comes back is asked on", async
   assert.deepEqual([evidence.final, evidence.impressions, printer.paper.length], ["completed", 6, 6]);
 });
 
-test("a printer that vanishes for good leaves what it proved, and the rest unknown", async (t) => {
+test("if a printer disappears for good, its last count stands and the rest is unknown", async (t) => {
   const { printer, device } = await start(t, { pages: 60, pageMs: 50 }, 50);
   const following = createRecordingWatcher();
   const printing = device.print(buildPrintOrder(60), following);
@@ -267,7 +267,7 @@ test("a printer that vanishes for good leaves what it proved, and the rest unkno
   );
 });
 
-test("a printer that forgets the job leaves what it proved", async (t) => {
+test("if a printer forgets the job, its last reported count stands", async (t) => {
   const { printer, device } = await start(t, { pages: 60, pageMs: 50 }, 20);
   const following = createRecordingWatcher();
   const printing = device.print(buildPrintOrder(60), following);
@@ -286,7 +286,7 @@ test("a busy printer is waited for", async (t) => {
   assert.equal(following.told.filter(({ state }) => state === "waiting").length, 2);
 });
 
-test("a printer that stays busy is a fault with nothing sent", async (t) => {
+test("a printer that stays busy causes an error with nothing sent", async (t) => {
   const { printer, device } = await start(t, {}, 100);
   printer.refuse(operations.createJob, statuses.busy, 1_000_000);
   const order = buildPrintOrder(1);
@@ -314,7 +314,7 @@ test("a document refused after it was sent is not sent again, and nothing came o
   }
 });
 
-test("a printer that would leave copies aside is refused before a byte, and its job removed", async (t) => {
+test("a job is withdrawn before sending if the printer would ignore its copy count", async (t) => {
   const { printer, device } = await start(t, { leavesAside: ["copies"] });
   const order = buildPrintOrder(2, { ticket: { copies: 2 } });
   const following = createRecordingWatcher();
@@ -328,7 +328,7 @@ test("a printer that would leave copies aside is refused before a byte, and its 
   );
 });
 
-test("when the handle cannot be kept nothing is sent", async (t) => {
+test("nothing is sent if the printer's job id cannot be saved", async (t) => {
   const { printer, device } = await start(t);
   const order = buildPrintOrder(1);
   const following = { ...createRecordingWatcher(), started: () => Promise.reject(new Error("disk full")) };
@@ -336,7 +336,7 @@ test("when the handle cannot be kept nothing is sent", async (t) => {
   assert.deepEqual([order.pulled, printer.jobs.map(({ state }) => state)], [0, ["canceled"]]);
 });
 
-test("stopped before the first byte, nothing is sent", async (t) => {
+test("a job canceled before its first byte sends nothing", async (t) => {
   const { printer, device } = await start(t);
   const order = buildPrintOrder(1);
   const following = createRecordingWatcher();

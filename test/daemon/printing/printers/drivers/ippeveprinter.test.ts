@@ -28,7 +28,7 @@ const documents = async (spool: string): Promise<string[]> =>
 /** A print command that reports pages × copies, as a good printer does. */
 const counts = `pages=$(grep -ac '/Type/Page/' "$1"); echo "ATTR: job-impressions-completed=$((pages * \${IPP_COPIES:-1}))" >&2`;
 
-test("with a command that reports, the job is charged by evidence", { skip }, async (t) => {
+test("a job on ippeveprinter is charged by the page count that it reports", { skip }, async (t) => {
   const printer = await startIppeveprinter({ command: counts, duplex: true });
   t.after(printer.close);
   const device = deviceOf(printer.uri);
@@ -71,7 +71,9 @@ test("with a command that reports, the job is charged by evidence", { skip }, as
   assert.equal((await device.status(AbortSignal.timeout(5_000))).state, "idle");
 });
 
-test("with /bin/true it completes and counts nothing: charged by quote, unverified", { skip }, async (t) => {
+test("a job that ippeveprinter completes without a count is charged as quoted and marked unverified", {
+  skip,
+}, async (t) => {
   const printer = await startIppeveprinter();
   t.after(printer.close);
   const order = real(3);
@@ -101,7 +103,7 @@ test("a second job waits while the first prints", { skip }, async (t) => {
   assert.equal((await documents(printer.spool)).length, 2);
 });
 
-test("over TLS its self-signed certificate goes through trust on first use", { skip }, async (t) => {
+test("ippeveprinter's self-signed certificate is trusted on first use", { skip }, async (t) => {
   const printer = await startIppeveprinter({ command: counts });
   t.after(printer.close);
   const uri = printer.uri.replace("ipp:", "ipps:");

@@ -37,7 +37,7 @@ const sender = (uri: string): string => `
   console.log("done");`;
 
 for (const until of [/^handle/, /^pulled/, /^out [1-9]/, /^done/]) {
-  test(`killed at the first ${until.source}`, async (t) => {
+  test(`a job is never sent twice if the sender is killed at the first ${until.source}`, async (t) => {
     const directory = await mkdtemp(path.join(tmpdir(), "quoin-killed-"));
     t.after(() => rm(directory, { recursive: true }));
     const paperFile = path.join(directory, "paper");

@@ -19,7 +19,7 @@ const deviceOf = async ({ port }: { port: number }, pjlPort?: number, times = 20
     pjlPort: pjlPort ?? (await freePort()),
   });
 
-test("the document arrives as it is, printed as often as asked, by a name that commands nothing", async (t) => {
+test("an LPD server gets the document unchanged, with its copy count and a sanitised name", async (t) => {
   const server = await startLpdServer();
   t.after(() => server.close());
   const device = await deviceOf(server);
@@ -46,7 +46,7 @@ test("the document arrives as it is, printed as often as asked, by a name that c
   if (process.getuid?.() === 0) assert.ok(server.callers.every((port) => port >= 721 && port <= 731));
 });
 
-test("where the printer behind it speaks PJL, that counts and prints on both sides", async (t) => {
+test("over LPD, a PJL printer gets its copies and duplex through PJL", async (t) => {
   const printer = await startPjlPrinter({ pages: 3, pageMs: 5 });
   t.after(() => printer.close());
   const server = await startLpdServer({ arrived: (document) => printer.feed(document) });
@@ -61,7 +61,7 @@ test("where the printer behind it speaks PJL, that counts and prints on both sid
   assert.deepEqual(following.handles, ["counter:1000"]);
 });
 
-test("a server that says no gets no byte of the document; one that hangs up amid it has it thrown away", async (t) => {
+test("an LPD server that refuses gets no data, and one that disconnects mid-file prints nothing", async (t) => {
   for (const refuses of [0, 2, 3] as const) {
     const server = await startLpdServer({ refuses });
     t.after(() => server.close());
@@ -81,7 +81,7 @@ test("a server that says no gets no byte of the document; one that hangs up amid
   assert.deepEqual([evidence, server.jobs.length], [{ source: "quote", final: "aborted", sent: true }, 0]);
 });
 
-test("a document made for the printer arrives without what was put around it, as long as announced", async (t) => {
+test("a converted document is sent over LPD without its wrapper, at the announced length", async (t) => {
   const printer = await startPjlPrinter({ pages: 1 });
   t.after(() => printer.close());
   const server = await startLpdServer({ arrived: (document) => printer.feed(document) });
@@ -104,7 +104,7 @@ test("a document made for the printer arrives without what was put around it, as
   assert.ok(printer.commands.includes("ENTER LANGUAGE=PCLXL"));
 });
 
-test("a document with commands of its own is not printed", async (t) => {
+test("a document with embedded printer commands is not sent over LPD", async (t) => {
   const server = await startLpdServer();
   t.after(() => server.close());
   const document = Buffer.from("%PDF-1.7 %%EOF\u001b%-12345X@PJL ENTER LANGUAGE=PCL\r\nfree pages");
@@ -119,7 +119,7 @@ test("a document with commands of its own is not printed", async (t) => {
   assert.deepEqual([evidence.final, server.jobs.length], ["aborted", 0]);
 });
 
-test("a queue that stands still says so, and one that is off is a fault", async (t) => {
+test("a stalled LPD queue is reported as stopped, and an unreachable one as an error", async (t) => {
   const server = await startLpdServer({ state: "lp is not ready\nRank Owner Job\n" });
   t.after(() => server.close());
   const device = await deviceOf(server);

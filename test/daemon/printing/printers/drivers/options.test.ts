@@ -29,7 +29,7 @@ import { finisherVariables, variables } from "../../../../fakes/pjl-printer-info
 const format = "application/pdf";
 const read = (...attributes: Attribute[]) => readOptions(group(tags.printer, attributes));
 
-test("paper types come as names and as makers' keywords, and a tray that is listed for each margin is one tray", () => {
+test("paper types are read from names and vendor keywords, and duplicate tray entries are merged", () => {
   const ready = (margin: number) => [
     collection("media-size", [integer("x-dimension", 21_590), integer("y-dimension", 27_940)]),
     integer("media-top-margin", margin),
@@ -56,7 +56,7 @@ test("paper types come as names and as makers' keywords, and a tray that is list
   });
 });
 
-test("a printer that names only places can staple and punch, at the usual ones", () => {
+test("a printer that lists only staple and punch positions gets the usual position by default", () => {
   const printer = {
     ...defaultCapabilities,
     copies: 1,
@@ -79,7 +79,7 @@ test("a printer that names only places can staple and punch, at the usual ones",
   );
 });
 
-test("copies are ordered collated where a printer has both orders, for its own default may be the other", () => {
+test("collation is requested explicitly, since the printer's default may be uncollated", () => {
   const printer = { ...defaultCapabilities, duplex: false, collations: ["collated", "uncollated"] } as const;
   const handling = (ticket: Ticket) => ticketAttributes(ticket, printer).at(-1)?.values[0]?.value;
   assert.equal(handling({ ...plainTicket, copies: 2 }), "separate-documents-collated-copies");
@@ -103,7 +103,7 @@ const settings = (options: Partial<Ticket>, printer: PjlAbilities): string[] =>
     ).matchAll(/SET (?!USERNAME)(\S+)/g),
   ].map(([, setting = ""]) => setting);
 
-test("a PJL printer has the options that its variables list, and is told them in its own words", () => {
+test("a PJL printer's options are read from its variables and requested by the same names", () => {
   const printer = pjlPrinter(finisherVariables);
   const { trays, paperTypes, outputBins, finishes } = printer.capabilities;
   assert.deepEqual(trays, ["by-pass-tray", "tray-1", "tray-2"]);
@@ -137,7 +137,7 @@ test("a PJL printer has the options that its variables list, and is told them in
   ]);
 });
 
-test("what a PJL printer's variables do not list is lacking", () => {
+test("an option missing from a PJL printer's variables is unsupported", () => {
   const ticket: Ticket = {
     ...plainTicket,
     copies: 2,

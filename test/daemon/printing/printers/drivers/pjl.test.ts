@@ -42,7 +42,7 @@ const answers: readonly [text: string, answer: PjlMessage][] = [
     { kind: "job", event: "end", name: "job name", pages: 123, result: "OK" },
   ],
 ];
-test("each answer is understood, in whatever pieces it comes", () => {
+test("PJL responses are parsed however they are chunked", () => {
   const all = Buffer.from(answers.map(([text]) => `${text}\f`).join(""), "latin1");
   const expected = answers.map(([, answer]) => answer);
   assert.deepEqual(new PjlReader().read(all), expected);
@@ -53,7 +53,7 @@ test("each answer is understood, in whatever pieces it comes", () => {
   );
 });
 
-test("lists of what it can are read with and without indentation", () => {
+test("PJL capability lists are parsed with and without indentation", () => {
   const config = entriesIn(
     "@PJL INFO CONFIG\r\nPAPERS [2 ENUMERATED]\r\n\tLETTER\r\n\tA4\r\nDUPLEX\r\nMEMORY = 14477328\r\nLOCAL=ENGLISH\r\n\f",
   );
@@ -71,13 +71,13 @@ test("lists of what it can are read with and without indentation", () => {
   );
 });
 
-test("a printer for one system's driver only takes no document of ours; one that names no language is believed to take PDF", () => {
+test("a host-based printer supports no format, and one that lists no language is assumed to take PDF", () => {
   const hostBased = entriesIn("@PJL INFO CONFIG\r\nLANGUAGES [2 ENUMERATED]\r\n\tZJS\r\n\tPJL\r\n\f");
   assert.deepEqual(readPjlAbilities({ config: hostBased }, 1).capabilities.formats, []);
   assert.deepEqual(readPjlAbilities({ model: "x" }, 1).capabilities.formats, ["application/pdf"]);
 });
 
-test("a printer of PCL 5 alone makes copies only where it multiplies whole jobs", () => {
+test("a PCL 5-only printer is asked for copies only if it can repeat whole jobs", () => {
   const old = entriesIn("@PJL INFO CONFIG\r\nLANGUAGES [1 ENUMERATED]\r\n\tPCL\r\n\f");
   const copies = (name: string): number => {
     const parsed = entriesIn(`@PJL INFO VARIABLES\r\n${name}=1 [2 RANGE]\r\n\t1\r\n\t99\r\n\f`);
@@ -107,12 +107,12 @@ const conditions: readonly [
   [50_001, undefined, "stopped"],
 ];
 for (const [code, online, state, ...reasons] of conditions)
-  test(`status ${code}, ${online === undefined ? "not saying whether on line" : online ? "on line" : "off line"}, is ${state} ${reasons}`, () =>
+  test(`PJL status ${code}, ${online === undefined ? "not saying whether on line" : online ? "on line" : "off line"}, means ${state} ${reasons}`, () =>
     assert.deepEqual(translatePjlStatus(code, online), { state, reasons }));
-test("a command that was not understood is no state", () =>
+test("a PJL syntax error code is not treated as a printer state", () =>
   assert.equal(translatePjlStatus(27_002, true), undefined));
 
-test("nonsense is passed over, and a good answer after it understood", () => {
+test("the PJL parser skips garbage and reads the valid response after it", () => {
   const nonsense = [
     "",
     "\f\f\f",
@@ -139,7 +139,7 @@ test("nonsense is passed over, and a good answer after it understood", () => {
   assert.ok(crowd.size <= 1_000);
 });
 
-test("what is left of good answers when bytes are changed, lost and doubled is read, or passed over", () => {
+test("mutated PJL responses are parsed or skipped", () => {
   const good = Buffer.from(
     `${answers.map(([text]) => `${text}\f`).join("")}@PJL INFO CONFIG\r\n${config}\r\n\f@PJL INFO VARIABLES\r\n${variables}\r\n\f`,
     "latin1",
@@ -162,7 +162,7 @@ test("what is left of good answers when bytes are changed, lost and doubled is r
   }
 });
 
-test("between quotes stands nothing but text", () => {
+test("quoted PJL strings contain only plain text", () => {
   assert.equal(quotePjlText('É "x"\r\n@PJL\u0000\u001b%-12345X\u202e漢'), `"E 'x' @PJL %-12345X"`);
   assert.ok(quotePjlText("y".repeat(500)).length <= 82);
 });

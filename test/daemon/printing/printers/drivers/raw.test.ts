@@ -18,7 +18,7 @@ const start = async (t: TestContext, options: PjlPrinterOptions = {}, times = 20
 };
 const testTimeout = (): AbortSignal => AbortSignal.timeout(20_000);
 
-test("it says what it can, and how it is", async (t) => {
+test("a raw TCP printer reports its capabilities and state", async (t) => {
   const { printer, device } = await start(t);
   const { askedAt, ...capabilities } = await device.capabilities(testTimeout());
   assert.ok(askedAt > 0);
@@ -43,7 +43,7 @@ test("it says what it can, and how it is", async (t) => {
   assert.deepEqual(await device.status(testTimeout()), { state: "stopped", reasons: ["media-empty"] });
 });
 
-test("copies, sides and colour reach the paper, between the job's own commands; its handle is kept before the document is asked for", async (t) => {
+test("a raw TCP job is recorded before sending, and prints with its copies, duplex and colour", async (t) => {
   const { printer, device } = await start(t, { pages: 3 });
   const ticket = {
     copies: 2,
@@ -72,7 +72,7 @@ test("copies, sides and colour reach the paper, between the job's own commands; 
     assert.ok(printer.commands.includes(command), command);
 });
 
-test("names and titles command nothing", async (t) => {
+test("user names and titles cannot inject PJL commands", async (t) => {
   const { printer, device } = await start(t, { pages: 1 });
   const title = 'Plan"\r\n@PJL SET QTY=99\r\n@PJL RDYMSG DISPLAY="é\u0000\u001b%-12345X';
   await device.print(buildPrintOrder(1, { title, user: 'ann"\n@PJL INITIALIZE' }), createRecordingWatcher());
@@ -90,7 +90,7 @@ const counting: readonly [name: string, options: PjlPrinterOptions, impressions:
   ["never, and tells of nothing unasked", { untold: ["JOB", "PAGE", "DEVICE"] }, 6],
 ];
 for (const [name, options, impressions] of counting) {
-  test(`a printer that says pages ${name}, is evidence all the same`, async (t) => {
+  test(`a printer that reports pages ${name} still gives a usable count`, async (t) => {
     const { device } = await start(t, { pages: 3, pageMs: 5, ...options });
     const evidence = await device.print(
       buildPrintOrder(6, { ticket: { copies: 2 } }),
@@ -100,13 +100,13 @@ for (const [name, options, impressions] of counting) {
   });
 }
 
-test("a document it throws away is not taken for printed", async (t) => {
+test("a document that the printer discards is not reported as printed", async (t) => {
   const { device } = await start(t, { pages: 0, untold: ["JOB"] });
   const evidence = await device.print(buildPrintOrder(2), createRecordingWatcher());
   assert.deepEqual(evidence, { source: "pjl", final: "aborted", sent: true, impressions: 0 });
 });
 
-test("one that never says a word prints what is believed of it, and is charged what was sent, unverified", async (t) => {
+test("a job on a printer with no back channel is charged as sent and marked unverified", async (t) => {
   const { printer, device } = await start(t, { pages: 2, mute: true }, 40);
   const capabilities = await device.capabilities(testTimeout());
   assert.deepEqual(
@@ -133,7 +133,7 @@ test("one that never says a word prints what is believed of it, and is charged w
   });
 });
 
-test("of one that never says a word its operator says what it can; one that speaks is heard", async (t) => {
+test("configured capabilities apply only to a printer that reports none itself", async (t) => {
   for (const mute of [true, false]) {
     const { printer } = await start(t, { mute });
     const query = new URLSearchParams("takes=PCL&color=no");
@@ -146,7 +146,7 @@ test("of one that never says a word its operator says what it can; one that spea
   }
 });
 
-test("what a printer without colour, second sides or copies lacks is said before anything is sent", async (t) => {
+test("missing colour, duplex or copy support is reported before anything is sent", async (t) => {
   const { printer, device } = await start(t, { variables: plainVariables });
   const order = buildPrintOrder(4, { ticket: { copies: 2, sides: "two-sided-long-edge", color: "color" } });
   const following = createRecordingWatcher();
@@ -154,7 +154,7 @@ test("what a printer without colour, second sides or copies lacks is said before
   assert.deepEqual([order.pulled, following.handles.length, printer.documents.length], [0, 0, 0]);
 });
 
-test("a jam is told with its reason while the job waits, and over when it is mended", async (t) => {
+test("a jam is reported with its reason during a job, and cleared when it is fixed", async (t) => {
   const { printer, device } = await start(t, { pages: 5 });
   printer.jam(2);
   const following = createRecordingWatcher();
@@ -166,7 +166,7 @@ test("a jam is told with its reason while the job waits, and over when it is men
   assert.deepEqual(await printing, { source: "pjl", final: "completed", sent: true, impressions: 5 });
 });
 
-test("canceled while the document is on its way, the rest is not sent and what came out is evidence", async (t) => {
+test("canceling mid-transfer stops sending and reports the pages printed", async (t) => {
   const { printer, device } = await start(t, { pageBytes: 64 * 1024, pageMs: 2 });
   const following = createRecordingWatcher();
   const order = buildPrintOrder(500, { chunks: 500 });
@@ -187,7 +187,7 @@ test("canceled while the document is on its way, the rest is not sent and what c
   assert.ok(order.pulled < order.bytes && printer.paper.length < 500);
 });
 
-test("a jam that nobody mends: the job is given up, what came out is told, and that there may be more", async (t) => {
+test("an uncleared jam ends the job with its page count and a warning that more may print", async (t) => {
   const { printer, device } = await start(t, { pages: 5 }, 50);
   printer.jam(2);
   const following = createRecordingWatcher();
@@ -202,7 +202,7 @@ test("a jam that nobody mends: the job is given up, what came out is told, and t
   while (printer.paper.length < 5) await new Promise((resolve) => setImmediate(resolve));
 });
 
-test("a printer that takes no more bytes is told as standing still, and none arrive once it is given up", async (t) => {
+test("a printer that stops accepting data is reported as stalled, and gets no more after a cancel", async (t) => {
   const { printer, device } = await start(t, { pages: 1 }, 50);
   printer.stall(100_000);
   const order = buildPrintOrder(1, { chunks: 400 });
@@ -215,7 +215,7 @@ test("a printer that takes no more bytes is told as standing still, and none arr
   assert.deepEqual([evidence.final, printer.documents.length, printer.paper.length], ["unknown", 0, 0]);
 });
 
-test("one that hangs up amid the document is asked again what came out", async (t) => {
+test("a printer that disconnects mid-document is asked afterwards how much it printed", async (t) => {
   const { printer, device } = await start(t, { pageBytes: 64 * 1024 });
   printer.hangUp(200_000);
   const evidence = await device.print(buildPrintOrder(100, { chunks: 100 }), createRecordingWatcher());
@@ -223,7 +223,7 @@ test("one that hangs up amid the document is asked again what came out", async (
   assert.ok(printer.paper.length >= 3);
 });
 
-test("lost while it prints, it is asked by its counter once it is back", async (t) => {
+test("a printer lost mid-job has its page counter read when it returns", async (t) => {
   const { printer, device } = await start(t, { pages: 6, pageMs: 20 });
   const following = createRecordingWatcher();
   const printing = device.print(buildPrintOrder(6), following);
@@ -234,7 +234,7 @@ test("lost while it prints, it is asked by its counter once it is back", async (
   assert.deepEqual(await printing, { source: "pjl", final: "completed", sent: true, impressions: 6 });
 });
 
-test("one that talks without end is no longer listened to, and asked anew what came out", async (t) => {
+test("a printer that floods its connection is dropped, and asked again for its page count", async (t) => {
   const { printer, device } = await start(t, { pages: 3 }, 50);
   printer.jam(1);
   const following = createRecordingWatcher();
@@ -246,7 +246,7 @@ test("one that talks without end is no longer listened to, and asked anew what c
   assert.deepEqual(await printing, { source: "pjl", final: "completed", sent: true, impressions: 3 });
 });
 
-test("one that cannot be reached is a fault, and nothing was sent", async (t) => {
+test("an unreachable raw TCP printer causes an error with nothing sent", async (t) => {
   const { printer, device } = await start(t);
   printer.vanish();
   const order = buildPrintOrder(1);
@@ -258,7 +258,7 @@ test("one that cannot be reached is a fault, and nothing was sent", async (t) =>
   assert.equal(order.pulled, 0);
 });
 
-test("while another has it, a printer known to talk is waited for", async (t) => {
+test("a PJL printer that is busy with another client is waited for", async (t) => {
   const { printer, device } = await start(t, { pages: 1 });
   await device.capabilities(testTimeout());
   const other = deviceOf(printer);
@@ -275,7 +275,7 @@ test("while another has it, a printer known to talk is waited for", async (t) =>
   assert.deepEqual(await waiting, { source: "pjl", final: "completed", sent: true, impressions: 1 });
 });
 
-test("after a restart its counter tells how many pages came out, never that these were all", async (t) => {
+test("after a restart the printer's counter gives the pages printed, but never proves completion", async (t) => {
   const { printer } = await start(t, { pages: 8, pageMs: 30, untold: ["JOB"] });
   const order = buildPrintOrder(8);
   const following = createRecordingWatcher();
@@ -309,7 +309,7 @@ test("after a restart its counter tells how many pages came out, never that thes
   assert.equal(printer.documents.length, 1);
 });
 
-test("pages of a later job are not those of the life before", async (t) => {
+test("pages of a later job are not attributed to a job from before the restart", async (t) => {
   const { printer, device } = await start(t, { pages: 3 });
   const before = `counter:${printer.counter - 2}`;
   await device.print(buildPrintOrder(3), createRecordingWatcher());

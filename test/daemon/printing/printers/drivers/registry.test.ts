@@ -66,7 +66,7 @@ const refused: readonly [uri: string, detail: string][] = [
   ["folder:/a?b", "query"],
 ];
 for (const [uri, detail] of refused) {
-  test(`${uri.slice(0, 40)} is refused for its ${detail}`, () => {
+  test(`the printer URI ${uri.slice(0, 40)} is refused for its ${detail}`, () => {
     assert.deepEqual(open(uri), {
       refused: "bad-input",
       with: { field: "uri", detail, known: "ipp:, ipps:, socket:, lpd:, usb:, folder:" },

@@ -43,7 +43,7 @@ async function stateOf(device: PrinterDevice): Promise<Pick<PrinterStatus, "stat
   return { state, reasons };
 }
 
-test("a box without simulated devices knows no such address", async (t) => {
+test("a simulated printer's URI is refused when simulation is off", async (t) => {
   const { uri } = await openSimulated(t);
   const refused = openPrinter(uri, { clock: instantClock, trust });
   assert.ok(isRefusal(refused));
@@ -51,7 +51,7 @@ test("a box without simulated devices knows no such address", async (t) => {
   assert.doesNotMatch(String(refused.with?.["known"]), /simulated/);
 });
 
-test("what it cannot do stands in its address; anything else there is a mistake", async (t) => {
+test("a simulated printer's URI sets its missing features, and unknown parameters are refused", async (t) => {
   const { device } = await openSimulated(t, "?color=no&a3=no");
   const { color, colorModes, duplex, media } = await device.capabilities(soon);
   assert.deepEqual({ color, colorModes, duplex }, { color: false, colorModes: ["monochrome"], duplex: true });
@@ -64,7 +64,7 @@ test("what it cannot do stands in its address; anything else there is a mistake"
   assert.equal(isRefusal(wrong) && wrong.with?.["detail"], "query");
 });
 
-test("its toner stands in its address; one without colour has black alone", async (t) => {
+test("a simulated printer's URI sets its toner, and a monochrome one has only black", async (t) => {
   const levels = async (query: string) =>
     (await (await openSimulated(t, query)).device.status(soon)).supplies?.map(({ name, level, low }) => [
       name,
@@ -81,7 +81,7 @@ test("its toner stands in its address; one without colour has black alone", asyn
   assert.equal(isRefusal(wrong) && wrong.with?.["detail"], "query");
 });
 
-test("a jam holds the next side back until it is mended, and says why", async (t) => {
+test("a simulated jam pauses printing until it is cleared, and reports its reason", async (t) => {
   const { device, hand } = await openSimulated(t);
   const following = createRecordingWatcher();
   const reports: Progress[] = [];
@@ -104,7 +104,7 @@ test("a jam holds the next side back until it is mended, and says why", async (t
   assert.deepEqual(await stateOf(device), { state: "idle", reasons: [] });
 });
 
-test("out of paper, the job can be stopped, and what came out is the evidence", async (t) => {
+test("a job on a simulated printer out of paper can be stopped, and reports the pages printed", async (t) => {
   const { device, hand } = await openSimulated(t);
   const stop = new AbortController();
   const evidence = await device.print(buildPrintOrder(5), {
@@ -118,7 +118,7 @@ test("out of paper, the job can be stopped, and what came out is the evidence", 
   assert.deepEqual([evidence.final, evidence.impressions, evidence.sent], ["canceled", 1, true]);
 });
 
-test("switched off, it takes nothing and answers nothing", async (t) => {
+test("a simulated printer that is off neither accepts jobs nor responds", async (t) => {
   const { device, hand } = await openSimulated(t);
   hand.setTrouble("off");
   const following = createRecordingWatcher();
@@ -129,7 +129,7 @@ test("switched off, it takes nothing and answers nothing", async (t) => {
   assert.deepEqual(following.handles, []);
 });
 
-test("each side in the tray names its page, whatever copies and ranges were asked for", async (t) => {
+test("each simulated output side records its page number, for any copies and ranges", async (t) => {
   const { device, hand } = await openSimulated(t);
   const order = buildPrintOrder(4, {
     ticket: {

@@ -48,7 +48,7 @@ async function plugInFakePrinter(t: TestContext, options: PjlPrinterOptions = {}
 const hasTrouble = (expected: string) => (error: unknown) =>
   isFault(error, "printer-failed") && error.trouble === expected;
 
-test("a device id tells make, model and languages, however its maker writes them", () => {
+test("make, model and languages are parsed from any vendor's USB device id", () => {
   assert.deepEqual(readDeviceId(laser), {
     model: "Example LaserPrinter 400",
     commands: ["PJL", "PCL", "PCLXL", "POSTSCRIPT", "PDF"],
@@ -68,7 +68,7 @@ test("a device id tells make, model and languages, however its maker writes them
   assert.deepEqual(readDeviceId("\u0000;;:x;MDL"), { model: "", commands: [] });
 });
 
-test("one without PJL, or with no language but its maker's, needs a driver", () => {
+test("a USB printer without PJL or a standard language is reported as needing a driver", () => {
   for (const id of [
     hostBased,
     "MDL:A;CMD:PCL3GUI,PJL;",
@@ -80,7 +80,7 @@ test("one without PJL, or with no language but its maker's, needs a driver", () 
   for (const id of [laser, "MDL:A;CMD:PJL,URF;", "MDL:A;"]) assert.ok(!needsDriver(readDeviceId(id)), id);
 });
 
-test("a document arrives whole, and what came out is told", { skip }, async (t) => {
+test("a USB printer receives the whole document and reports the pages printed", { skip }, async (t) => {
   const { device, printer } = await plugInFakePrinter(t, { pages: 3 });
   assert.equal((await device.capabilities(testTimeout())).makeModel, "Example LaserPrinter 400");
   assert.deepEqual(await device.status(testTimeout()), { state: "idle", reasons: [] });
@@ -97,7 +97,7 @@ test("a document arrives whole, and what came out is told", { skip }, async (t) 
   );
 });
 
-test("a printer that takes no more bytes is told of, and the event loop goes on", { skip }, async (t) => {
+test("a stalled USB printer is reported without blocking the event loop", { skip }, async (t) => {
   const { device, printer } = await plugInFakePrinter(t, { pages: 1 });
   printer.stall(64 * 1024);
   const following = createRecordingWatcher();
@@ -110,7 +110,7 @@ test("a printer that takes no more bytes is told of, and the event loop goes on"
   assert.equal((await printing).sent, true);
 });
 
-test("one that never says a word is what its device id says, and its job ends with the last byte, unproven", {
+test("a USB printer with no back channel is described by its device id, and its jobs end unverified", {
   skip,
 }, async (t) => {
   const { device, printer } = await plugInFakePrinter(t, { pages: 1, mute: true });
@@ -123,7 +123,7 @@ test("one that never says a word is what its device id says, and its job ends wi
   assert.equal(printer.documents[0]?.length, order.bytes);
 });
 
-test("unplugged it is unreachable, plugged in again it is fine; a job that was there ends by its counter", {
+test("a USB printer recovers after replugging, and the interrupted job is settled by its counter", {
   skip,
 }, async (t) => {
   const { device, printer, plugIn, pull } = await plugInFakePrinter(t, { pages: 3 });
@@ -139,7 +139,7 @@ test("unplugged it is unreachable, plugged in again it is fine; a job that was t
   assert.equal((await device.status(testTimeout())).state, "idle");
 });
 
-test("another printer on the same cable is not taken for the one before", { skip }, async (t) => {
+test("a different printer on the same USB port is not mistaken for the previous one", { skip }, async (t) => {
   const { usb, device, pull } = await plugInFakePrinter(t);
   assert.equal((await device.capabilities(testTimeout())).duplex, true);
   await pull();
@@ -150,7 +150,7 @@ test("another printer on the same cable is not taken for the one before", { skip
   assert.deepEqual([makeModel, formats, duplex], ["Example Desk 2", ["application/pdf"], false]);
 });
 
-test("one that is known by its serial number is found at any socket, and no other is taken for it", {
+test("a USB printer is identified by its serial number on any port", {
   skip,
 }, async (t) => {
   const { usb, device } = await usbIn(t, "usb:/dev/usb/lp0?serial=B2");
@@ -174,7 +174,7 @@ test("one that is known by its serial number is found at any socket, and no othe
   );
 });
 
-test("without a cable it is unreachable, and a file in its place is never written to", async (t) => {
+test("a missing USB device is unreachable, and a regular file at its path is never written", async (t) => {
   const { usb, device } = await usbIn(t);
   await assert.rejects(device.status(testTimeout()), hasTrouble("printer-unreachable"));
   await mkdir(usb.devices);
@@ -188,7 +188,7 @@ test("without a cable it is unreachable, and a file in its place is never writte
   assert.equal(await readFile(file, "utf8"), "a letter");
 });
 
-test("a host-based printer is refused and not proposed; others are, by their model", async (t) => {
+test("a host-based USB printer is refused, and others are suggested by model", async (t) => {
   const { usb, device } = await usbIn(t);
   await mkdir(usb.devices);
   for (const name of ["lp0", "lp1", "lp2", "hiddev0"]) await writeFile(join(usb.devices, name), "");

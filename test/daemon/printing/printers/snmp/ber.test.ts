@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { berTags, encodeInteger, readStrictly } from "../../../../../daemon/printing/printers/snmp/ber.ts";
 import { fc } from "../../../../runner/properties.ts";
 
-test("a number takes the fewest octets that hold it and its sign, as bsnmpd demands", () => {
+test("BER integers use the fewest octets that hold value and sign, as bsnmpd requires", () => {
   assert.deepEqual(encodeInteger(0), [2, 1, 0]);
   assert.deepEqual(encodeInteger(127), [2, 1, 127]);
   assert.deepEqual(encodeInteger(128), [2, 2, 0, 128]);

@@ -97,7 +97,7 @@ test("a complete job is charged whole, and a jammed one never more than came out
     }
 });
 
-test("after one complete job, a counter that names sheets proves the sides of a jam, whether it counts sheets or sides", async () => {
+test("after one complete job, a counter labelled as sheets gives a jam's sides, whatever it really counts", async () => {
   for (const counter of counters.filter(({ unit }) => unit === "sheets")) {
     const print = printerWith(counter);
     await print(twoSided);

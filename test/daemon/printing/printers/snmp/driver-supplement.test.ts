@@ -41,7 +41,7 @@ async function agentOf(t: TestContext, printer: FakePrinterMib) {
 
 const idle: PrinterStatus = { state: "idle", reasons: [] };
 
-test("toner, and why it stands still, come from the agent where the driver knows neither", {
+test("SNMP supplies toner levels and stop reasons when the driver has none", {
   skip,
 }, async (t) => {
   const supplies = [
@@ -77,7 +77,7 @@ test("toner, and why it stands still, come from the agent where the driver knows
   assert.deepEqual(await ask(idle), { state: "processing", reasons: [], supplies: [] });
 });
 
-test("a driver that tells of toner is believed alone, and a silent agent takes nothing from what it tells", {
+test("the driver's toner levels take precedence over SNMP, and survive a silent agent", {
   skip,
 }, async (t) => {
   const { agent, ask } = await agentOf(t, { supplies: [{ name: "Black", level: 50 }] });
@@ -91,13 +91,13 @@ test("a driver that tells of toner is believed alone, and a silent agent takes n
   assert.deepEqual(await ask(idle), idle);
 });
 
-test("its model is told where the driver knows none", { skip }, async (t) => {
+test("SNMP supplies the printer's model when the driver has none", { skip }, async (t) => {
   const { beside } = await agentOf(t, { model: "Kyocera FS-1030D" });
   const able = await beside(idle).capabilities(AbortSignal.timeout(10_000));
   assert.deepEqual([able.makeModel, able.duplex], ["Kyocera FS-1030D", true]);
 });
 
-test("its life count is told between jobs, with the colours where its maker is known", {
+test("the SNMP lifetime counter is read between jobs, with colour counts for known vendors", {
   skip,
 }, async (t) => {
   const { askAll } = await agentOf(t, { count: 900, color: 40 });
@@ -111,7 +111,9 @@ test("its life count is told between jobs, with the colours where its maker is k
   assert.deepEqual(await askAll(fromDriver), { ...fromDriver, lifeCount });
 });
 
-test("paper in trays is read by its unit, and a code is never taken for a level", { skip }, async (t) => {
+test("SNMP tray levels respect their unit, and special codes are never read as levels", {
+  skip,
+}, async (t) => {
   const { ask } = await agentOf(t, {
     trays: [
       { name: "AUTO", unit: 8, capacity: 250, level: -3 },
@@ -148,7 +150,7 @@ test("paper in trays is read by its unit, and a code is never taken for a level"
     assert.deepEqual((await ask({ ...status, paperLevels: known })).paperLevels, known);
 });
 
-test("Brother's toner comes from its own records, also beside an IPP driver that knows no level", {
+test("Brother toner levels come from its private MIB when IPP reports none", {
   skip,
 }, async (t) => {
   const supplies = [

@@ -42,7 +42,7 @@ const answerWithChildOids =
       question.oids.map((oid, n) => berElement(0x30, berElement(6, oid, [step()]), value(oid, n))),
     );
 
-test("a table without an end is left after as many rows as a printer may have", async (t) => {
+test("walking an endless SNMP table stops at the row limit", async (t) => {
   const { liar, read } = await startAgent(
     t,
     answerWithChildOids(
@@ -55,7 +55,7 @@ test("a table without an end is left after as many rows as a printer may have", 
   assert.ok(liar.asked < 200, `${liar.asked} questions`);
 });
 
-test("a table that turns in a circle ends where it began", async (t) => {
+test("walking an SNMP table that loops terminates", async (t) => {
   const { liar, read } = await startAgent(t, ({ id, oids }) =>
     buildSnmpResponse(
       id,
@@ -66,7 +66,7 @@ test("a table that turns in a circle ends where it began", async (t) => {
   assert.equal(liar.asked, 1);
 });
 
-test("text where numbers belong, and numbers where text does, are nothing known", async (t) => {
+test("SNMP values of the wrong type are treated as unknown", async (t) => {
   const text = berElement(4, Buffer.from("\u202eNaN\n"));
   const { read } = await startAgent(
     t,
@@ -79,7 +79,7 @@ test("text where numbers belong, and numbers where text does, are nothing known"
   assert.deepEqual([status?.state, status?.model, status?.count], ["idle", "", undefined]);
 });
 
-test("an answer to another question, or a report where an answer belongs, is passed over", async (t) => {
+test("an SNMP response to another request, or an unexpected report, is ignored", async (t) => {
   const { liar, read } = await startAgent(t, ({ id }) => {
     if (liar.asked % 2 === 0) return buildSnmpResponse(Uint8Array.of(1), []);
     const report = Buffer.from(buildSnmpResponse(id, []));
@@ -98,7 +98,7 @@ const user = deriveSnmpUser({
 const keys = localizeKeys(user, agentEngine);
 const response = pduOf(Uint8Array.of(7), [berElement(0x30, berElement(6, [0x2b, 6, 1]), berElement(2, [5]))]);
 
-test("by version 3 only what is signed and encrypted with the user's passwords is an answer", () => {
+test("SNMPv3 accepts only responses signed and encrypted with the user's passwords", () => {
   const session = new SnmpSession(user, { clock: systemClock, random: systemRandom });
   const hear = (pdu: Uint8Array, by: SnmpKeys, id = 7) => session.parseResponse(wrapInSnmpV3(pdu, id, by), 7);
   assert.equal(hear(response, {}), undefined, "before it said who it is");
@@ -125,7 +125,7 @@ test("by version 3 only what is signed and encrypted with the user's passwords i
   });
 });
 
-test("only who knows the password sets the clock by which questions are signed", () => {
+test("only authenticated SNMPv3 messages can update the engine time", () => {
   const clock = { ...systemClock, monotonic: () => 0 };
   const session = new SnmpSession(user, { clock, random: systemRandom });
   const timeAsked = () => {

@@ -48,7 +48,7 @@ async function printerOf(t: TestContext, first: FakePrinterMib = {}) {
   return { agent, look, print, play: (count: number) => agent.play({ ...first, count }) };
 }
 
-test("all pages that the count shows are proven, and a jam leaves those that came out", {
+test("the SNMP counter confirms the printed pages of complete and jammed jobs", {
   skip,
 }, async (t) => {
   const { print } = await printerOf(t);
@@ -61,19 +61,19 @@ test("all pages that the count shows are proven, and a jam leaves those that cam
   });
 });
 
-test("a count of sheets is told as sheets", { skip }, async (t) => {
+test("an SNMP sheet count is reported as sheets", { skip }, async (t) => {
   const { print } = await printerOf(t, { unit: 8 });
   const ticket = { sides: "two-sided-long-edge", copies: 2 } as const;
   assert.deepEqual(await print(6, 1004, silent, ticket), { ...silent, source: "snmp", sheets: 4 });
 });
 
-test("a driver that counts is believed, and the agent is not waited for", { skip }, async (t) => {
+test("a driver's own page count is used without waiting for SNMP", { skip }, async (t) => {
   const { print } = await printerOf(t);
   const counted: Evidence = { source: "ipp", final: "completed", sent: true, impressions: 3 };
   assert.deepEqual(await print(3, 1007, counted), counted);
 });
 
-test("a count that stands still, jumps back or shows too much is no evidence", { skip }, async (t) => {
+test("an SNMP counter that stalls, decreases or overshoots is not used for charging", { skip }, async (t) => {
   const { print } = await printerOf(t);
   assert.deepEqual(await print(2, 1000), silent, "stands still");
   assert.deepEqual(await print(2, 1002), silent, "and is not waited for as long as it does");
@@ -81,7 +81,9 @@ test("a count that stands still, jumps back or shows too much is no evidence", {
   assert.deepEqual(await print(2, 25), silent, "somebody copied meanwhile");
 });
 
-test("where others print, too, no count proves a job of ours", { skip }, async (t) => {
+test("the SNMP counter is not used for charging when others also print to the printer", {
+  skip,
+}, async (t) => {
   const { look, play, print } = await printerOf(t);
   await play(1020);
   await look();

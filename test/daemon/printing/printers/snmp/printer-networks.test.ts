@@ -30,13 +30,13 @@ const search: Ask = (deps) => searchSnmpPrinters(deps, undefined, loopbackInterf
 const read: Ask = (deps, signal) =>
   SnmpConnection.withConnection("127.0.0.1", deps, signal, (agent) => agent.values(["1.3.6.1.2.1.1.6.0"]));
 
-test("a search sends the community only into the printers' networks", async () => {
+test("discovery sends the SNMP community only into the configured printer networks", async () => {
   assert.equal(await overhear([], search), "ours-alone");
   assert.equal(await overhear(["192.0.2.0/24"], search), "public");
   assert.equal(await overhear(["127.0.0.1"], search), "ours-alone");
 });
 
-test("a printer outside the named networks gets neither the box's community nor its user", async () => {
+test("a printer outside the configured networks gets none of the box's SNMP credentials", async () => {
   assert.equal(await overhear([], read), "ours-alone");
   assert.equal(await overhear(["127.0.0.0/8"], read), "ours-alone");
   assert.equal(await overhear(["192.0.2.0/24"], read), "public");

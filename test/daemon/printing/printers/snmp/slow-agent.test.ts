@@ -11,7 +11,9 @@ import { needs } from "../../../../setup/tools.ts";
 
 const lifeCount = "1.3.6.1.2.1.43.10.2.1.4.1.1";
 
-test("an answer counts that comes after its request was repeated", { skip: needs("snmpd") }, async (t) => {
+test("an SNMP response that arrives after its request was retried is accepted", {
+  skip: needs("snmpd"),
+}, async (t) => {
   const copier = await startCopier("sharp");
   t.after(() => copier.close());
   await using relay = createSocket("udp4");

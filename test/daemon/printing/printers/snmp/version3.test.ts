@@ -60,13 +60,15 @@ async function agentOf(t: TestContext) {
 
 const counted = { unit: "impressions", count: 900 };
 
-test("it is read as whoever it knows, in each way of signing, and by no community", { skip }, async (t) => {
+test("an SNMPv3-only printer can be read with each authentication protocol, but not by community", {
+  skip,
+}, async (t) => {
   const { reader, byCommunity } = await agentOf(t);
   for (const who of [quoin, old, oldest, open]) assert.deepEqual(await reader(who)(), counted, who.user);
   await assert.rejects(byCommunity(), { trouble: "snmp-locked" });
 });
 
-test("who may not read it is told what is wrong", { skip }, async (t) => {
+test("a rejected SNMPv3 login reports what is wrong", { skip }, async (t) => {
   const { reader } = await agentOf(t);
   const wrong: readonly [SnmpPasswords, string][] = [
     [{ ...quoin, user: "nobody" }, "snmp-user"],
@@ -80,7 +82,7 @@ test("who may not read it is told what is wrong", { skip }, async (t) => {
   for (const [who, trouble] of wrong) assert.equal(await reader(who)(), trouble, JSON.stringify(who));
 });
 
-test("an old print server that knows version 1 alone is read beside a user of the site, at the second look", {
+test("an SNMPv1-only device is read on the second poll, even with a site SNMPv3 user set", {
   skip,
 }, async (t) => {
   const old = await startSnmpAgent({ count: 900 });
@@ -109,7 +111,7 @@ test("an old print server that knows version 1 alone is read beside a user of th
   assert.deepEqual((await agent.moment())?.count, counted);
 });
 
-test("a printer that was switched off and on is read on", { skip }, async (t) => {
+test("SNMPv3 reads continue after a printer's power cycle", { skip }, async (t) => {
   const { agent, reader } = await agentOf(t);
   const read = reader(quoin);
   assert.deepEqual(await read(), counted);
