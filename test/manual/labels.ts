@@ -1,5 +1,7 @@
 // Tells whether a label that the manual quotes in bold is a text of the product.
 import { catalogues } from "../../daemon/words/catalogues.ts";
+import { settings as en } from "../../daemon/words/en/settings.ts";
+import { settings as fr } from "../../daemon/words/fr/settings.ts";
 import { fill, isKey, type Language } from "../../daemon/words/index.ts";
 
 /** Removes the differences of typography between a catalogue and a chapter. */
@@ -7,10 +9,10 @@ const simplify = (text: string): string => text.replaceAll("’", "'").replaceAl
 
 /** Returns the labels that no text of the product matches. An ellipsis stands for a placeholder. */
 export function findUnknownLabels(language: Language, labels: readonly string[]): readonly string[] {
-  const known = new Set(
-    Object.keys(catalogues[language])
-      .filter(isKey)
-      .map((key) => simplify(fill(language, key, { n: "…" }).replaceAll(/\{\w+\}/g, "…"))),
-  );
+  const texts = Object.keys(catalogues[language])
+    .filter(isKey)
+    .map((key) => fill(language, key, { n: "…" }).replaceAll(/\{\w+\}/g, "…"));
+  const settingLabels = Object.values({ en, fr }[language]).map(({ label }) => label);
+  const known = new Set([...texts, ...settingLabels].map(simplify));
   return labels.filter((label) => !known.has(simplify(label)));
 }
