@@ -12,12 +12,7 @@ const built = join(root, "built");
 await rm(built, { recursive: true, force: true });
 for await (const source of glob("{daemon,cluster,devices,config}/**/*.ts", { cwd: root }))
   await writeStripped(source);
-for (const file of [
-  "package.json",
-  "cluster/etcd.proto",
-  "daemon/books/verify-archive.py",
-  "daemon/runtime/common-passwords.txt",
-])
+for (const file of ["package.json", "cluster/etcd.proto", "daemon/books/verify-archive.py"])
   await copyFile(join(root, file), join(built, file));
 await bundleProgram(built, "daemon/main.js", join(built, "daemon/joined"));
 await writeFile(join(built, "daemon/main.js"), '#!/usr/bin/env node\nimport "./joined/main.js";\n');

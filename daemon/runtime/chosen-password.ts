@@ -49,12 +49,20 @@ function removeObviousWords(password: string, { login, name }: PasswordOwner): s
     .reduce((rest, word) => rest.replaceAll(word, ""), password);
 }
 
+/**
+ * Reads zxcvbn's common passwords, as the text of a JSON list. Importing the package would keep them in memory,
+ * although passwords are rarely set and a box has little memory.
+ */
+const readCommonPasswords = (): Promise<string> =>
+  readFile(new URL(import.meta.resolve("@zxcvbn-ts/language-common/src/passwords.json")), "utf8");
+
 /** Says whether a password is a common one, or little more than its owner's name or the product's. */
 export async function isEasyToGuess(typed: string, owner: PasswordOwner): Promise<boolean> {
-  // The list is read each time, since passwords are rarely set and a box has little memory.
-  const list = await readFile(new URL("./common-passwords.txt", import.meta.url), "utf8");
+  const list = await readCommonPasswords();
   const isCommon = (text: string): boolean =>
-    isRun(text) || isRepetition(text) || list.includes(`\n${text}\n`);
+    isRun(text) ||
+    isRepetition(text) ||
+    (text.length >= minPasswordLength && list.includes(JSON.stringify(text)));
   const password = fold(typed);
   const rest = removeObviousWords(password, owner);
   if (isCommon(password)) return true;

@@ -1,7 +1,7 @@
 // Tests which new passwords are refused as too easy to guess.
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
 import { test } from "node:test";
+import { dictionary } from "@zxcvbn-ts/language-common";
 import { isEasyToGuess } from "../../../daemon/runtime/chosen-password.ts";
 
 const owner = { login: "a.lefevre", name: "Amélie Lefèvre" };
@@ -19,6 +19,8 @@ test("a phrase is accepted, also with a name or a common word in it", async () =
     "correct horse",
     "the password of amelie 26",
     "k7#pw2!x",
+    "amelie dragon",
+    '123456","password',
     "amelie-58203917",
     "東京の雨は冷たい",
   ])
@@ -26,11 +28,7 @@ test("a phrase is accepted, also with a name or a common word in it", async () =
 });
 
 test("the list has far more than 3,000 passwords that are long enough, up to its last line", async () => {
-  const text = await readFile(
-    new URL("../../../daemon/runtime/common-passwords.txt", import.meta.url),
-    "utf8",
-  );
-  const list = text.split("\n").filter((line) => line.length >= 8 && !line.startsWith("# "));
+  const list = dictionary["passwords-common"].filter((password) => password.length >= 8);
   assert.ok(list.length > 10_000);
   assert.ok(await isEasyToGuess(list.at(-1) ?? assert.fail(), owner));
 });
