@@ -18,7 +18,7 @@ export interface Component {
   readonly properties: readonly { readonly name: string; readonly value: string }[];
 }
 
-/** Where a component is used; docs/components.md explains each value. */
+/** Where a component is used; docs/appliance.md explains each value. */
 export type Part = "daemon" | "pages" | "node" | "etcd" | "system" | "loader" | "server";
 
 export const partOf = (value: Part): Component["properties"] => [{ name: "quoin:part", value }];

@@ -1,7 +1,7 @@
 // SNMP counter layouts of each copier make, filled with our own values. Sources: recordings of real devices
 // for Kyocera CS 4053ci (mstrhakr/printmaster), Konica Minolta C250i, Sharp MX-3570N and MX-M266NV and HP
 // M130nw (librenms/librenms); polling programs for Canon, Ricoh and Xerox (glpi-project/glpi-agent), Epson
-// and Brother (mstrhakr/printmaster), and the rest with the large sizes (docs/printers.md, Makes). Lexmark
+// and Brother (mstrhakr/printmaster), and the rest with the large sizes (docs/devices.md, Makes). Lexmark
 // and Samsung follow their MIBs.
 import type { MibValue } from "./snmp-agent.ts";
 

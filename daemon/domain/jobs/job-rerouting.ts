@@ -6,15 +6,23 @@ import type { Queue } from "../printers/printing.ts";
 
 /** Why a job is not rerouted, although its owner might be allowed to print it at the other printer. */
 export type ReroutingObstacle =
+  /** It was released or deleted meanwhile. */
   | "gone"
   | "confidential"
+  /** It is held, and is neither a rest nor a job that its direct queue failed to print. */
   | "not-asked"
   | "print-room"
+  /** Its count or cancellation is not proven, or a finished set would begin again. */
   | "may-print-twice"
+  /** It is moving, or stopping it would leave no rest. */
   | "still-printing"
+  /** It would cost more than was reserved, less what is already charged. */
   | "dearer"
+  /** It would lose colour or an option, a rule would change it, or another purse would pay. */
   | "different"
+  /** A rule asks a question or wants an approval. */
   | "needs-answer"
+  /** No queue leads to the other printer, or its own queue is tracked. */
   | "no-queue";
 
 /**

@@ -113,7 +113,7 @@ test("a rolled-back box takes a fresh counter reading, which is used after the n
 });
 
 test("the documented table of copier makes matches the profiles in the code", async () => {
-  const text = await readFile(new URL("../../../../docs/copiers.md", import.meta.url), "utf8");
+  const text = await readFile(new URL("../../../../docs/devices.md", import.meta.url), "utf8");
   const marks = { recording: "R", programs: "P", none: "N", unknown: "–" };
   for (const { interface: way, name, counters } of copierProfiles.filter(
     (each) => each.interface !== "coin-box",
