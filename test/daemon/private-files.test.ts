@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { boxProgram } from "../runner/box-program.ts";
 
-test("no file of a running box can be read or entered by others", async (t) => {
+test("other Unix users cannot access any file of a running box", async (t) => {
   const data = await mkdtemp(join(tmpdir(), "quoin-private-"));
   t.after(() => rm(data, { recursive: true, force: true }));
   await chmod(data, 0o755);

@@ -35,27 +35,27 @@ const cases: readonly [what: string, text: string, known: string][] = [
 ];
 
 for (const [what, text, known] of cases)
-  test(`${what}: ${text} is ${known}`, () => {
+  test(`the reader's format is detected for ${what}: ${text} is card ${known}`, () => {
     const form = learnForm(text, known);
     assert.ok(form, "no usual form fits");
     assert.deepEqual(parseCardNumber(text, { ...rules, written: "hex", ...form }), { number: known });
   });
 
-test("the form that was learnt from one card reads another", () => {
+test("a card number format learned from one card works for another", () => {
   const form = learnForm("C3B2A104", "77705923");
   assert.deepEqual(parseCardNumber("78563412", { ...rules, written: "hex", ...form }), {
     number: "305419896",
   });
 });
 
-test("a number that is not this card's fits no form", () => {
+test("no format is detected if the known number belongs to a different card", () => {
   assert.deepEqual(
     findCardForms("04A1B2C3", (number) => number === "99887766"),
     [],
   );
 });
 
-test("a facility code and number beyond their bits are no card", () => {
+test("a facility code or card number too large for its bits is rejected", () => {
   assert.deepEqual(parseCardNumber("300,00001", { ...rules, written: "facility" }), {
     dropped: "unreadable",
   });

@@ -11,7 +11,7 @@ const read = (text: string, overrides?: Partial<CardRules>) => parseCardNumber(t
 const number = (text: string, overrides?: Partial<CardRules>) =>
   (read(text, overrides) as { number?: string }).number;
 
-test("one MIFARE card is one number at readers of five makes", () => {
+test("one MIFARE card gives the same number on readers of five vendors", () => {
   const chip = "04A1B2C3";
   assert.equal(number("04A1B2C3"), chip, "hexadecimal, as the chip says it");
   assert.equal(number("c3b2a104", { reverse: true }), chip, "hexadecimal, last byte first");
@@ -33,7 +33,7 @@ test("one MIFARE card is one number at readers of five makes", () => {
   );
 });
 
-test("Wiegand parities go, whatever they are", () => {
+test("Wiegand parity bits are stripped whatever their value", () => {
   // 26 bits: parity, 8 bits of facility 0x42, 16 bits of card 0x1234, parity.
   const inside = (0x42 << 16) | 0x1234;
   for (const parity of [0, 1, 2, 3]) {
@@ -50,18 +50,18 @@ test("Wiegand parities go, whatever they are", () => {
   }
 });
 
-test("a reader that says all seven bytes beside one that says four", () => {
+test("a card gets the same number from a 7-byte reader and a 4-byte reader", () => {
   assert.equal(number("1122334455AABB", { keepBits: 32 }), "4455AABB");
   assert.equal(number("BBAA5544332211", { reverse: true, keepBits: 32 }), "4455AABB");
 });
 
-test("without rules a number stays as it came, zeros and all", () => {
+test("without format rules a card number is unchanged, including leading zeros", () => {
   assert.equal(number("0012"), "0012");
   assert.equal(number("0077705923", { written: "decimal" }), "0077705923");
   assert.equal(number("st12-345x", { written: "text" }), "ST12345X");
 });
 
-test("what is not written as the rules say is no card", () => {
+test("input that does not match the reader's format is not a card number", () => {
   for (const [text, overrides] of [
     ["", {}],
     ["123", {}],
@@ -75,7 +75,7 @@ test("what is not written as the rules say is no card", () => {
     assert.deepEqual(read(text, overrides), { dropped: "unreadable" }, text);
 });
 
-test("any number in any writing comes back the same (property)", () => {
+test("any card number round-trips through any reader format", () => {
   fc.assert(
     fc.property(fc.uint8Array({ minLength: 4, maxLength: 10 }), (bytes) => {
       const hex = Buffer.from(bytes).toString("hex").toUpperCase();
@@ -103,7 +103,7 @@ test("any number in any writing comes back the same (property)", () => {
   );
 });
 
-test("a bank card is dropped, in every shape in which a stripe is read", () => {
+test("a bank card's magnetic stripe is discarded in every format", () => {
   // Test card numbers that the payment networks publish.
   const cards = [
     "4111111111111111",
@@ -152,7 +152,7 @@ test("badges are not taken for bank cards", () => {
   );
 });
 
-test("rules that contradict themselves are refused with what to write", () => {
+test("contradictory card format rules are refused with a suggested fix", () => {
   const problems = (overrides: Record<string, unknown>) =>
     options.safeParse(overrides).error?.issues.map(({ path, message }) => `${path.join(".")} ${message}`) ??
     [];

@@ -17,7 +17,7 @@ const pad = { path: "/dev/hidraw2", vendorId: 0x046d, productId: 0xc31c };
 const fault = (code: string, detail: RegExp) => (error: unknown) =>
   error instanceof DeviceFault && error.code === code && detail.test(error.detail);
 
-test("by the ids a driver knows, by those of the settings, by serial number, by where it is plugged in", () => {
+test("a device is matched by driver ids, configured ids, serial number or port", () => {
   assert.equal(chooseDevice([pad, firstReader], {}, fits), firstReader);
   assert.equal(chooseDevice([pad, firstReader], { vendorId: 0x046d }, fits), pad);
   assert.equal(chooseDevice([firstReader, secondReader], { serialNumber: "B" }, fits), secondReader);
@@ -32,7 +32,7 @@ test("by the ids a driver knows, by those of the settings, by serial number, by 
   );
 });
 
-test("another device at the named port is not the one that is meant", () => {
+test("a different device on the configured port is not matched", () => {
   assert.throws(
     () => chooseDevice([firstReader, pad], { port: "left", vendorId: 0x09d8 }, fits, "/dev/hidraw2"),
     fault("absent", /^left$/),
@@ -44,14 +44,14 @@ test("another device at the named port is not the one that is meant", () => {
   );
 });
 
-test("two that fit are not chosen between", () => {
+test("no device is chosen when two match the settings", () => {
   assert.throws(
     () => chooseDevice([firstReader, secondReader], {}, fits),
     fault("ambiguous", /^\/dev\/hidraw0, \/dev\/hidraw1$/),
   );
 });
 
-test("a lasting name leads where the device is now, and tells one plugging in from the next", async (t) => {
+test("a stable device path resolves to the current device and detects replugging", async (t) => {
   const directory = await realpath(await mkdtemp(join(tmpdir(), "quoin-port-")));
   t.after(() => rm(directory, { recursive: true, force: true }));
   const name = join(directory, "by-id");
@@ -73,7 +73,7 @@ test("a lasting name leads where the device is now, and tells one plugging in fr
   assert.notEqual(await deviceIdentityOf(first), before);
 });
 
-test("what is plugged in and no setting names is offered, once, with what it seems to be; what could be a named one is not", async () => {
+test("unconfigured devices are suggested once with their likely type, unless they might be a configured one", async () => {
   const named = watchDevices({ "hall/keyboard-wedge": hidSettings("keyboard-wedge", { serialNumber: "A" }) });
   named.bus.plug("/dev/hidraw0", { serialNumber: "A" });
   named.bus.plug("/dev/hidraw1", { serialNumber: "B" });

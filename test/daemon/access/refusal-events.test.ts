@@ -7,7 +7,7 @@ import type { SecurityEvent } from "../../../daemon/runtime/security-events.ts";
 const command = { name: "close-user", by: { kind: "operator", name: "otto" } } as const;
 const reason = "account-authorization-failed";
 
-test("the refused items of a bulk action are one event, and work that outlives the request is the box's", async () => {
+test("a bulk action's refusals make one security event, and later background ones are attributed to the box", async () => {
   const events: SecurityEvent[] = [];
   const record = (event: SecurityEvent): void => void events.push(event);
   const answered = Promise.withResolvers<void>();

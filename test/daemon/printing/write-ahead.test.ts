@@ -67,7 +67,7 @@ async function recoverAfterCut(
 const hashesOf = (...files: JobFile[]): Map<string, string> =>
   new Map(files.map(({ id, pieces }) => [id, sha256(Buffer.concat(pieces))]));
 
-test("every file that was added comes back, those of a batch that was cut short do not", async (t) => {
+test("the write-ahead log restores every file except those of a torn batch", async (t) => {
   const { directory, add } = await openTestLog(t);
   const a = buildJobFile("a");
   const b = buildJobFile("b", 1);
@@ -100,7 +100,7 @@ test("a spool opened after a power cut has every document that was acknowledged"
   for (const [job, document] of documents) assert.ok((await readAll(after.read(job.id))).equals(document));
 });
 
-test("some seconds after a file came the log has nothing of it any more", async (t) => {
+test("a file leaves the write-ahead log a few seconds after it was written", async (t) => {
   const { directory, clock, log, add } = await openTestLog(t);
   const a = buildJobFile("a");
   const b = buildJobFile("b");
@@ -113,7 +113,7 @@ test("some seconds after a file came the log has nothing of it any more", async 
   assert.deepEqual(await recoverAfterCut(t, directory), new Map());
 });
 
-test("more than a half holds goes to the other one, and what came first is on the disk by itself then", async (t) => {
+test("when one half of the write-ahead log is full, its files are synced and the other half is used", async (t) => {
   const { directory, log, add } = await openTestLog(t);
   const files = Array.from({ length: 160 }, (_, i) => buildJobFile(`${i}`, 250_000));
   for (let i = 0; i < files.length; i += 2) await add(...files.slice(i, i + 2));
@@ -123,7 +123,7 @@ test("more than a half holds goes to the other one, and what came first is on th
   await log.close();
 });
 
-test("where the files of a half cannot be brought to the disk, the log says so and keeps them", async (t) => {
+test("the write-ahead log keeps files that cannot be synced, and reports it", async (t) => {
   const { directory, clock, log, add } = await openTestLog(t);
   const a = buildJobFile("a");
   await add(a);
@@ -135,7 +135,7 @@ test("where the files of a half cannot be brought to the disk, the log says so a
   assert.deepEqual(await recoverAfterCut(t, directory), hashesOf(a));
 });
 
-test("a log begun anew amid a box's life brings back nothing that was destroyed meanwhile", async (t) => {
+test("a restarted write-ahead log does not restore documents destroyed meanwhile", async (t) => {
   const { directory, add } = await openTestLog(t);
   const a = buildJobFile("a");
   const b = buildJobFile("b");
@@ -160,7 +160,7 @@ test("a document whose key was overwritten stays unreadable, also where the box 
   assert.equal(await after.header(job.id), undefined);
 });
 
-test("a log that cannot be emptied ends all the same, with the shell it began", async (t) => {
+test("a write-ahead log that cannot be flushed still closes, along with its helper shell", async (t) => {
   const { directory, clock, log, add } = await openTestLog(t);
   await add(...Array.from({ length: 40 }, (_, i) => buildJobFile(`${i}`, 100)));
   await clock.advance(20_000);
@@ -172,7 +172,7 @@ test("a log that cannot be emptied ends all the same, with the shell it began", 
   await until("the shell is gone", () => !process.getActiveResourcesInfo().includes("ProcessWrap"));
 });
 
-test("a file system is synced as often as asked, also by a new shell after the first one ended", async (t) => {
+test("file system syncs keep working after their helper shell exits", async (t) => {
   const whole = new FileSystemSync(await createTempDirectory(t));
   await whole.sync();
   await whole.sync();

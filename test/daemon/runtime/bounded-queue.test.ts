@@ -31,7 +31,7 @@ const flushPromises = async (): Promise<void> => {
   for (let i = 0; i < 20; i++) await Promise.resolve();
 };
 
-test("what waits starts in the order it came, no more at a time than allowed", async () => {
+test("queued tasks start in arrival order, within the concurrency limit", async () => {
   const queue = queueOf(new ManualClock(), { mostRunning: 2 });
   const order: number[] = [];
   const works = [0, 1, 2, 3].map((n) => work(n));
@@ -51,7 +51,7 @@ test("what waits starts in the order it came, no more at a time than allowed", a
   assert.deepEqual(await Promise.all(results), [0, 1, 2, 3]);
 });
 
-test("the one too many is refused as overloaded, and may come again when there is room", async () => {
+test("a full task queue refuses as overloaded, and accepts again when there is room", async () => {
   const queue = queueOf(new ManualClock(), { mostWaiting: 1 });
   const first = work("a");
   const second = work("b");
@@ -69,7 +69,7 @@ test("the one too many is refused as overloaded, and may come again when there i
 });
 
 for (const obstacle of ["weight", "a pause"])
-  test(`places that stay empty because of ${obstacle} do not lengthen the line`, async () => {
+  test(`slots left idle by ${obstacle} do not raise the queue's length limit`, async () => {
     const queue = queueOf(new ManualClock(), { mostRunning: 3, mostWaiting: 1, mostWeight: 100 });
     const first = work("a");
     const running = queue.run(first.run, { weight: obstacle === "weight" ? 100 : 1 });
@@ -83,7 +83,7 @@ for (const obstacle of ["weight", "a pause"])
     assert.deepEqual(await Promise.all([running, waiting]), ["a", "b"]);
   });
 
-test("heavy work waits for room, and what is heavier than all of it runs alone", async () => {
+test("a heavy task waits for capacity, and one heavier than the total runs alone", async () => {
   const queue = queueOf(new ManualClock(), { mostRunning: 3, mostWeight: 100 });
   const light = work("light");
   const heavy = work("heavy");
@@ -106,7 +106,7 @@ test("heavy work waits for room, and what is heavier than all of it runs alone",
   await Promise.all(results);
 });
 
-test("while paused nothing starts, until patience ends: then one at a time", async () => {
+test("a paused queue starts nothing until a timeout, and then one task at a time", async () => {
   const clock = new ManualClock();
   const queue = queueOf(clock, { mostRunning: 2 });
   const resume = queue.pause();
@@ -127,7 +127,7 @@ test("while paused nothing starts, until patience ends: then one at a time", asy
   assert.equal(await queue.run(async () => "free"), "free");
 });
 
-test("pauses nest", async () => {
+test("pauses of the task queue can be nested", async () => {
   const queue = queueOf(new ManualClock());
   const one = queue.pause();
   const two = queue.pause();
@@ -139,7 +139,7 @@ test("pauses nest", async () => {
   assert.equal(await waiting, "done");
 });
 
-test("who gives up leaves the line; the next moves up", async () => {
+test("an aborted task leaves the queue, and the next moves up", async () => {
   const queue = queueOf(new ManualClock());
   const first = work("a");
   const running = queue.run(first.run);
@@ -157,7 +157,7 @@ test("who gives up leaves the line; the next moves up", async () => {
   );
 });
 
-test("work that throws frees its place", async () => {
+test("a task that throws frees its slot", async () => {
   const queue = queueOf(new ManualClock());
   await assert.rejects(
     queue.run(() => Promise.reject(new Error("broke"))),
@@ -166,7 +166,7 @@ test("work that throws frees its place", async () => {
   assert.equal(await queue.run(async () => 1), 1);
 });
 
-test("closing refuses what waits and waits for what runs", async () => {
+test("closing the queue rejects waiting tasks and waits for running ones", async () => {
   const queue = queueOf(new ManualClock());
   const first = work("a");
   const running = queue.run(first.run);
@@ -185,7 +185,7 @@ test("closing refuses what waits and waits for what runs", async () => {
   );
 });
 
-test("whatever comes and goes, the bounds hold and the line runs dry", async () => {
+test("under random operations the task queue keeps its limits and drains", async () => {
   const step = fc.oneof(
     fc.record({
       kind: fc.constant("come" as const),

@@ -9,7 +9,7 @@ import { ManualClock } from "../../fakes/clock.ts";
 const isResolved = (promise: Promise<void>): Promise<boolean> =>
   Promise.race([promise.then(() => true), yieldToEventLoop().then(() => false)]);
 
-test("a request waits for every part, and leaves no timer behind", async () => {
+test("a request waits for every component to catch up, and leaves no timer behind", async () => {
   const clock = new ManualClock();
   const jobs = Promise.withResolvers<void>();
   const ledger = Promise.withResolvers<void>();
@@ -21,7 +21,7 @@ test("a request waits for every part, and leaves no timer behind", async () => {
   assert.equal(clock.waiting, 0);
 });
 
-test("a part that is stuck is waited for once, and again after it has caught up", async () => {
+test("a stuck component delays requests only once, until it has caught up again", async () => {
   const clock = new ManualClock();
   let ledger = Promise.withResolvers<void>();
   const catchUp = createCatchUp([() => ledger.promise], clock);

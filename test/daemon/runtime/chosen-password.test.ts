@@ -6,7 +6,7 @@ import { isEasyToGuess } from "../../../daemon/runtime/chosen-password.ts";
 
 const owner = { login: "a.lefevre", name: "Amélie Lefèvre" };
 
-test("common passwords, runs of keys, and the owner's or the product's name with a few signs are refused", async () => {
+test("common passwords, keyboard runs and variants of the user's or product's name are refused", async () => {
   const common = ["password", "Password1", "iloveyou", "1q2w3e4r", "FOOTBALL", "pass word 123"];
   const patterns = ["12345678", "0987654321", "azertyuiop", "aaaaaaaaaaaa", "abcabcabc", " ".repeat(8)];
   const names = ["a.lefevre", "Amelie Lefevre", "amélie2010!", "Quoin2026", "quoin12345678", "MotDePasse1"];
@@ -14,7 +14,7 @@ test("common passwords, runs of keys, and the owner's or the product's name with
     assert.ok(await isEasyToGuess(password, owner), password);
 });
 
-test("a phrase is accepted, also with a name or a common word in it", async () => {
+test("a passphrase is accepted even if it contains a name or a common word", async () => {
   for (const password of [
     "correct horse",
     "the password of amelie 26",

@@ -8,14 +8,14 @@ const proxies = ["10.0.0.2", "10.9.0.0/28", "fd00::2"];
 const addressBehind = (remoteAddress: string, forwardedFor?: string): string =>
   clientAddressOf({ socket: { remoteAddress }, headers: { "x-forwarded-for": forwardedFor } }, proxies);
 
-test("forwarding headers of a computer that is no named proxy are ignored", () => {
+test("forwarding headers are ignored unless they come from a configured proxy", () => {
   assert.equal(addressBehind("::ffff:10.0.0.3", "10.0.0.7"), "10.0.0.3");
   const request = { socket: { remoteAddress: "10.0.0.3" }, headers: { "x-forwarded-proto": "https" } };
   assert.equal(clientUsesTls(request, proxies), false);
   assert.equal(clientAddressOf({ socket: {}, headers: { "x-forwarded-for": "10.0.0.7" } }, proxies), "");
 });
 
-test("behind named proxies the client is the last entry that is no proxy", () => {
+test("behind trusted proxies the client is the last forwarded address that is not a proxy", () => {
   for (const [header, client] of [
     ["203.0.113.5", "203.0.113.5"],
     ["10.0.0.7, 203.0.113.5", "203.0.113.5"],
@@ -29,7 +29,7 @@ test("behind named proxies the client is the last entry that is no proxy", () =>
       assert.equal(addressBehind(proxy, header), client, header);
 });
 
-test("a named proxy that names no client gives an unknown address, never its own or an earlier entry", () => {
+test("the client address is unknown if a trusted proxy forwards none", () => {
   for (const header of [
     undefined,
     "",
@@ -45,7 +45,7 @@ test("a named proxy that names no client gives an unknown address, never its own
   assert.equal(clientAddressOf(request, proxies), unknownAddress);
 });
 
-test("a named proxy says whether its client uses TLS, whatever its own connection is", () => {
+test("a trusted proxy's header decides whether the client counts as using TLS", () => {
   const usesTls = (socket: object, scheme?: string): boolean =>
     clientUsesTls(
       { socket: { remoteAddress: "10.0.0.2", ...socket }, headers: { "x-forwarded-proto": scheme } },

@@ -42,7 +42,7 @@ async function machine(t: TestContext) {
   return { data, it, clock, wall, watch };
 }
 
-test("synchronised once it stays trusted over a restart of the box, and a set clock is seen at once", async (t) => {
+test("a synchronised clock stays trusted across a daemon restart, and a jump is detected at once", async (t) => {
   const { it, clock, watch } = await machine(t);
   assert.deepEqual((await watch()).trust(), { trusted: false, why: "unset" });
   it.ntp = true;
@@ -57,7 +57,7 @@ test("synchronised once it stays trusted over a restart of the box, and a set cl
   assert.equal(restarted.trust().trusted, true);
 });
 
-test("after the machine started anew nothing is believed but a battery clock that goes forward", async (t) => {
+test("after a reboot only a hardware clock that has moved forward is trusted", async (t) => {
   const { it, clock, watch } = await machine(t);
   it.ntp = true;
   await watch();
@@ -71,7 +71,7 @@ test("after the machine started anew nothing is believed but a battery clock tha
   assert.equal(!back.trusted && back.why, "back");
 });
 
-test("somebody who compared it makes it trusted; not where the two differ", async (t) => {
+test("an operator can confirm the clock, unless their own time differs", async (t) => {
   const { wall, watch } = await machine(t);
   const watching = await watch();
   assert.deepEqual(await watching.confirm(wall.now() - 2 * hour), { refused: "time-differs" });
@@ -82,7 +82,7 @@ test("somebody who compared it makes it trusted; not where the two differ", asyn
   assert.equal((await watch()).trust().trusted, true);
 });
 
-test("a damaged note is as none", async (t) => {
+test("a damaged clock state file is ignored", async (t) => {
   const { data, watch } = await machine(t);
   await writeFile(join(data, "clock.json"), '{"boot":"first","anchor":{"now":"x"},"last":null}');
   assert.deepEqual((await watch()).trust(), { trusted: false, why: "unset" });

@@ -6,7 +6,7 @@ import { beginningOf, dayAt, lastDays } from "../../../daemon/runtime/days.ts";
 const dayLengths = (now: number, zone: string) =>
   lastDays(now, 3, zone).map(({ day, from, to }) => `${day} ${(to - from) / 3_600_000}`);
 
-test("a day begins at the place's midnight, and the day before ends there", () => {
+test("days begin and end at midnight in the site's time zone", () => {
   const days = lastDays(Date.UTC(2026, 10, 26, 21, 30, 5, 7), 30, "Indian/Reunion");
   assert.equal(days.at(-1)?.day, "2026-11-27", "there it is half past one already");
   assert.equal(days.at(-1)?.from, Date.UTC(2026, 10, 26, 20));
@@ -32,7 +32,7 @@ test("the days on which clocks are put forward and back have 23 and 25 hours", (
   );
 });
 
-test("a day written as people write it begins at that place's own midnight, also where the clock moves or the date line is near", () => {
+test("a typed date starts at the site's midnight, also with daylight saving or near the date line", () => {
   const iso = (day: string, zone: string) => new Date(beginningOf(day, zone)).toISOString();
   assert.equal(iso("2027-01-01", "Europe/Paris"), "2026-12-31T23:00:00.000Z");
   assert.equal(iso("2027-03-28", "Europe/Paris"), "2027-03-27T23:00:00.000Z");

@@ -9,7 +9,7 @@ import { isFault } from "../../../daemon/runtime/faults.ts";
 import { makeDirectory } from "../../../daemon/runtime/files.ts";
 import { runQuoin } from "../cli/quoin.ts";
 
-test("a directory is made with those above it, for its owner alone, and may be there already", async (t) => {
+test("a directory is created owner-only with its parents, and may already exist", async (t) => {
   const root = await mkdtemp(join(tmpdir(), "quoin-files-"));
   t.after(() => rm(root, { recursive: true }));
   const path = join(root, "a", "b", "c");
@@ -24,7 +24,7 @@ test("a directory is made with those above it, for its owner alone, and may be t
 });
 
 for (const data of ["/proc/nix", "/proc/nix/below", "/proc"]) {
-  test(`quoin run --data ${data} ends with a sentence and 3`, { timeout: 30_000 }, async () => {
+  test(`quoin run --data ${data} prints an error and exits with 3`, { timeout: 30_000 }, async () => {
     const ran = await runQuoin(["run", "--data", data, "--http", "127.0.0.1:0", "--ipp", "127.0.0.1:0"]);
     assert.equal(ran.code, 3);
     const sentences = [

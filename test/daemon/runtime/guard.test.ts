@@ -15,7 +15,7 @@ import { systemRandom } from "../../../daemon/runtime/random.ts";
 const trust = { accept: async () => true, forget: async () => undefined };
 const depsWith = (guard: Guard): DeviceDeps => ({ clock: systemClock, trust, guard });
 
-test("an address is refused where the box, its etcd or another box listens, where clouds tell passwords, and at other services' ports", () => {
+test("printer addresses that point at a box, etcd, cloud metadata or other services' ports are refused", () => {
   const guard = new Guard(() => [
     { host: "10.0.0.2", port: 7443 },
     { host: "box3.example", port: 7443 },
@@ -65,7 +65,7 @@ test("an address is refused where the box, its etcd or another box listens, wher
     assert.equal(why(uri), undefined, uri);
 });
 
-test("a name that leads to the box is found out as the connection is made, whatever the protocol", async (t) => {
+test("a host name that resolves to the box itself is refused at connection time, for every protocol", async (t) => {
   let connections = 0;
   const server = createServer((socket) => {
     connections += 1;
@@ -97,7 +97,7 @@ test("a name that leads to the box is found out as the connection is made, whate
   assert.equal(connections, 0);
 });
 
-test("SNMP asks nobody there either", async (t) => {
+test("SNMP requests to forbidden addresses are refused", async (t) => {
   const agent = createSocket("udp4");
   let questions = 0;
   agent.on("message", () => questions++);

@@ -66,7 +66,7 @@ async function startTinyproxy(t: TestContext, lines: readonly string[]): Promise
   return `127.0.0.1:${port}`;
 }
 
-test("a server is asked by its name, and believed only with an authority that vouches for that name", async (t) => {
+test("the HTTP client accepts a server only with a trusted certificate for its host name", async (t) => {
   const { port, authority } = await listenWithTls(t, "cloud.school.example");
   const http = testHttpClient({ resolve: loopback });
   const address = `https://cloud.school.example:${port}/`;
@@ -183,7 +183,7 @@ test("the box's own ports are refused by address, by name, after a redirect and 
   assert.equal(reached, 0);
 });
 
-test("an endless, a dripping and a silent answer end with an error", async (t) => {
+test("endless, very slow and missing HTTP responses end in an error", async (t) => {
   const requestArrived = Promise.withResolvers<void>();
   const server = createServer((request, response) => {
     if (request.url === "/endless") return void response.write(Buffer.alloc(2 * 1024 * 1024));
@@ -203,7 +203,7 @@ test("an endless, a dripping and a silent answer end with an error", async (t) =
   await Promise.all(waiting);
 });
 
-test("libraries get a fetch that sends bodies; a password in the address becomes Basic authentication", async (t) => {
+test("the fetch given to libraries sends bodies and turns URL credentials into Basic authentication", async (t) => {
   const server = createServer(async (request, response) => {
     const body = Buffer.concat(await request.toArray()).toString();
     response

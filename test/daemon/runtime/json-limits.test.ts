@@ -8,14 +8,14 @@ import { idTokenWithGroups, signInWith } from "../../fuzz/readers/json-readers.t
 
 const nested = (depth: number): string => "[".repeat(depth) + "]".repeat(depth);
 
-test("depth and values are counted outside strings only", () => {
+test("JSON limits on depth and value count ignore the contents of strings", () => {
   assert.equal(findJsonExcess(nested(40)), undefined);
   assert.match(findJsonExcess(nested(41)) ?? "", /nested more than 40/);
   assert.equal(findJsonExcess(JSON.stringify(["\\", `"${nested(50)},,,`]), 2), undefined);
   assert.match(findJsonExcess("[1,2,3]", 2) ?? "", /more than 2 values/);
 });
 
-test("objects with the same names share their layout, and too many layouts are refused", () => {
+test("JSON with too many distinct object shapes is refused", () => {
   const objects = (name: (n: number) => string): string =>
     JSON.stringify(Array.from({ length: 31_000 }, (_, n) => ({ [name(n)]: 1 })));
   assert.equal(
@@ -34,7 +34,7 @@ test("objects with the same names share their layout, and too many layouts are r
   );
 });
 
-test("a payment provider's answer and an update's header are not read if they are nested", () => {
+test("deeply nested JSON is refused in payment responses and update headers", () => {
   assert.deepEqual(readJsonObject(`{"status":${nested(2)}}`), { status: [[]] });
   assert.deepEqual(readJsonObject(`{"status":${nested(50)}}`), {});
   const readHeader = (json: string) => parseUnverifiedHeader(Buffer.from(`quoin update 1\n${json}\n`));

@@ -27,7 +27,7 @@ async function numbersOf(log: LogFiles): Promise<number[]> {
   return all;
 }
 
-test("files turn over at a megabyte and are read as one, newest first, also by the next life", async (t) => {
+test("log files rotate at a megabyte and are read as one, newest first, even after a restart", async (t) => {
   const data = await createDataDirectory(t);
   const log = await openLogFiles(data);
   write(log, 0, 250);
@@ -46,7 +46,7 @@ test("files turn over at a megabyte and are read as one, newest first, also by t
   assert.equal(await next.oldest(), lineOf(0));
 });
 
-test("of more than 32 files the oldest go; what is left begins with a whole line and has no gap", async (t) => {
+test("only the newest 32 log files are kept, without partial lines or gaps", async (t) => {
   const data = await createDataDirectory(t);
   const log = await openLogFiles(data);
   write(log, 0, 3_600);
@@ -63,7 +63,7 @@ test("of more than 32 files the oldest go; what is left begins with a whole line
   assert.equal(await log.oldest(), lineOf(oldest));
 });
 
-test("a directory that takes nothing costs the line, not the box", async (t) => {
+test("an unwritable log directory loses the line but does not crash the box", async (t) => {
   const data = await createDataDirectory(t);
   const log = await openLogFiles(data);
   await rm(join(data, "log"), { recursive: true });

@@ -10,7 +10,7 @@ function createCollectingLog(level: "debug" | "info" = "info") {
   return { lines, log, last: (): Record<string, unknown> => JSON.parse(lines.at(-1) ?? "{}") };
 }
 
-test("a line is JSON with its event, room, time and facts", () => {
+test("a log line is JSON with its event, module, time and fields", () => {
   const { log, last, lines } = createCollectingLog();
   log.child("spool").info("job accepted", { job: "j1", bytes: 12 });
   const { time, ...rest } = last();
@@ -20,14 +20,14 @@ test("a line is JSON with its event, room, time and facts", () => {
   assert.equal(lines.length, 1);
 });
 
-test("a fact under a secret's name is never written", () => {
+test("a log field named like a secret is never written", () => {
   const { log, lines } = createCollectingLog("debug");
   for (const name of secretNames) log.warn("careless", { [name]: "s3cr3t-4711", job: "j1" });
   assert.equal(lines.length, secretNames.length);
   for (const line of lines) assert.ok(!line.includes("s3cr3t-4711") && line.includes("j1"), line);
 });
 
-test("an error is told by kind, code, message, cause and place, without what else hangs on it", () => {
+test("an error is logged with its type, code, message, cause and location, and no other property", () => {
   const { log, last } = createCollectingLog();
   const error = Object.assign(
     new Fault("disk-full", "writing: no space left", { retry: "later", cause: new Error("ENOSPC") }),

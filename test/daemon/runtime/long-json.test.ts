@@ -16,7 +16,7 @@ const record = {
 };
 const expected: unknown = JSON.parse(JSON.stringify(record));
 
-test("long JSON is ordinary JSON, and is read back in a step for each item", () => {
+test("JSON written in steps is ordinary JSON, and is read back one item at a time", () => {
   const bytes = encode(record);
   assert.deepEqual(JSON.parse(bytes.toString()), expected);
   assert.deepEqual(finishAtOnce(parseLongJson(bytes)), expected);

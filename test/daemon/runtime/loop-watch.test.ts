@@ -5,7 +5,7 @@ import { type Clock, systemClock } from "../../../daemon/runtime/clock.ts";
 import { watchLoop } from "../../../daemon/runtime/loop-watch.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 
-test("the longest of them and the number of those that are noticed, without starting and without waiting for the processor", () => {
+test("event-loop stall statistics exclude start-up and time spent waiting for the CPU", () => {
   const clock = new ManualClock();
   const due = clock.monotonic.bind(clock);
   let late = 0;
@@ -31,7 +31,7 @@ test("the longest of them and the number of those that are noticed, without star
   assert.deepEqual([clock.waiting, closed], [0, 1]);
 });
 
-test("a stall shows during start-up, before the next sample, and after a longer one", () => {
+test("an event-loop stall is visible during start-up, before the next sample and after a longer one", () => {
   const clock = new ManualClock();
   const due = clock.monotonic.bind(clock);
   let late = 0;
@@ -49,7 +49,7 @@ test("a stall shows during start-up, before the next sample, and after a longer 
   loop.stop();
 });
 
-test("a thread that is busy is noticed by the kernel's own numbers", async (t) => {
+test("a busy thread is detected from the kernel's statistics", async (t) => {
   const started = Promise.withResolvers<void>();
   const soon: Clock = { ...systemClock, after: (ms, act) => systemClock.after(Math.min(ms, 20), act) };
   const loop = watchLoop(soon, started.resolve);

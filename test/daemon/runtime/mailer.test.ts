@@ -44,7 +44,7 @@ async function until(isSo: () => boolean | Promise<boolean>): Promise<void> {
   while (!(await isSo())) await systemClock.sleep(5);
 }
 
-test("a mail arrives as it was written, with its attachment, and leaves the disk", async (t) => {
+test("a mail is delivered intact with its attachment, and then deleted from disk", async (t) => {
   await using server = await startSmtpServer();
   const { directory, open } = await setUpMailer(t, mailSettings(server.port));
   const mailer = open();
@@ -61,7 +61,7 @@ test("a mail arrives as it was written, with its attachment, and leaves the disk
   await mailer.close();
 });
 
-test("what the mail server cannot take now is tried again, also by the next life of the box", async (t) => {
+test("a temporarily rejected mail is retried, even after a restart", async (t) => {
   await using server = await startSmtpServer();
   server.refusesRecipients = "451 4.3.0 later";
   const { clock, open } = await setUpMailer(t, mailSettings(server.port));
@@ -99,7 +99,7 @@ test("an address that the mail server refuses for good is listed, and tried agai
   await mailer.close();
 });
 
-test("a full queue turns a mail away, and findings say so until there is room and a week has passed", async (t) => {
+test("a full mail queue rejects mail, and a warning stays until there is room and a week has passed", async (t) => {
   const { directory, clock, open } = await setUpMailer(t, defaultConfig.mail);
   for (let n = 0; n < maxQueuedMails; n++) {
     const waiting = { id: `${n}`, mail: letter, at: 0, tries: 0, nextAt: Number.MAX_SAFE_INTEGER };
@@ -120,7 +120,7 @@ test("a full queue turns a mail away, and findings say so until there is room an
   assert.deepEqual(listFindings(), []);
 });
 
-test("each trouble of the settings has its name: server, account, encryption, certificate", async (t) => {
+test("mail errors distinguish problems with the server, account, encryption and certificate", async (t) => {
   const making = { clock: systemClock, random: systemRandom };
   const authority = await makeAuthority("a stranger", making);
   const { key, chain } = await issueCertificate(authority, { dns: ["localhost"], ip: ["127.0.0.1"] }, making);

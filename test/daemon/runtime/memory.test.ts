@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { freeBuffer } from "../../../daemon/runtime/memory.ts";
 
-test("memory is freed at once, unless others have a part of it", () => {
+test("a buffer's memory is freed at once, unless another buffer shares it", () => {
   const own = new Uint8Array(40_000).fill(7);
   freeBuffer(own);
   freeBuffer(own);

@@ -9,7 +9,7 @@ import { needs } from "../../setup/tools.ts";
 
 const skip = needs("pdftoppm", "truetype/noto/NotoSansTamil-Regular.ttf", "truetype/wqy/wqy-microhei.ttc");
 
-test("every text of a document finds its fonts, also in tables and footers", { skip }, async () => {
+test("generated PDFs pick fonts for every script, also in tables and footers", { skip }, async () => {
   const names = [
     "Nguyễn Thị Hường",
     "Дарья Щукина",
@@ -32,7 +32,9 @@ test("every text of a document finds its fonts, also in tables and footers", { s
   for (const name of [...names, "李娜"]) assert.ok(text.includes(name), `${name} in ${text}`);
 });
 
-test("words run from right to left within a line, and a character without a font is named", { skip }, () => {
+test("generated PDFs lay out right-to-left words, and identify a character that no font has", {
+  skip,
+}, () => {
   const listPieces = (text: string) =>
     [typeset(new PdfFonts(), text)]
       .flat()

@@ -16,7 +16,7 @@ function createCollectingLog() {
   return { lines, log: createLog({ level: "info", sink: { write: (line) => void lines.push(line) } }) };
 }
 
-test("runs follow each other, never overlap, and go on after one that throws", async () => {
+test("a periodic task's runs never overlap, and continue after one throws", async () => {
   const clock = new ManualClock();
   const { log, lines } = createCollectingLog();
   let runs = 0;
@@ -63,7 +63,7 @@ test("runs follow each other, never overlap, and go on after one that throws", a
   assert.deepEqual([runs, clock.waiting], [3, 0]);
 });
 
-test("what started last stops first; what fails or hangs does not keep the rest", async () => {
+test("shutdown runs in reverse start order, and a failing or hanging step does not block the rest", async () => {
   const clock = new ManualClock();
   const { log } = createCollectingLog();
   const order: string[] = [];

@@ -50,7 +50,7 @@ async function run(
   return { ended: signal ?? code, out: await out };
 }
 
-test("doctor hears of each part, whether it works or not", () => {
+test("doctor reports whether each part of the sandbox works", () => {
   for (const sandbox of [found, {}]) {
     const parts = describeSandbox(sandbox);
     assert.deepEqual(
@@ -62,7 +62,7 @@ test("doctor hears of each part, whether it works or not", () => {
   assert.ok(describeSandbox({}).every(({ works }) => !works));
 });
 
-test("a sandbox is full only where it hides the box's files", () => {
+test("the sandbox is rated as full only if it hides the box's files", () => {
   const prlimit = "prlimit";
   const sandboxes = [{}, { prlimit }, { prlimit, network: ["unshare"] }, { prlimit, bubblewrap: "bwrap" }];
   assert.deepEqual(sandboxes.map(rateSandbox), ["none", "limits", "network", "full"]);
@@ -78,12 +78,14 @@ test("with a container's /proc, a helper reads its own entry, and nothing privat
   assert.equal((await run({ ...found, sharesProc: true }, script)).out, "/proc/self/environ\n");
 });
 
-test("without anything installed the program is started as it is", () => {
+test("without any sandbox tool installed, a program is started directly", () => {
   assert.deepEqual(buildConfinedCommand({}, "/bin/true", ["a"], { limits }), ["/bin/true", "a"]);
 });
 
 for (const [name, sandbox] of variants) {
-  test(`${name}: memory and processor are limited`, { skip: sandbox.prlimit === undefined }, async () => {
+  test(`${name}: a sandboxed program's memory and CPU time are limited`, {
+    skip: sandbox.prlimit === undefined,
+  }, async () => {
     const memory = await run(sandbox, "head -c 300000000 /dev/zero | tail -c 300000000 >/dev/null; echo $?");
     assert.notEqual(memory.out.trim(), "0", "tail holds 300 MB in 200 MB of addresses");
     const processor = await run(sandbox, "while :; do :; done");
@@ -94,7 +96,9 @@ for (const [name, sandbox] of variants) {
     );
   });
 
-  test(`${name}: the files it writes are limited`, { skip: sandbox.prlimit === undefined }, async () => {
+  test(`${name}: a sandboxed program's file sizes are limited`, {
+    skip: sandbox.prlimit === undefined,
+  }, async () => {
     const { out } = await run(
       sandbox,
       "cd /dev/shm && f=quoin-sandbox-$$ && (head -c 5000 /dev/zero > $f; wc -c < $f; rm $f)",
@@ -102,7 +106,7 @@ for (const [name, sandbox] of variants) {
     assert.equal(out.trim(), "1000");
   });
 
-  test(`${name}: nothing of our environment reaches it`, async () => {
+  test(`${name}: a sandboxed program inherits no environment variable`, async () => {
     const { out } = await run(sandbox, "env");
     const names = out.split("\n").map((line) => line.split("=")[0]);
     assert.deepEqual(
@@ -113,7 +117,9 @@ for (const [name, sandbox] of variants) {
     );
   });
 
-  test(`${name}: it sees no network`, { skip: !sandbox.network && !sandbox.bubblewrap }, async () => {
+  test(`${name}: a sandboxed program has no network`, {
+    skip: !sandbox.network && !sandbox.bubblewrap,
+  }, async () => {
     const { out } = await run(sandbox, "cat /proc/net/dev");
     const devices = out
       .split("\n")
@@ -122,7 +128,7 @@ for (const [name, sandbox] of variants) {
     assert.deepEqual(devices.filter(Boolean), ["lo"]);
   });
 
-  test(`${name}: it sees the files it is given, and with bubblewrap no others, and can change none`, async () => {
+  test(`${name}: a sandboxed program reads its given files, and under bubblewrap no others, read-only`, async () => {
     const directory = mkdtempSync(join(tmpdir(), "quoin-sandbox-"));
     try {
       for (const file of ["given", "kept"]) writeFileSync(join(directory, file), file);
@@ -136,7 +142,7 @@ for (const [name, sandbox] of variants) {
     }
   });
 
-  test(`${name}: its files are in a folder of its own that ends with it, and is full one day`, {
+  test(`${name}: a sandboxed program has a private, size-limited folder that is removed on exit`, {
     skip: !hasScratch(sandbox),
   }, async () => {
     const before = scratchFiles();
@@ -155,7 +161,7 @@ for (const [name, sandbox] of variants) {
     assert.deepEqual(scratchFiles(), before);
   });
 
-  test(`${name}: /tmp takes a program's sockets, as LibreOffice needs, and nothing else takes a byte`, {
+  test(`${name}: a sandboxed program can create sockets in /tmp for LibreOffice, and write nowhere else`, {
     skip: !sandbox.bubblewrap,
   }, async () => {
     const { out } = await run(
@@ -165,7 +171,7 @@ for (const [name, sandbox] of variants) {
     assert.equal(out.trim(), "/tmp");
   });
 
-  test(`${name}: killing takes what it started with it`, async () => {
+  test(`${name}: killing a sandboxed program also kills its children`, async () => {
     const word = uniqueSeconds();
     const child = startConfined(sandbox, "/bin/sh", ["-c", `sleep ${word} & wait`], {
       limits,
@@ -177,7 +183,7 @@ for (const [name, sandbox] of variants) {
     await eventually(() => findProcesses(word).length === 0);
   });
 
-  test(`${name}: it ends when the one who started it is killed`, {
+  test(`${name}: a sandboxed program dies when its parent is killed`, {
     skip: sandbox.setpriv === undefined,
   }, async () => {
     const word = uniqueSeconds();
@@ -194,7 +200,7 @@ for (const [name, sandbox] of variants) {
   });
 }
 
-test("bubblewrap alone decides when it dies with its parent: an earlier signal would orphan its child", () => {
+test("bubblewrap gets no extra parent-death signal, which would orphan its child", () => {
   const line = buildConfinedCommand({ setpriv: "setpriv", bubblewrap: "bwrap" }, "true", [], { limits });
   assert.deepEqual(line.slice(0, 3), ["setpriv", "--no-new-privs", "bwrap"]);
   assert.ok(line.includes("--die-with-parent"));

@@ -37,7 +37,7 @@ test("keys are made at the first start, kept at the next, and readable by the da
   assert.notEqual(other.cardIndex("04A1B2C3"), first.cardIndex("04A1B2C3"));
 });
 
-test("what is sealed is opened by who has the same keys, and by nobody else", async (t) => {
+test("encrypted data can be decrypted only with the same keys", async (t) => {
   const directory = await createTempDirectory(t);
   const secrets = await openAt(directory);
   const sealed = secrets.seal("battery staple");
@@ -48,7 +48,7 @@ test("what is sealed is opened by who has the same keys, and by nobody else", as
     assert.equal(secrets.unseal(wrong), undefined, wrong);
 });
 
-test("a key that is not whole stops the start: it is never replaced in silence", async (t) => {
+test("a damaged key file stops start-up instead of being silently replaced", async (t) => {
   const directory = await createTempDirectory(t);
   await openAt(directory);
   const path = join(directory, "card-index-1.key");
@@ -57,7 +57,7 @@ test("a key that is not whole stops the start: it is never replaced in silence",
   assert.equal((await stat(path)).size, 31);
 });
 
-test("one card has one index however its reader writes it, and the index does not hold the number", async (t) => {
+test("a card's lookup hash is the same for every reader format and does not reveal its number", async (t) => {
   const { cardIndex, codeIndex } = await openAt(await createTempDirectory(t));
   const index = cardIndex("04A1B2C3");
   for (const written of ["04:a1:b2:c3", "04-A1-B2-C3", " 04a1b2c3\r", "04 A1 B2 C3"])
@@ -67,7 +67,7 @@ test("one card has one index however its reader writes it, and the index does no
   assert.notEqual(codeIndex("04A1B2C3"), index, "cards and codes have keys of their own");
 });
 
-test("with a second key version new indexes use it, and old ones are still found", async (t) => {
+test("after a key rotation new lookup hashes use the new key, and old ones still match", async (t) => {
   const directory = await createTempDirectory(t);
   const before = (await openAt(directory)).cardIndex("04A1B2C3");
   await writeFile(join(directory, "card-index-2.key"), systemRandom.bytes(32));
@@ -76,7 +76,7 @@ test("with a second key version new indexes use it, and old ones are still found
   assert.deepEqual(cardIndexes("04A1B2C3"), [cardIndex("04A1B2C3"), before]);
 });
 
-test("hashes verify, differ each time, need the pepper, and a missing or foreign hash never matches", async (t) => {
+test("password hashes are salted and peppered, and a missing or foreign hash never matches", async (t) => {
   const secrets = await openAt(await createTempDirectory(t));
   const one = await secrets.hashSecret("pâté");
   const two = await secrets.hashSecret("pâté");
@@ -95,7 +95,7 @@ test("hashes verify, differ each time, need the pepper, and a missing or foreign
   assert.equal(await other.verifySecret("pâté", one), false);
 });
 
-test("no more than two hashes at once, and a crowd is told so", async (t) => {
+test("at most two passwords are hashed at once, and an overload is refused", async (t) => {
   const secrets = await openAt(await createTempDirectory(t));
   const outcomes = await Promise.allSettled(
     Array.from({ length: 70 }, () =>

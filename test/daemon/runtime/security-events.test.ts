@@ -21,7 +21,7 @@ function setUp() {
 const countEvents = (lines: readonly Line[]): number =>
   lines.reduce((sum, { count = 1 }) => sum + Number(count), 0);
 
-test("of a user's record, an event holds only the id and the login", () => {
+test("a security event stores only a user's id and login", () => {
   const { record, lines } = setUp();
   const user = { id: "u-1", login: "amelie", password: "hash", name: "Amélie Brunel" };
   record({ kind: "sign-in", way: "web", proof: "password", user, address: "192.0.2.7" });
@@ -39,7 +39,7 @@ test("of a user's record, an event holds only the id and the login", () => {
   });
 });
 
-test("one address that floods is counted, and another address still gets its own line", () => {
+test("a flood of security events from one address is summarised, while other addresses are still logged", () => {
   const { record, lines, clock } = setUp();
   for (let i = 0; i < 5_000; i++) record({ kind: "wrong-try", way: "web", address: "192.0.2.7" });
   record({ kind: "wrong-try", way: "ipp", address: "192.0.2.8" });
@@ -54,7 +54,7 @@ test("one address that floods is counted, and another address still gets its own
   assert.equal(lines.length, 23, "the next minute has lines again");
 });
 
-test("a flood from many addresses takes a bounded number of lines, whose counts add up, and hides no lock", () => {
+test("a distributed flood of security events gives a bounded log with exact counts and every lockout", () => {
   const { record, lines, flush } = setUp();
   for (let i = 0; i < 20_000; i++)
     record({ kind: "wrong-try", way: "web", address: `2001:db8::${i % 7_000}` });
@@ -67,7 +67,7 @@ test("a flood from many addresses takes a bounded number of lines, whose counts 
   assert.equal(countEvents(tries), 20_000);
 });
 
-test("more failures than their files hold push out neither a sign-in nor another line", async (t) => {
+test("a flood of failed sign-ins does not push other entries out of the log", async (t) => {
   const data = await mkdtemp(join(tmpdir(), "quoin-log-"));
   t.after(() => rm(data, { recursive: true, force: true }));
   const log = await openBoxLog(data);

@@ -8,7 +8,7 @@ import { buildWorkbook, sharedTextRow, withDeclaredSize } from "../../fixtures/w
 const readText = (text: string) => readSheetRows(Buffer.from(text));
 const login = [{ row: 1, cells: ["login"] }];
 
-test("a workbook is judged by its declared size, and must not unpack to another", async () => {
+test("a workbook is limited by its declared size, and refused if it unpacks to another", async () => {
   const workbook = buildWorkbook(sharedTextRow(1) + " ".repeat(100_000));
   assert.deepEqual(await readSheetRows(workbook), login);
   assert.equal(await readSheetRows(withDeclaredSize(workbook, 2 ** 31)), "too-much");
@@ -16,7 +16,7 @@ test("a workbook is judged by its declared size, and must not unpack to another"
   assert.equal(await readSheetRows(workbook.subarray(0, 200)), "damaged");
 });
 
-test("a value far from the list is named; a far cell that only has a format is no harm", async () => {
+test("a stray value far outside the table is reported, but a merely formatted cell is ignored", async () => {
   const withRow = (row: string) => readSheetRows(buildWorkbook(sharedTextRow(1) + row));
   assert.equal(await withRow(sharedTextRow(1_048_576, "XFD")), "far-cell");
   assert.equal(await withRow('<row r="4000000000"/>'), "far-cell");
@@ -24,14 +24,14 @@ test("a value far from the list is named; a far cell that only has a format is n
   assert.equal(await withRow(`<row ${"w r=".repeat(1_000)}"2"/>`), "damaged");
 });
 
-test("a shared text counts each time that it is used", async () => {
+test("a workbook's shared string counts towards the size limit each time it is used", async () => {
   const rows = Array.from({ length: 1_200 }, (_, i) => sharedTextRow(i + 1)).join("");
   const sharing = (length: number) => buildWorkbook(rows, `<si><t>${"a".repeat(length)}</t></si>`);
   assert.equal(await readSheetRows(sharing(30_000)), "too-much");
   assert.equal(await readSheetRows(sharing(40_000)), "too-wide");
 });
 
-test("rows that would take too much memory are refused, and a text that many have counts once", async () => {
+test("spreadsheet rows over the memory limit are refused, counting a shared string once", async () => {
   const listOf = (cell: (n: number) => string) =>
     async function* () {
       for (let row = 1; row <= 3_000; row++)
@@ -41,7 +41,7 @@ test("rows that would take too much memory are refused, and a text that many hav
   assert.equal((await collectRows(listOf(() => "6 B")(), false)).length, 3_000);
 });
 
-test("a workbook's XML is refused if it is nested deeply, declares a type or has an endless text", async () => {
+test("a workbook's XML is refused for deep nesting, a DOCTYPE or endless text", async () => {
   const withXml = (xml: string) => readSheetRows(buildWorkbook(sharedTextRow(1) + xml));
   assert.equal(await withXml("<a>".repeat(50) + "</a>".repeat(50)), "damaged");
   assert.equal(await withXml("<!DOCTYPE a>"), "damaged");

@@ -55,7 +55,7 @@ async function startRsyslog(t: TestContext) {
   return { at: `127.0.0.1:${port}`, lineWith, stop };
 }
 
-test("rsyslogd reads the log by UDP and by TCP, as the setting changes; the test tells when it is gone", {
+test("rsyslogd receives the log over UDP and TCP, and the connection test notices when it is down", {
   skip: needs("rsyslogd"),
 }, async (t) => {
   const { at, lineWith, stop } = await startRsyslog(t);
@@ -95,7 +95,7 @@ test("rsyslogd reads the log by UDP and by TCP, as the setting changes; the test
   );
 });
 
-test("while the server is away the newest lines wait, and it is told how many gave way", async (t) => {
+test("while the syslog server is down the newest lines are buffered, and dropped ones are counted", async (t) => {
   const sockets = [] as Socket[];
   const clock = new ManualClock();
   let received = "";
@@ -123,7 +123,7 @@ test("while the server is away the newest lines wait, and it is told how many ga
   assert.equal(received.match(/counted/g)?.length, maxQueuedLogLines);
 });
 
-test("a long line is cut to the size that every server takes", () => {
+test("a long syslog line is truncated to a size that every server accepts", () => {
   const line = JSON.stringify({ level: 50, time: "2026-11-22T09:00:00.000Z", stack: "é".repeat(5000) });
   const message = formatSyslogMessage(line, "hall");
   assert.match(message, /^<27>1 2026-11-22T09:00:00\.000Z hall quoin - - - \{/);

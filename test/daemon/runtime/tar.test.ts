@@ -11,7 +11,7 @@ import { needs } from "../../setup/tools.ts";
 
 const run = promisify(execFile);
 
-test("tar lists it, unpacks it, and finds nothing to complain of", { skip: needs("tar") }, async (t) => {
+test("the system's tar lists and unpacks our archive without warnings", { skip: needs("tar") }, async (t) => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-tar-"));
   t.after(() => rm(directory, { recursive: true, force: true }));
   const files = {

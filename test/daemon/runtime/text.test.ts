@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { decodeText } from "../../../daemon/runtime/text.ts";
 
-test("the same text comes out of each encoding, without its mark", () => {
+test("text decodes the same from each encoding, without its byte order mark", () => {
   const text = "name: Lycée\r\n";
   const saved = [text, `\ufeff${text}`].flatMap((each) => [
     Buffer.from(each),

@@ -16,7 +16,7 @@ function boxWith(name: string, secret: string): TitleSeal {
   return new TitleSeal(join(root, name));
 }
 
-test("another box of the site opens each title to the byte, whatever its author wrote", () => {
+test("another box of the same site decrypts any job title exactly", () => {
   const here = boxWith("here", "site");
   const there = boxWith("there", "site");
   for (const title of [
@@ -39,7 +39,7 @@ test("another box of the site opens each title to the byte, whatever its author 
   }
 });
 
-test("a box of another site, or without the secret, shows no title", () => {
+test("a box without the site's secret cannot read job titles", () => {
   const json = JSON.stringify({ title: "Thesis" });
   const sealed = boxWith("one", "site").sealIn(json);
   for (const stranger of [boxWith("other", "another"), new TitleSeal(join(root, "nowhere"))])
@@ -51,6 +51,6 @@ test("a box of another site, or without the secret, shows no title", () => {
   );
 });
 
-test("a title from before stays readable", () => {
+test("a job title stored before encryption was enabled stays readable", () => {
   assert.equal(boxWith("old", "site").openIn('{"title":"Thesis"}'), '{"title":"Thesis"}');
 });

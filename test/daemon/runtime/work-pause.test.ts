@@ -12,7 +12,7 @@ async function measureWait(clock: ManualClock, pause: WorkPause): Promise<number
   return clock.monotonic() - start;
 }
 
-test("long work waits until the pause is ended, and not at all without one", async () => {
+test("background work waits only while it is paused", async () => {
   const clock = new ManualClock();
   const pause = new WorkPause(clock);
   assert.equal(await measureWait(clock, pause), 0);
@@ -20,7 +20,7 @@ test("long work waits until the pause is ended, and not at all without one", asy
   assert.equal(await measureWait(clock, pause), 20);
 });
 
-test("a pause that nobody ends runs out, and the next one begins only after as much time", async () => {
+test("a pause of background work times out, and the next may start only after an equal interval", async () => {
   const clock = new ManualClock();
   const pause = new WorkPause(clock);
   const endFirst = pause.begin();

@@ -12,7 +12,7 @@ import { buildWorkbook } from "../../fixtures/workbooks.ts";
 
 const readInWorker = (file: Uint8Array) => readSheetInWorker(Readable.from([file]), systemClock);
 
-test("every kind of cell is read, with or without an address, and short rows are filled up", async () => {
+test("every type of workbook cell is read, with or without a reference, and short rows are padded", async () => {
   const rows = `<row><c t="s"><v>0</v></c><c t="inlineStr"><is><t> a_x000D_b &amp; &#x1F600; </t></is></c></row>
     <x:row r="3"><x:c r="B3" t="b"><x:v>1</x:v></x:c><c t="e"><v>#N/A</v></c><c t="str"><f>A1</f><v><![CDATA[<a>]]></v></c></x:row>
     <row><c><f>0.1+0.2</f><v>0.30000000000000004</v></c><c><v>1234567890123456</v></c><c t="d"><v>2027-01-31</v></c></row>`;
@@ -24,7 +24,7 @@ test("every kind of cell is read, with or without an address, and short rows are
   ]);
 });
 
-test("a number is a date if its format shows one", async () => {
+test("a numeric cell with a date format is read as a date", async () => {
   const codes = ["dd\\/mm\\/yyyy;@", "[$-40C]d mmm yy", "#,##0.00 &quot;d&quot;;[Red]-0", "General"];
   const formats = codes.map((code, i) => `<numFmt numFmtId="${164 + i}" formatCode="${code}"/>`);
   const cellStyles = [14, 164, 165, 166, 167, 2].map((format) => `<xf numFmtId="${format}"/>`);
@@ -35,7 +35,7 @@ test("a number is a date if its format shows one", async () => {
   ]);
 });
 
-test("a long list comes out of the thread as another library reads it, from XLSX and from CSV", async () => {
+test("the worker thread reads long XLSX and CSV files the same as another library", async () => {
   const list = Array.from({ length: 2_000 }, (_, i) => [
     `user${i}`,
     `Cœur <${i}> & 😀 ${"é".repeat(i % 30)}!`,
@@ -72,7 +72,7 @@ test("zeros, times, durations and the first weeks of 1900 are read as they are s
   ]);
 });
 
-test("an inline text counts once, a line ends with a line feed, and an ISO date keeps its day", async () => {
+test("the workbook reader handles inline strings, line endings and ISO dates", async () => {
   const row = `<row><c t="inlineStr"><v>1.0</v><is><t>1.</t></is></c><c t="inlineStr"><is><t>a\r\nb</t></is></c>
     <c t="d"><v>2027-01-31T00:30:00+02:00</v></c><c t="d"><v>08:30:00</v></c></row>`;
   assert.deepEqual(await readSheetRows(buildWorkbook(row)), [
@@ -80,7 +80,7 @@ test("an inline text counts once, a line ends with a line feed, and an ISO date 
   ]);
 });
 
-test("the first visible sheet of cells is read, wherever a strict workbook of 1904 keeps its parts", async () => {
+test("the first visible worksheet is read from a strict workbook with 1904 dates and unusual paths", async () => {
   const strict = "http://purl.oclc.org/ooxml/officeDocument/relationships";
   const relate = (...targets: (readonly [kind: string, target: string])[]): string =>
     `<Relationships>${targets.map(([kind, to], i) => `<Relationship Id="r${i}" Type="${strict}/${kind}" Target="${to}"/>`).join("")}</Relationships>`;

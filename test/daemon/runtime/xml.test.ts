@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { childNamed, readXml } from "../../../daemon/runtime/xml.ts";
 
-test("names may have accents and other scripts; prefixes are dropped", () => {
+test("XML names may be non-ASCII, and namespace prefixes are dropped", () => {
   const root = readXml(
     '\ufeff<?xml version="1.0"?>\n<cas:élève xmlns:cas="urn:x" cas:année="6&#232;me"><cas:prénom>Zoé</cas:prénom><学校/></cas:élève>\n',
   );
@@ -27,7 +27,7 @@ test("text is joined across comments and CDATA, decoded once, and never turned i
   assert.equal(childNamed(root, "id")?.text, "007");
 });
 
-test("documents that are not well-formed, have a type or are too deep are refused", () => {
+test("XML that is malformed, has a DOCTYPE or is too deep is refused", () => {
   const deep = `${"<a>".repeat(200)}${"</a>".repeat(200)}`;
   const typed = '<!DOCTYPE a [<!ENTITY x "y">]><a>&x;</a>';
   for (const text of [
@@ -47,14 +47,14 @@ test("documents that are not well-formed, have a type or are too deep are refuse
   assert.equal(readXml(typed, { lenient: true }), undefined);
 });
 
-test("careless XML of a device is read on request", () => {
+test("a device's sloppy XML is accepted in lenient mode", () => {
   assert.equal(
     readXml("<a><model>R & D&nbsp;1</model></a>\0\0", { lenient: true })?.children[0]?.text,
     "R & D&nbsp;1",
   );
 });
 
-test("too many nodes or attributes and overlong tags are refused, also from a careless device", () => {
+test("too many XML nodes or attributes and overlong tags are refused, even in lenient mode", () => {
   const attributes = (n: number): string => Array.from({ length: n }, (_, i) => ` a${i}="<>"`).join("");
   assert.ok(readXml(`<a${attributes(100)}><!-- <b> --><![CDATA[<c>]]></a>`, { lenient: true }));
   for (const text of [

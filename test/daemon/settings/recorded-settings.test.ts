@@ -24,7 +24,7 @@ after(() => rmSync(root, { recursive: true }));
 const by = { by: "odile", at: 1_764_180_000_000 };
 const open = () => readSettings({ data: mkdtempSync(join(root, "box-")), flags: {}, judge: () => [] });
 
-test("in a cluster a changed notification is written to what the boxes share, and what another box set stays", async () => {
+test("a changed notification setting is shared with the cluster without overwriting other boxes' changes", async () => {
   const settings = await open();
   let shared: NoticeDefaults = { events: { printed: "confirm", refunded: "none" }, lowCredit: money(7) };
   const accounting = {
@@ -52,7 +52,7 @@ test("in a cluster a changed notification is written to what the boxes share, an
   assert.equal(shared, before, "nothing to write");
 });
 
-test("a change in force is no error where the ledger cannot be written, and is recorded later", async () => {
+test("a settings change succeeds while the ledger is unwritable, and is audited later", async () => {
   const settings = await open();
   const clock = new ManualClock();
   const recorded: (readonly string[])[] = [];
@@ -72,7 +72,7 @@ test("a change in force is no error where the ledger cannot be written, and is r
   assert.deepEqual(recorded, [["box.name"]]);
 });
 
-test("a box that may not change what all share does not ask again and again", async () => {
+test("a box that may not change shared settings does not keep retrying", async () => {
   const settings = await open();
   const clock = new ManualClock();
   let attempts = 0;

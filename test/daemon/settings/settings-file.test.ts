@@ -34,7 +34,7 @@ function createBox() {
 }
 const by = { by: "odile", at: 0 };
 
-test("an older version's passwords stay readable for it until they are sealed, and then read as before", async () => {
+test("stored passwords stay readable by an older version until they are encrypted", async () => {
   const box = createBox();
   const settings = await box.open();
   assert.equal(box.stored(), plainFile);
@@ -45,7 +45,7 @@ test("an older version's passwords stay readable for it until they are sealed, a
   assert.equal(await undoSettings(box.data, settings.startedWith), false, "sealing is no change");
 });
 
-test("settings that are undone come back sealed", async () => {
+test("secrets in rolled-back settings stay encrypted", async () => {
   const box = createBox();
   const settings = await box.open();
   await settings.sealSecrets();
@@ -64,7 +64,7 @@ test("without its key a box starts, and names the secrets that it cannot read", 
   assert.deepEqual(unreadable.toSorted(), ["devices.cards", "devices.cctalkPin", "mail.password"]);
 });
 
-test("an ACME server's HMAC key that was stored in plain text is sealed", async () => {
+test("an ACME HMAC key that was stored in plaintext gets encrypted", async () => {
   const { data } = createBox();
   const files = new CertificateFiles(data);
   await files.open();

@@ -44,7 +44,7 @@ function createStore(activities: number) {
   return store;
 }
 
-test("a kept list follows additions, changes and removals, also those made while it loads", () => {
+test("a cached record list follows additions, changes and removals, even during loading", () => {
   const store = createStore(900);
   const records = new KeptRecords(store);
   const change = (name: string, title?: string): void => {
@@ -67,7 +67,7 @@ test("a kept list follows additions, changes and removals, also those made while
   assert.equal(records.get(keys.unit("activity", "P-501")), undefined);
 });
 
-test("a change that can be read before it is reported is read at once", () => {
+test("the record cache shows a change even before its notification arrives", () => {
   const store = createStore(3);
   const records = new KeptRecords(store);
   Array.from(records.preload());
@@ -76,7 +76,7 @@ test("a change that can be read before it is reported is read at once", () => {
   assert.deepEqual([...records.scan("/q/unit/")], store.list());
 });
 
-test("listing reads nothing from the store, and an index is derived anew only after its records changed", () => {
+test("cached lists need no store reads, and an index is rebuilt only when its records change", () => {
   const store = createStore(900);
   const records = new KeptRecords(store);
   Array.from(records.preload());
@@ -93,7 +93,7 @@ test("listing reads nothing from the store, and an index is derived anew only af
   assert.equal(store.reads, 0);
 });
 
-test("a long record follows a change that is reported for one of its parts alone", () => {
+test("a cached multi-part record is refreshed when only one part changes", () => {
   const store = createStore(0);
   const key = "/q/queue/all";
   const printers = Array.from({ length: 2_000 }, (_, n) => `printer-${n}`);

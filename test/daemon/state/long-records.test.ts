@@ -34,7 +34,7 @@ function addPrinters(world: World, count: number): PrinterName[] {
   return names;
 }
 
-test("a queue takes 5,000 printers, prints at the last, and leaves no part behind when it shrinks", () => {
+test("a queue can have 5,000 printers, and leaves no orphaned records when it shrinks", () => {
   const world = acceptTestJob(createSchool());
   const printers = addPrinters(world, maxQueuePrinters);
   assert.ok(decideAside(world, setQueue(printers)).reads.has(keys.config), "it stands for the printers");
@@ -51,7 +51,7 @@ test("a queue takes 5,000 printers, prints at the last, and leaves no part behin
   assert.deepEqual([...world.scan("/q/page/part/")], []);
 });
 
-test("with an older box a long record stays whole, and is refused when it is full", () => {
+test("in a cluster with an older box a long record is not split, and is refused when full", () => {
   const world = createSchool();
   const printers = addPrinters(world, maxQueuePrinters);
   setFeatureLevel(world, 2);
@@ -63,7 +63,7 @@ test("with an older box a long record stays whole, and is refused when it is ful
   });
 });
 
-test("as many scanners as are allowed fit, and a character that two parts share comes back whole", () => {
+test("the maximum number of scanners can be stored, even with a character split across records", () => {
   const world = createSchool();
   const scanners = range(maxScanners).map((n) => ({
     name: `scanner-${n}` as ScannerName,
@@ -98,7 +98,7 @@ test("500 printers that fail at once are 500 incidents, and each is mailed once"
   assert.deepEqual([...world.scan("/q/mail-order/mail/")], []);
 });
 
-test("mails and incidents that were recorded before an upgrade count after it", () => {
+test("mails and incidents recorded before an upgrade are still handled after it", () => {
   const world = createSchool();
   const report = { name: "report-incident", by: byBox, box, incident: "offline hall" } as const;
   const receive = { name: "claim-received-mail", by: byBox, mail: "m1" } as const;

@@ -12,7 +12,7 @@ interface Item {
 const inOrder = (items: Iterable<Item>): Item[] =>
   [...items].sort((a, b) => a.value - b.value || (a.id < b.id ? -1 : 1));
 
-test("whatever came, moved and went, all stand in order, both ways, from any place", () => {
+test("the sorted index stays ordered under random changes, in both directions from any position", () => {
   const chance = new Chance(7);
   const items = new Set<Item>(
     Array.from({ length: 3_000 }, (_, i) => ({ id: `i${i}`, value: chance.below(50) })),
@@ -45,7 +45,7 @@ test("whatever came, moved and went, all stand in order, both ways, from any pla
   }
 });
 
-test("the last one may go, and the next may come", () => {
+test("the sorted index accepts a new item after its last one is removed", () => {
   const item = { id: "a", value: 1 };
   const ordered = new SortedIndex<Item>(({ value }) => value, [item]);
   ordered.delete(item);

@@ -36,7 +36,7 @@ const release = { name: "reserve", by: asAmelie, job: "j1" as JobId, printer: ha
 const rightsOf = (world: World) =>
   Object.entries(readAllRights(readerOf(world))).map(([group, { isOnlyNever: _, ...row }]) => [group, row]);
 
-test("a person in 1,000 groups, each with a quota and rights, releases with few conditions", () => {
+test("a release by a user in 1,000 groups needs only a few transaction conditions", () => {
   const world = acceptTestJob(createSchool());
   const groups = range(1_000).map((n) => `group ${n}`);
   for (const [n, group] of groups.entries()) {
@@ -61,7 +61,7 @@ test("a person in 1,000 groups, each with a quota and rights, releases with few 
   }
 });
 
-test("a group has rights at 5,000 printers, and each cell is found", () => {
+test("a group can have individual rights on 5,000 printers", () => {
   const world = createSchool();
   const printers = range(5_000).map((n) => `printer-${n}` as PrinterName);
   for (const n of range(10)) {
@@ -75,7 +75,7 @@ test("a group has rights at 5,000 printers, and each cell is found", () => {
   assert.equal(Object.keys(readAllRights(readerOf(world))["Staff"]?.printers ?? {}).length, 5_000);
 });
 
-test("rights read the same from the single record, from the table, and from both after an upgrade", () => {
+test("rights read the same from the old storage format, the new one, and a mix after an upgrade", () => {
   const change = fc.record({
     group: fc.constantFrom("*", "staff", "Staff", "pupils", "constructor"),
     where: fc.constantFrom(
@@ -131,7 +131,7 @@ for (const [key, set, count] of [
     assert.equal(count(world), n + 2);
   });
 
-test("2,000 rules are kept in their order, the last one binds, and dropped versions leave no parts", () => {
+test("2,000 print rules are stored in order and applied, and old versions leave no orphaned records", () => {
   const world = acceptTestJob(createSchool());
   const rules = range(2_000).map(
     (n): Rule => ({

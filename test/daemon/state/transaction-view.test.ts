@@ -6,7 +6,7 @@ import { View } from "../../../daemon/state/transaction-view.ts";
 import { operator } from "./school.ts";
 import { box } from "./world.ts";
 
-test("rows keep their order when the entries of a journal are parts that have parts", () => {
+test("ledger rows keep their order when written by nested sub-commands", () => {
   const view = new View(() => ({ value: undefined, revision: 0 }), { at: 0, box, order: 0 });
   const append = (part: View, act: string): unknown =>
     part.append(act, { kind: "audit", act: "user added", subject: "", by: operator });

@@ -70,7 +70,7 @@ async function setUpTerminal({ price = money(15_000), paid = money(0) } = {}) {
   return { terminal, devices, acts, settle, key, text };
 }
 
-test("coins that cover the price and one more key buy a card; a card shown meanwhile takes nothing along", async () => {
+test("enough coins and a key press buy a card, and a card tapped meanwhile gets none of the money", async () => {
   const { terminal, devices, acts, settle, key, text } = await setUpTerminal();
   assert.match(text(), /# buy a card/);
   await key("#");
@@ -95,7 +95,7 @@ test("coins that cover the price and one more key buy a card; a card shown meanw
   assert.deepEqual(acts, ["open u-visit-1", "sell u-visit-1", "close"]);
 });
 
-test("where no card comes, the reason is shown, and the money comes back in coins and as a code", async () => {
+test("if no card is dispensed, the terminal says why and refunds in coins and as a voucher code", async () => {
   const { devices, acts, settle, key, text } = await setUpTerminal();
   await key("#");
   devices.coin(money(20_000));
@@ -108,7 +108,7 @@ test("where no card comes, the reason is shown, and the money comes back in coin
   assert.deepEqual(acts, ["open u-visit-1", "sell u-visit-1", "give 20000", "close"]);
 });
 
-test("money of somebody who gives up, or walks away, comes back", async () => {
+test("a card buyer who cancels or walks away is refunded", async () => {
   for (const leave of ["key", "time"]) {
     const { devices, acts, settle, key, text } = await setUpTerminal();
     await key("#");
@@ -120,7 +120,7 @@ test("money of somebody who gives up, or walks away, comes back", async () => {
   }
 });
 
-test("a free card asks for a coin; what a killed box left is there", async () => {
+test("a free card still requires a coin, and money inserted before a crash is kept", async () => {
   const free = await setUpTerminal({ price: money(0) });
   await free.key("##");
   assert.match(free.text(), /Put in your coins/);
@@ -130,7 +130,7 @@ test("a free card asks for a coin; what a killed box left is there", async () =>
   assert.deepEqual(again.acts, ["open u-visit-1", "sell u-visit-1"]);
 });
 
-test("without cards in the dispenser nothing is offered, and # does nothing", async () => {
+test("an empty card dispenser offers no sale, and the # key does nothing", async () => {
   const { devices, acts, key, text } = await setUpTerminal();
   devices.price = undefined;
   await key("#");

@@ -28,7 +28,7 @@ function signIn(documents: number): TerminalSimulation {
 const screenText = (simulation: TerminalSimulation): string =>
   drawTextScreen(buildScreen(simulation.session, simulation.now), reader).join(" ");
 
-test("a digit chooses the activity of copies, and leads to the list", () => {
+test("a digit key chooses the activity for copies and opens the job list", () => {
   const simulation = signIn(1);
   assert.match(screenText(simulation), /What are your copies for\?/);
   simulation.hear({
@@ -50,7 +50,7 @@ test("a digit chooses the activity of copies, and leads to the list", () => {
   assert.equal(simulation.session.state.name, "list");
 });
 
-test("* leads to the list without copies, and the question does not return", () => {
+test("the * key skips the activity prompt for copies, and the prompt does not return", () => {
   const simulation = signIn(1);
   const effects = simulation.hear({ name: "key", key: "back" });
   assert.equal(simulation.session.state.name, "list");

@@ -175,7 +175,7 @@ for (const [screen, begin] of Object.entries(startingScreens)) {
   });
 }
 
-test("of several documents # alone prints none, however often it is pressed, and says how to choose", () => {
+test("with several jobs listed, the # key alone prints none and explains how to choose", () => {
   for (const [screen, begin] of Object.entries(startingScreens)) {
     if (screen.startsWith("the prices")) continue;
     const visitor = begin(4).press("#####");
@@ -185,14 +185,14 @@ test("of several documents # alone prints none, however often it is pressed, and
   }
 });
 
-test("after a print the same keys print the next one", () => {
+test("after a print, the same key sequence prints the next job", () => {
   const visitor = new Visitor().card().press("1##").ends();
   assert.equal(visitor.at, "result");
   visitor.press("1##").ends();
   assert.deepEqual(visitor.ordered, ["amelie-job-4", "amelie-job-3"]);
 });
 
-test("a changed price is accepted by # alone; a digit leaves that document waiting and chooses on the list", () => {
+test("only the # key accepts a changed price, and a digit selects from the job list instead", () => {
   const changed = (): Visitor =>
     afterWaiting(
       new Visitor()
@@ -209,7 +209,7 @@ test("a changed price is accepted by # alone; a digit leaves that document waiti
   assert.deepEqual(other.press("##").ordered, ["amelie-job-4", "amelie-job-3"]);
 });
 
-test("what a rule asks is answered by #, an activity by its digit, and * leaves the document waiting", () => {
+test("on a keypad, # confirms a rule's prompt, a digit picks an activity and * leaves the job held", () => {
   const request = (problem: Refusal): Visitor =>
     afterWaiting(new Visitor().card().press("1##").ends(problem), readingMs);
   const rule = refuse("rule-asks", { message: "More than ten pages?" });
@@ -235,7 +235,7 @@ test("keys pressed while the box looks up a card are not lost, and accept no pri
   assert.deepEqual(visitor.press("#").ordered, ["amelie-job-4"]);
 });
 
-test("keys pressed before a card was refused begin no code", () => {
+test("keys pressed before a card is refused do not start a sign-in code", () => {
   const visitor = new Visitor();
   visitor.slow = true;
   visitor.card().press("1##");
@@ -246,7 +246,7 @@ test("keys pressed before a card was refused begin no code", () => {
   assert.equal(visitor.asked.length, 1);
 });
 
-test("a message counts as read by who had time to read it; the others find it at their next visit", () => {
+test("a terminal message counts as read only if shown long enough, and otherwise returns next time", () => {
   const confirmed = (visitor: Visitor): readonly string[] =>
     visitor.asked.flatMap((effect) => (effect.name === "confirm" ? [effect.message] : []));
   assert.deepEqual(confirmed(new Visitor(withMessages("info")).card().press("1")), []);

@@ -60,13 +60,13 @@ async function startSession({ elsewhere, credit }: { readonly elsewhere: number;
   };
 }
 
-test("where it costs no less elsewhere, the card prints", async () => {
+test("a card tap prints at once if no other printer is cheaper", async () => {
   const { card, asked } = await startSession({ elsewhere: 800 });
   await card();
   assert.deepEqual(asked(), [["colour", undefined]]);
 });
 
-test("where it costs less elsewhere, the price here is shown first, and # accepts it", async () => {
+test("if another printer is cheaper, the terminal shows its price first and # accepts it", async () => {
   const { card, key, text, asked } = await startSession({ elsewhere: 500 });
   await card();
   assert.deepEqual(asked(), []);
@@ -75,7 +75,7 @@ test("where it costs less elsewhere, the price here is shown first, and # accept
   assert.deepEqual(asked(), [["colour", 800]]);
 });
 
-test("at a reader without keys the same card says yes; another person's does not", async () => {
+test("at a reader without a keypad, only a second tap of the same card confirms the price", async () => {
   const { service, card, asked, settle } = await startSession({ elsewhere: 500 });
   await card();
   await card("L1");
@@ -90,7 +90,7 @@ test("at a reader without keys the same card says yes; another person's does not
   assert.equal(asked().length, 1, "each price is asked about once more");
 });
 
-test("that the card says yes is said, on a screen and on two lines, and only while it does", async () => {
+test("the hint to confirm by card appears on screen and display only while that is possible", async () => {
   const { card, key, text, terminal } = await startSession({ elsewhere: 500 });
   const pad = (): string =>
     drawTwoLinePages(terminal.screen(), { language: "en", currency: "EUR" }).flat().join(" ");
@@ -101,14 +101,14 @@ test("that the card says yes is said, on a screen and on two lines, and only whi
   assert.doesNotMatch(text() + pad(), /card/, "at another printer it would only ask again");
 });
 
-test("nobody is told to show a card for what their credit does not cover", async () => {
+test("the terminal does not ask for a confirming tap if the user's credit is too low", async () => {
   const { card, text } = await startSession({ elsewhere: 500, credit: 700 });
   await card();
   assert.match(text(), /You need €0\.01 more/);
   assert.doesNotMatch(text(), /card again/);
 });
 
-test("a price that became another between two cards is asked about again", async () => {
+test("a price that changes between two card taps must be confirmed again", async () => {
   const { service, card, asked } = await startSession({ elsewhere: 500 });
   await card();
   service.price("colour", 900, 900);
@@ -119,21 +119,21 @@ test("a price that became another between two cards is asked about again", async
   assert.deepEqual(asked(), [["colour", 900]]);
 });
 
-test("of two printers beside the reader, the card takes the cheaper one that works", async () => {
+test("a card tap picks the cheaper working printer of the two at a reader", async () => {
   const { service, card, asked } = await startSession({ elsewhere: 900 });
   service.price("beside", 700, 700);
   await card();
   assert.deepEqual(asked(), [["beside", undefined]]);
 });
 
-test("a printer that stands still is passed over", async () => {
+test("automatic release skips a stopped printer", async () => {
   const { service, card, asked } = await startSession({ elsewhere: 900 });
   service.stop("colour", "media-jam-error");
   await card();
   assert.deepEqual(asked(), [["beside", undefined]]);
 });
 
-test("the card says yes to what is on the screen alone: who chose another printer is asked again", async () => {
+test("a card tap confirms only what is on screen, so changing printer asks again", async () => {
   const { card, key, asked, text } = await startSession({ elsewhere: 500 });
   await card();
   await key("5");
@@ -144,7 +144,7 @@ test("the card says yes to what is on the screen alone: who chose another printe
   assert.deepEqual(asked(), [["colour", 800]]);
 });
 
-test("whoever shows the card twice before there was anything to read is still asked", async () => {
+test("a double tap before the price appears does not confirm it", async () => {
   const { card, asked, settle, terminal } = await startSession({ elsewhere: 500 });
   const [first] = [terminal.card("H1"), await settle(1_600)];
   await first;
@@ -154,7 +154,7 @@ test("whoever shows the card twice before there was anything to read is still as
   assert.equal(asked().length, 1);
 });
 
-test("a card says yes to no document that its owner did not see", async () => {
+test("a card tap never confirms a job that its owner has not seen", async () => {
   const { service, card, asked, text } = await startSession({ elsewhere: 500 });
   await card();
   service.held.clear();
@@ -164,7 +164,7 @@ test("a card says yes to no document that its owner did not see", async () => {
   assert.deepEqual(asked(), []);
 });
 
-test("whoever said yes by the card alone is signed out as soon as any whose card prints by itself", async () => {
+test("a user who confirms by card is signed out as quickly as after an automatic release", async () => {
   const { service, terminal, card, settle } = await startSession({ elsewhere: 500 });
   await card();
   await card();

@@ -7,7 +7,7 @@ import { money } from "../../../daemon/domain/money/money.ts";
 import { buildScreen } from "../../../daemon/terminals/session-screen.ts";
 import { press, startSessionWithCard } from "./terminal-simulation.ts";
 
-test("a key at a printer that stood still for long wakes nobody's visit: when it goes on, its owner is signed out", () => {
+test("a key press after a long jam does not revive the session, which ends when printing resumes", () => {
   const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const release = life.lastId;
@@ -19,7 +19,7 @@ test("a key at a printer that stood still for long wakes nobody's visit: when it
   assert.equal(life.session.state.name, "idle");
 });
 
-test("who stops a printer long after the last key sees how that job ends, and neither list nor credit", () => {
+test("stopping a print at a long-idle terminal shows its result, but not the owner's jobs or credit", () => {
   const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const release = life.lastId;
@@ -53,7 +53,7 @@ test("who stops a printer long after the last key sees how that job ends, and ne
   assert.equal(life.session.state.name, "idle");
 });
 
-test("a printer that asks about a new price after its owner has gone signs them out, and the document goes on waiting", () => {
+test("a price change after the user has left signs them out and leaves the job held", () => {
   const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const release = life.lastId;
@@ -63,7 +63,7 @@ test("a printer that asks about a new price after its owner has gone signs them 
   assert.equal(life.session.state.name, "idle");
 });
 
-test("a terminal hands back what the rules did, tells of a rule that came since, and prints after a yes to that", () => {
+test("a terminal reports a print rule added since the job was shown, and prints after confirmation", () => {
   const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const effects = () =>

@@ -27,7 +27,7 @@ async function signInWithLongList() {
   return terminal;
 }
 
-test("keys that are pressed while a long list is priced do what they do one after the other", async () => {
+test("keys pressed while a long job list is being priced are handled in order", async () => {
   const patient = await signInWithLongList();
   const hurried = await signInWithLongList();
   const draw = (terminal: typeof patient): string =>

@@ -62,7 +62,7 @@ const text = (language: Language): string =>
   drawTextScreen(terminal.screen(), { language, currency: "EUR" }).join(" ").replaceAll(/\s+/g, " ");
 const remainingMessages = (): string[] => service.messages(hugo).map(({ id }) => id);
 
-test("nobody is told before the PIN; * goes on from one message to the next, and one to confirm takes #", async () => {
+test("messages appear only after the PIN, where * goes to the next and # confirms one", async () => {
   service.told.set(hugo, [message("lost", "info"), message("Essay", "confirm")]);
   service.job({ owner: "hugo", title: "b.pdf", pages: "a" });
   await terminal.card("H1");
@@ -85,7 +85,7 @@ test("nobody is told before the PIN; * goes on from one message to the next, and
   assert.deepEqual([shownMessage(), remainingMessages()], ["list", []]);
 });
 
-test("put off, or left lying, it is there at the next visit", async () => {
+test("a postponed or ignored terminal message reappears at the next sign-in", async () => {
   service.told.set(hugo, [message("Essay", "confirm")]);
   await terminal.login("hugo", "2580");
   await press("*");
@@ -99,7 +99,7 @@ test("put off, or left lying, it is there at the next visit", async () => {
   assert.deepEqual([shownMessage(), remainingMessages()], ["idle", ["Essay"]]);
 });
 
-test("a box that cannot note it now lets the person go on, and tells them again", async () => {
+test("if a message's confirmation cannot be saved, the user continues and sees it again later", async () => {
   service.told.set(hugo, [message("Essay", "confirm")]);
   await terminal.login("hugo", "2580");
   service.failNext = new Error("the store is away");
@@ -107,7 +107,7 @@ test("a box that cannot note it now lets the person go on, and tells them again"
   assert.deepEqual([shownMessage(), remainingMessages()], ["list", ["Essay"]]);
 });
 
-test("what was printed is told once: where it is only for information, the result said it", async () => {
+test("an informational message about a print is not repeated after its result screen", async () => {
   service.told.set(hugo, [
     message("a", "info", { event: "printed" }),
     message("b", "confirm", { event: "printed" }),
@@ -116,7 +116,7 @@ test("what was printed is told once: where it is only for information, the resul
   assert.equal(shownMessage(), "b 1/1");
 });
 
-test("automatic release prints at once; its owner reads after the result", async () => {
+test("automatic release prints first and shows the user's messages afterwards", async () => {
   const auto = "u-auto" as UserId;
   service.told.set(auto, [message("Essay", "confirm")]);
   service.job({ owner: "auto", title: "b.pdf", pages: "a" });

@@ -59,7 +59,7 @@ async function startSession(
   };
 }
 
-test("an offered document says so, with what is left, where its price would stand", async () => {
+test("a free job shows the remaining free pages in place of its price", async () => {
   const { service, keys, text, pad } = await startSession({ use: blackPages(3), left: { pages: 62 } });
   assert.match(text(), /exposé .* Offert Offert · il vous reste 62 pages/);
   await keys("#");
@@ -69,7 +69,7 @@ test("an offered document says so, with what is left, where its price would stan
   assert.equal(service.printing[0]?.quote.total, 0);
 });
 
-test("a card that prints by itself names the document that a quota keeps waiting", async () => {
+test("automatic release names the job that stays held because of a quota", async () => {
   const service = new MemoryService();
   const quoteAll = service.quoteAll.bind(service);
   const answer = refuse("quota-reached", { owner: "user", unit: "pages", span: "month", pages: 2 });
@@ -90,7 +90,7 @@ test("a card that prints by itself names the document that a quota keeps waiting
   assert.match(text(), /roman.*Il vous reste 2 pages/);
 });
 
-test("a document that is partly offered says how many pages are, and what is to pay", async () => {
+test("a partly free job shows its free pages and the amount to pay", async () => {
   const { keys, text, pad } = await startSession({
     use: blackPages(2),
     left: { pages: 2 },
@@ -100,7 +100,7 @@ test("a document that is partly offered says how many pages are, and what is to 
   for (const shown of [text(), pad()]) assert.match(shown, /2 pages offertes · 0,05 € à payer/);
 });
 
-test("documents that are each offered, but not together, are not shown as offered together", async () => {
+test("jobs that are free separately but not together are not shown as all free", async () => {
   const { keys, text } = await startSession({ use: blackPages(3), left: { pages: 4 } }, "manual", ["a", "b"]);
   await keys("0#");
   assert.match(text(), /Ensemble, ces documents dépassent vos pages offertes/);
@@ -110,7 +110,7 @@ for (const [release, before] of [
   ["manual", "##"],
   ["automatic", ""],
 ] as const)
-  test(`a cut-off box says why it would charge, and waits for a yes (${release} release)`, async () => {
+  test(`an offline box explains why it would charge and waits for confirmation (${release} release)`, async () => {
     const offer = { use: blackPages(1), left: { pages: 1 }, beyond: "credit", cutOff: true } as const;
     const { service, keys, text, pad } = await startSession(offer, release);
     await keys(before);
@@ -120,7 +120,7 @@ for (const [release, before] of [
     assert.equal(service.printing[0]?.request.shown, 1_000);
   });
 
-test("what is left is said in the units of the quota, in both languages", () => {
+test("the remaining quota is shown in its own unit, in both languages", () => {
   const colored = { ...blackPages(1), color: 1 };
   for (const [offer, fr, en] of [
     [

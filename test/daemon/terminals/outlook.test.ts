@@ -73,7 +73,7 @@ const text = (): string =>
     .join(" ")
     .replaceAll(/\s+/g, " ");
 
-test("a job whose box does not answer is on the list, says since when, and what to do", async () => {
+test("a job on an unreachable box is listed with the start of the outage and advice", async () => {
   service.away.add(service.job({ owner: "hugo", title: "a.pdf", pages: "Aa" }).id);
   await terminal.card("H1");
   assert.match(text(), /a\.pdf .*last seen 5 Jan, 10:02/);
@@ -85,7 +85,7 @@ test("a job whose box does not answer is on the list, says since when, and what 
   );
 });
 
-test("a printer that jams while its owner looks says so, names the one beside it, and key 5 goes there", async () => {
+test("if a printer jams before confirmation, the terminal suggests the one beside it on key 5", async () => {
   service.job({ owner: "hugo", title: "a.pdf", pages: "Aa" });
   await terminal.card("H1");
   await press("#");
@@ -117,7 +117,7 @@ test("a printer that jams while its owner looks says so, names the one beside it
   assert.match(twoLineText("fr"), /\| cdi \/ sera en noir \|/);
 });
 
-test("where no printer here prints it, one elsewhere is named; where one here does, only one that costs less", async () => {
+test("a terminal suggests a remote printer only if no local one can print the job, or if it is cheaper", async () => {
   service.job({ owner: "hugo", title: "a.pdf", pages: "a", only: ["hall"] });
   service.other = { printer: "attic" as PrinterName, price: money(300) };
   service.stop("hall", "media-empty");
@@ -135,7 +135,7 @@ test("where no printer here prints it, one elsewhere is named; where one here do
   assert.equal(shows("job").row.nearest, undefined);
 });
 
-test("key 5 comes to each printer here, also where another one costs less", async () => {
+test("key 5 cycles through all of a terminal's printers, even the more expensive ones", async () => {
   const attic = "attic" as PrinterName;
   service.price("attic", 600, 3_000);
   service.job({ owner: "hugo", title: "a.pdf", pages: "a" });
@@ -157,7 +157,7 @@ test("key 5 comes to each printer here, also where another one costs less", asyn
   assert.deepEqual(seen, [cdi, hall, attic, cdi]);
 });
 
-test("of a job whose PIN is not typed yet no price is told, elsewhere neither", async () => {
+test("a PIN-protected job shows no price until its PIN is entered", async () => {
   service.job({ owner: "hugo", title: "a.pdf", pages: "a", pin: "2580" });
   service.other = { printer: "attic" as PrinterName, price: money(300) };
   await terminal.card("H1");
@@ -167,7 +167,7 @@ test("of a job whose PIN is not typed yet no price is told, elsewhere neither", 
   assert.doesNotMatch(text() + twoLineText("fr"), /attic|0[.,]03/);
 });
 
-test("A3 where there is none is said before yes", async () => {
+test("the terminal warns before confirmation that the printer has no A3", async () => {
   service.able.set(hall, black);
   service.job({ owner: "hugo", title: "poster", pages: "b" });
   await terminal.card("H1");
@@ -177,7 +177,7 @@ test("A3 where there is none is said before yes", async () => {
   assert.match(twoLineText("fr"), /\| hall \/ n'a pas d'A3 \|/);
 });
 
-test("whoever leaves while it prints leaves a screen for the next, which says only what goes on", async () => {
+test("after a user leaves mid-print, the terminal shows only that printing is in progress", async () => {
   service.job({ owner: "hugo", title: "secret.pdf", pages: "aaa" });
   await terminal.card("H1");
   await press("##");
@@ -207,7 +207,7 @@ test("whoever leaves while it prints leaves a screen for the next, which says on
   unfollow();
 });
 
-test("a second card while it prints ends the first visit and not the print", async () => {
+test("a second user's card during a print ends the first session but not the print", async () => {
   service.job({ owner: "hugo", title: "a.pdf", pages: "aaa" });
   await terminal.card("H1");
   await press("##");
@@ -219,7 +219,7 @@ test("a second card while it prints ends the first visit and not the print", asy
   assert.deepEqual([service.printing[0]?.stopped, service.printing[0]?.left], [false, true]);
 });
 
-test("a login with what proves it opens at once, PIN or no PIN; a wrong one is a sentence; nobody's visit is taken over", async () => {
+test("signing in by login at a terminal needs no further PIN, and never takes over another session", async () => {
   await terminal.login("amelie", "1111");
   assert.deepEqual(shows("message").problem, { refused: "sign-in-failed" });
   await terminal.login("amelie", "2580");

@@ -33,7 +33,7 @@ function signIn(documents: number, choice?: Payers): TerminalSimulation {
 const screenText = (simulation: TerminalSimulation): string =>
   drawTextScreen(buildScreen(simulation.session, simulation.now), reader).join(" ");
 
-test("the list says who pays for copies, and 9 leads to another payer, also on the second page", () => {
+test("the terminal shows who pays for copies, and key 9 changes the payer, across several pages", () => {
   const simulation = signIn(0, payers);
   assert.match(screenText(simulation), /9 +Copies paid by +Lettres · €500\.00 left/);
   press(simulation, "9", "0");
@@ -54,7 +54,7 @@ test("a person who may charge more budgets than a terminal lists reads how to re
   assert.doesNotMatch(ask(payers, 0, "9"), /Not every budget/);
 });
 
-test("a payer that is refused for a job is said, and a person without a choice is asked nothing", () => {
+test("the terminal reports a refused payer, and does not ask users who have only one", () => {
   const simulation = signIn(1, payers);
   press(simulation, "enter", "9", "2");
   simulation.hear({

@@ -83,7 +83,7 @@ async function setUpTerminal({ guest = false, credit = 0, cards = true } = {}) {
   return { service, payments, terminal, key, text, settle, acts: payments.acts };
 }
 
-test("the slot is open while somebody is signed in; coins are shown, and keep the visit alive", async () => {
+test("coins are accepted while a user is signed in, are shown, and extend the session", async () => {
   const { payments, key, text, settle, acts, terminal } = await setUpTerminal();
   assert.deepEqual(acts, ["open u-hugo"]);
   await settle(25_000);
@@ -99,7 +99,7 @@ test("the slot is open while somebody is signed in; coins are shown, and keep th
   assert.deepEqual(acts, ["open u-hugo", "give 25000", "close"]);
 });
 
-test("a card pays what the credit lacks, and hears the end when the print is over", async () => {
+test("a bank card pays the missing credit, and its transaction ends when the print does", async () => {
   const { service, payments, key, text, settle, acts } = await setUpTerminal({ credit: 300 });
   await key("##");
   assert.match(text(), /Hold your card to the card terminal: €0\.05/);
@@ -116,7 +116,7 @@ test("a card pays what the credit lacks, and hears the end when the print is ove
   assert.deepEqual(acts.at(-1), "done");
 });
 
-test("a payment by card can be given up, and leaves the document waiting", async () => {
+test("canceling a bank card payment leaves the job held", async () => {
   const { service, key, text, acts } = await setUpTerminal();
   await key("##");
   await key("*");
@@ -125,7 +125,7 @@ test("a payment by card can be given up, and leaves the document waiting", async
   assert.equal(service.printing.length, 0);
 });
 
-test("where no card pays, lacking credit is refused as ever; a coin leads back to the document", async () => {
+test("without a bank card reader low credit is refused, and inserting a coin returns to the job", async () => {
   const { payments, key, text, settle } = await setUpTerminal({ cards: false });
   await key("##");
   assert.match(text(), /Not enough credit. You need €0\.08 more\. .*back/);

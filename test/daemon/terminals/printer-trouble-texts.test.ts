@@ -31,7 +31,7 @@ const waitingScreen = (ahead: number | undefined, reasons: readonly string[]): S
   ...person,
 });
 
-test("who waits hears how many come before them, and why nothing moves", () => {
+test("a waiting user sees their queue position and why the printer is stopped", () => {
   assert.match(screenText(waitingScreen(1, [])), /You're next/);
   assert.match(screenText(waitingScreen(50, [])), /50 documents before yours/);
   assert.doesNotMatch(screenText(waitingScreen(50, [])), /You're next|has stopped/);
@@ -62,7 +62,7 @@ const resultScreen = (...ended: readonly Partial<EndedView>[]): Screen => ({
 });
 
 for (const review of ["printer-lost", "stopped-without-count"]) {
-  test(`${review}: nothing was charged, and nobody says that nothing was printed`, () => {
+  test(`${review}: the terminal says that nothing was charged, but not that nothing was printed`, () => {
     const screen = resultScreen({ review, refunded: money(1500) });
     for (const text of [screenText(screen), twoLineText(screen)]) {
       assert.match(text, /The printer didn't confirm your document\. Nothing was charged\./);
@@ -71,7 +71,7 @@ for (const review of ["printer-lost", "stopped-without-count"]) {
   });
 }
 
-test("a job that waits again says why nothing came out, where there are words for it", () => {
+test("a job that is held again shows why it did not print, if that reason has a message", () => {
   const silent = resultScreen({ waits: true, reasons: ["printer-unreachable"], refunded: money(1500) });
   for (const text of [screenText(silent), twoLineText(silent)])
     assert.match(text, /hall: it does not answer\./);

@@ -105,7 +105,7 @@ const act: fc.Arbitrary<Act> = fc.oneof(
  */
 const longestMs = Math.max(stopGiveUpMs, requestTimeoutMs + inactivityMs + countdownMs) + messageMs;
 
-test("whatever happens: no throw, no sheet without a yes, nobody's jobs to another, every screen fits, and at last it rests", () => {
+test("under random input a terminal never crashes, prints unconfirmed or shows another user's jobs", () => {
   const met = new Set<string>();
   let released = 0;
   fc.assert(
@@ -125,7 +125,7 @@ test("whatever happens: no throw, no sheet without a yes, nobody's jobs to anoth
   assert.ok(released > 500, `releases met: ${released}`);
 });
 
-test("an answer meant for an earlier visit changes nothing", () => {
+test("a terminal ignores a late response meant for an earlier session", () => {
   fc.assert(
     fc.property(
       fc.array(act, { maxLength: 60, size: "max" }),

@@ -47,7 +47,7 @@ test("a known and an unknown card lead through the same screens until the right 
   );
 });
 
-test("the card signs in with its PIN on the keypad, or with a secret typed on the screen", async () => {
+test("at a rate-limited reader a card signs in with a keypad PIN or a secret typed on screen", async () => {
   const onKeypad = setUp().terminal;
   await onKeypad.card("A1");
   for (const key of ["2", "5", "8", "0", "enter"] as const) await onKeypad.key(key);

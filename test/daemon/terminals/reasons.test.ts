@@ -5,14 +5,14 @@ import { reasonsText } from "../../../daemon/terminals/viewer.ts";
 
 const reader = { language: "en", currency: "EUR" } as Parameters<typeof reasonsText>[0];
 
-test("keywords for programs are left out beside a reason that has words", () => {
+test("raw printer keywords are hidden when a readable stop reason exists", () => {
   assert.equal(
     reasonsText(reader, ["media-jam-error", "printer-stopped", "resources-are-not-ready"]),
     "the paper is jammed",
   );
 });
 
-test("a keyword without words is better than nothing", () => {
+test("a raw printer keyword is shown when no readable stop reason exists", () => {
   assert.equal(reasonsText(reader, ["fuser-over-temp"]), "fuser-over-temp");
   assert.equal(reasonsText(reader, ["none"]), "unknown reason");
 });

@@ -10,7 +10,7 @@ import { buildScreen } from "../../../daemon/terminals/session-screen.ts";
 import { amelie, buildDocumentFacts, hall, jobOf } from "../state/school.ts";
 import { press, startSessionWithCard } from "./terminal-simulation.ts";
 
-test("a print that is finished from elsewhere closes its owner's list, and sends nothing more into the jam", () => {
+test("finishing a jammed print elsewhere closes the job list at the first terminal and sends nothing more", () => {
   const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const id = life.lastId;
@@ -33,7 +33,7 @@ test("a print that is finished from elsewhere closes its owner's list, and sends
   assert.deepEqual([screen.sealed, screen.person, screen.ended[0]?.rest], [true, "", settled.rest]);
 });
 
-test("a card alone prints a rest only from a proven page, and only at another printer", () => {
+test("a card tap prints a job's remainder only on another printer, and only from a confirmed page", () => {
   const annex = "annex" as PrinterName;
   const person = {
     id: amelie,

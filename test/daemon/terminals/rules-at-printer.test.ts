@@ -54,7 +54,7 @@ async function startSession(rules: MemoryService["rules"], codes: readonly strin
   return { service, terminal, keys, text, pad, settle, answered };
 }
 
-test("a rule prints it in black, and whoever may have the colours back gets them at their price with one key", async () => {
+test("a permitted user restores colour with one key after a rule forced black, at the colour price", async () => {
   const { service, keys, text } = await startSession({ black: true, keepsColor: true });
   await keys("#");
   assert.match(text(), /€0\.05.*Print in colour.*A rule prints this in black/);
@@ -68,7 +68,7 @@ test("a rule prints it in black, and whoever may have the colours back gets them
   );
 });
 
-test("for others it stays black, whatever key they press", async () => {
+test("a user without permission cannot restore colour with any key", async () => {
   const { service, keys, text } = await startSession({ black: true });
   await keys("#2");
   assert.match(text(), /€0\.05.*A rule prints this in black/);
@@ -77,7 +77,7 @@ test("for others it stays black, whatever key they press", async () => {
   assert.equal(service.asked[0]?.shown, 500);
 });
 
-test("the printer that a rule suggests is offered before a cheaper one, and one key goes there; the saving is known", async () => {
+test("a printer suggested by a rule is offered before a cheaper one, with the saving", async () => {
   const { service, keys, text } = await startSession({ suggested: "copier" as PrinterName });
   await keys("#");
   assert.match(text(), /Cheaper at copier: €0\.09 instead of €0\.20/);
@@ -88,7 +88,7 @@ test("the printer that a rule suggests is offered before a cheaper one, and one 
   );
 });
 
-test("an activity is one digit away among nine, turned to, or chosen as soon as it is found; and kept with the document", async () => {
+test("an activity is chosen at a terminal by digit, paging or search, and saved with the job", async () => {
   const codes = Array.from({ length: 5_000 }, (_, i) => `P-${String(i).padStart(4, "0")}`);
   const { service, terminal, keys, text, pad, answered } = await startSession({}, codes);
   service.refuseNext.push(refuse("activity-needed", { activities: "" }));

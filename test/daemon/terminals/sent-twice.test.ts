@@ -55,7 +55,7 @@ async function startSession(release: ReleaseMode) {
   };
 }
 
-test("“all” leaves out what was sent twice, which says so; its own key chooses it", async () => {
+test('"print all" skips a job marked as a duplicate, which can still be selected by its key', async () => {
   const { terminal, press, text, first, again, asked, service, settle } = await startSession("manual");
   assert.match(text("en"), /sent twice · €0\.05 .*\| .*essay sent twice/);
   assert.match(text("fr"), /envoyé deux fois · 0,05 € .*\| .*essay envoyé deux fois/);
@@ -79,7 +79,7 @@ test("“all” leaves out what was sent twice, which says so; its own key choos
   assert.deepEqual(asked(), [first.id, again.id]);
 });
 
-test("automatic release prints the first alone, also once that one is gone", async () => {
+test("automatic release never prints a duplicate job, even after the first is gone", async () => {
   const { service, terminal, settle, first, asked } = await startSession("automatic");
   await settle();
   assert.deepEqual(asked(), [first.id]);

@@ -15,7 +15,7 @@ import {
 import { buildJob, people, priceOf } from "./sample-users.ts";
 import { press, startSessionWithCard, TerminalSimulation } from "./terminal-simulation.ts";
 
-test("a reader that repeats the card does not begin a second visit; another card does", () => {
+test("repeated reads of one card start no second session, but another card does", () => {
   const life = startSessionWithCard("card-amelie");
   const { state } = life.session;
   life.hear({ name: "card", number: "card-amelie" });
@@ -28,7 +28,7 @@ test("a reader that repeats the card does not begin a second visit; another card
   assert.equal(life.session.state.name, "checking");
 });
 
-test("a card that lies on its reader is one card: a PIN is finished, and leaving is not undone", () => {
+test("a card left on the reader neither interrupts PIN entry nor undoes a sign-out", () => {
   const life = new TerminalSimulation();
   const state = (): string => life.session.state.name;
   const lie = (ms: number): void => {
@@ -58,7 +58,7 @@ test("a card that lies on its reader is one card: a PIN is finished, and leaving
   assert.equal(state(), "checking", "taken up and shown again");
 });
 
-test("who left by mistake shows the card again at once", () => {
+test("a user who signs out by mistake can tap their card again immediately", () => {
   const life = startSessionWithCard("card-amelie");
   press(life, "back");
   assert.equal(life.session.state.name, "idle");
@@ -66,7 +66,7 @@ test("who left by mistake shows the card again at once", () => {
   assert.equal(life.session.state.name, "checking");
 });
 
-test("a job that prints is listed to nobody, not even to its owner at their next card", () => {
+test("a job that is printing is not listed at a terminal, even for its owner", () => {
   const life = startSessionWithCard("card-amelie");
   press(life, "1", "enter", "enter");
   assert.equal(life.session.state.name, "releasing");
@@ -79,7 +79,7 @@ test("a job that prints is listed to nobody, not even to its owner at their next
   assert.deepEqual("visit" in state && state.visit.rows.map((row) => row.job.number), [1]);
 });
 
-test("leaving a stopped printer stops it; leaving one that prints lets it print, and tells that nobody watches", () => {
+test("signing out stops a job at a stalled printer, but lets a running one continue unattended", () => {
   const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const release = life.lastId;
@@ -122,7 +122,7 @@ test("leaving a stopped printer stops it; leaving one that prints lets it print,
   );
 });
 
-test("a printer that goes on after its owner has left it alone for long signs them out, and prints on", () => {
+test("when a printer resumes long after its user left, the user is signed out and the job continues", () => {
   const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const release = life.lastId;
@@ -134,7 +134,7 @@ test("a printer that goes on after its owner has left it alone for long signs th
   assert.equal(life.session.background.length, 1);
 });
 
-test("a terminal that identifies itself does all it does at rest, for some seconds; one in use goes on", () => {
+test("Identify-Printer signals an idle terminal for a few seconds, and does not disturb one in use", () => {
   const identify = { name: "identify", queue: "school" as QueueName } as const;
   const at = (life: TerminalSimulation): string => life.session.state.name;
   const resting = new TerminalSimulation();
@@ -154,7 +154,7 @@ test("a terminal that identifies itself does all it does at rest, for some secon
   assert.equal(at(busy), "list");
 });
 
-test("a price that changes under a falling finger is not accepted in the same breath", () => {
+test("a key pressed just as the price changes does not accept the new price", () => {
   const life = startSessionWithCard("card-amelie");
   press(life, "1", "enter");
   life.hear({ name: "changed", user: "amelie" as UserId });
@@ -174,7 +174,7 @@ test("a price that changes under a falling finger is not accepted in the same br
   assert.ok(order?.name === "release" && order.order.shown === 300);
 });
 
-test("a scan that its user waits for keeps the visit open", () => {
+test("waiting for a scan keeps the terminal session open", () => {
   const life = startSessionWithCard("card-amelie");
   for (let waited = 0; waited < 3 * inactivityMs; waited += inactivityMs / 2) {
     life.wait(inactivityMs / 2);
@@ -187,7 +187,7 @@ test("a scan that its user waits for keeps the visit open", () => {
   assert.equal(life.session.state.name, "list");
 });
 
-test("a key pressed in the countdown only says that someone is there", () => {
+test("a key pressed during the sign-out countdown only extends the session", () => {
   const life = startSessionWithCard("card-amelie");
   press(life, "1", "enter");
   life.wait(inactivityMs);
@@ -197,7 +197,7 @@ test("a key pressed in the countdown only says that someone is there", () => {
   assert.equal(life.released, 0);
 });
 
-test("where two printers stand, a job goes to the one that takes it", () => {
+test("at a terminal with two printers, a job goes to the one that supports it", () => {
   const life = startSessionWithCard("card-amelie", ({ printer }) =>
     printer === "mono" ? refuse("printer-not-compatible") : priceOf(200),
   );
@@ -206,7 +206,7 @@ test("where two printers stand, a job goes to the one that takes it", () => {
   assert.ok(order?.name === "release" && order.order.printer === "couleur" && order.order.shown === 200);
 });
 
-test("what nobody here can print is never sent, and says why", () => {
+test("a job that none of the terminal's printers supports is not sent, and shows why", () => {
   const life = startSessionWithCard("card-amelie", () =>
     refuse("printer-not-compatible", { other: "plotter" }),
   );
@@ -216,7 +216,7 @@ test("what nobody here can print is never sent, and says why", () => {
   assert.equal(life.released, 0);
 });
 
-test("a price asked for before the job was changed again comes too late", () => {
+test("a terminal ignores a price quote for a job that has changed since", () => {
   const life = startSessionWithCard("card-amelie");
   press(life, "1", "enter", "2");
   const black = life.asked.at(-1);
@@ -240,7 +240,7 @@ test("a price asked for before the job was changed again comes too late", () => 
   assert.ok(order?.name === "release" && order.order.shown === 400 && order.order.ticket.color === "auto");
 });
 
-test("orders of one run go one after the other, oldest first, each once, and each ends with its own result", () => {
+test("jobs released together print one at a time, oldest first, each with its own result", () => {
   const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const first = life.asked.at(-1);
@@ -266,7 +266,7 @@ test("orders of one run go one after the other, oldest first, each once, and eac
   assert.equal(life.released, 2);
 });
 
-test("prices asked for in the visit before do not open this one", () => {
+test("prices requested in the previous terminal session do not affect the current one", () => {
   const life = new TerminalSimulation();
   const open = (number: string): number => {
     life.now += 5_000;
@@ -283,7 +283,7 @@ test("prices asked for in the visit before do not open this one", () => {
   assert.equal(life.session.state.name, "list");
 });
 
-test("only jobs that wait for their owner are listed: none that prints, has ended, or is another's", () => {
+test("a terminal lists only the user's own held jobs", () => {
   const life = new TerminalSimulation();
   life.hear({ name: "card", number: "card-amelie" });
   life.hear({ name: "known", id: life.lastId, person: people["card-amelie"] as Person });

@@ -49,7 +49,7 @@ const soon = async (): Promise<void> => {
   for (let turn = 0; turn < 5; turn++) await new Promise((resolve) => setImmediate(resolve));
 };
 
-test("a card is answered once the list is there, so that whoever holds it sees their jobs at once", async () => {
+test("a card tap is answered only when the user's job list is ready", async () => {
   service.job({ owner: "amelie", title: "a.pdf", pages: "aaa" });
   await terminal.card("A1");
   const screen = terminal.screen();
@@ -57,7 +57,7 @@ test("a card is answered once the list is there, so that whoever holds it sees t
   assert.equal(screen.rows[0]?.price, 1_500);
 });
 
-test("a key that a card overtook on the way from a screen does nothing on what the card opened", async () => {
+test("a delayed key press from before a card tap does not act on the new session", async () => {
   service.job({ owner: "amelie", title: "a.pdf", pages: "a" });
   await press("12");
   const before = terminal.cards();
@@ -73,7 +73,7 @@ test("a key that a card overtook on the way from a screen does nothing on what t
   assert.equal(state(), "idle");
 });
 
-test("a service that fails says so in words, and the next card is served", async () => {
+test("a terminal shows a backend failure as a message and serves the next card", async () => {
   service.failNext = new Fault("store-unavailable", "down", { retry: "later" });
   await terminal.card("A1");
   assert.deepEqual(terminal.screen(), { state: "message", problem: { fault: "store-unavailable" } });
@@ -83,7 +83,7 @@ test("a service that fails says so in words, and the next card is served", async
   assert.deepEqual(logged, ["the service failed"]);
 });
 
-test("a service with a bug is logged, told as ours, and serves on; a list that cannot be read signs out", async () => {
+test("a terminal logs a backend bug and carries on, and signs out if the job list is unreadable", async () => {
   const jobs = service.jobs.bind(service);
   service.jobs = () => {
     throw new TypeError("oops");
@@ -98,7 +98,7 @@ test("a service with a bug is logged, told as ours, and serves on; a list that c
   assert.deepEqual(logged, ["the service broke"]);
 });
 
-test("a service that never answers is given up, and its answer, when it comes at last, opens nothing", async () => {
+test("a terminal times out on a hanging backend and ignores its late response", async () => {
   const answer = Promise.withResolvers<ReturnType<typeof refuse>>();
   const user = await service.signInByCard("A1");
   service.signInByCard = () => answer.promise.then(() => user);
@@ -113,7 +113,7 @@ test("a service that never answers is given up, and its answer, when it comes at
   assert.equal(state(), "idle");
 });
 
-test("a job that arrives while its owner looks is listed within a second, below those already numbered", async () => {
+test("a new job appears at the end of the terminal's list within a second", async () => {
   service.job({ owner: "amelie", title: "first.pdf", pages: "a" });
   await terminal.card("A1");
   let changes = 0;
@@ -130,7 +130,7 @@ test("a job that arrives while its owner looks is listed within a second, below 
   assert.equal(changes, 1);
 });
 
-test("many changes at once are listed once", async () => {
+test("a burst of changes refreshes the terminal's job list once", async () => {
   await terminal.card("A1");
   let lists = 0;
   const jobs = service.jobs.bind(service);
@@ -143,7 +143,7 @@ test("many changes at once are listed once", async () => {
   assert.equal(lists, 1);
 });
 
-test("a person who leaves before the reservation is committed has left all the same", async () => {
+test("signing out before a print's reservation commits still counts as leaving", async () => {
   service.job({ owner: "amelie", title: "a.pdf", pages: "a" });
   const release = service.release.bind(service);
   const gate = Promise.withResolvers<void>();
@@ -181,7 +181,7 @@ test("the same card at two terminals releases each job once", async () => {
   other.close();
 });
 
-test("who is followed is forgotten at sign-out, by a second card, by silence and at the end", async () => {
+test("a terminal stops watching a user's jobs on sign-out, another card, timeout or shutdown", async () => {
   await terminal.card("A1");
   assert.equal(service.following, 1);
   await terminal.card("K1");
@@ -198,7 +198,7 @@ test("who is followed is forgotten at sign-out, by a second card, by silence and
   assert.equal(clock.waiting, 0, "no timer is left behind");
 });
 
-test("a display turns its pages while someone watches, and begins again with every new screen", async () => {
+test("the two-line display pages through long text, and restarts with each new screen", async () => {
   let changes = 0;
   const stop = terminal.follow(() => changes++);
   clock.advance(10 * pageMs);
@@ -217,7 +217,7 @@ test("a display turns its pages while someone watches, and begins again with eve
   assert.equal(changes, after);
 });
 
-test("keys have one meaning under each of their names, and other keys none", () => {
+test("all aliases of a keypad key act the same, and unknown keys are ignored", () => {
   assert.deepEqual(["0", "9", "#", "Enter", "*", "Backspace", "Escape"].map(toTerminalKey), [
     "0",
     "9",
@@ -230,7 +230,7 @@ test("keys have one meaning under each of their names, and other keys none", () 
   for (const other of ["", "A", "10", "toString", "é"]) assert.equal(toTerminalKey(other), undefined);
 });
 
-test("a terminal of a box that is cut off says so at rest, on two lines too, and no longer once it is linked", () => {
+test("an idle terminal shows that its box is offline until it reconnects", () => {
   let since: number | undefined;
   let tell = (): void => undefined;
   const hallway = createTerminal({
@@ -260,7 +260,7 @@ test("a terminal of a box that is cut off says so at rest, on two lines too, and
   hallway.close();
 });
 
-test("a job's PIN counts for the visit in which it is typed, and for what was ordered in it", async () => {
+test("a job's PIN is valid for the session in which it was typed, and for prints started in it", async () => {
   for (const title of ["a.pdf", "b.pdf", "c.pdf"])
     service.job({ owner: "amelie", title, pages: "a", pin: "2468" });
   await terminal.card("A1");

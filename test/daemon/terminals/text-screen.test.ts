@@ -24,11 +24,11 @@ const readers: readonly Viewer[] = (["fr", "en"] as const).map((language) => ({
   zone: "Europe/Paris",
 }));
 
-test("every state is here, with its words in both languages", () => {
+test("every terminal state has a sample screen with text in both languages", () => {
   assert.equal(new Set(screens.map(({ state }) => state)).size, 27);
 });
 
-test("every screen fits eighty columns, says something, and ends with what the keys do wherever a key does something", () => {
+test("every terminal screen fits 80 columns and ends with its key hints", () => {
   for (const reader of readers) {
     for (const screen of screens) {
       const lines = drawTextScreen(screen, reader);
@@ -41,7 +41,7 @@ test("every screen fits eighty columns, says something, and ends with what the k
   }
 });
 
-test("every page fits two lines of sixteen, and no word of ours is cut", () => {
+test("every display page fits two lines of 16 characters without truncating built-in text", () => {
   for (const reader of readers) {
     for (const screen of screens) {
       const pages = drawTwoLinePages(screen, reader);
@@ -58,7 +58,7 @@ test("every page fits two lines of sixteen, and no word of ours is cut", () => {
   }
 });
 
-test("a long sentence is turned page by page and loses nothing", () => {
+test("a long message is paged on the display without losing text", () => {
   for (const reader of readers) {
     for (const problem of problems) {
       const paged = drawTwoLinePages({ state: "message", problem }, reader).flat().join(" ");
@@ -69,7 +69,7 @@ test("a long sentence is turned page by page and loses nothing", () => {
   }
 });
 
-test("a display that has turned past the last page begins again", () => {
+test("the two-line display wraps from its last page to the first", () => {
   const pages = [
     ["a", "b"],
     ["c", "d"],
@@ -80,7 +80,7 @@ test("a display that has turned past the last page begins again", () => {
   );
 });
 
-test("a title from a stranger moves no cursor, hides nothing, and never breaks the layout", () => {
+test("a job title cannot inject control codes or break the terminal's layout", () => {
   const hostile = "\u001b[2J\u001b]0;owned\u0007rm\u202e fdp\u200b\n\r\t\u0000\u009bend";
   assert.equal(sanitizeText(hostile), "[2J]0;ownedrm fdp end");
   fc.assert(
@@ -108,7 +108,7 @@ test("a title from a stranger moves no cursor, hides nothing, and never breaks t
   );
 });
 
-test("letters of two cells are counted as two, marks as none", () => {
+test("double-width characters count as two columns, and combining marks as none", () => {
   assert.equal(cellWidth("履歴書"), 6);
   assert.equal(cellWidth("e\u0301te\u0301"), 3);
   assert.equal(truncateToCells("履歴書.pdf", 6), "履歴…");
@@ -116,7 +116,7 @@ test("letters of two cells are counted as two, marks as none", () => {
   assert.deepEqual(wrapToCells("anticonstitutionnellement", 10), ["anticonsti", "tutionnell", "ement"]);
 });
 
-test("pages of one copy stand before the copies; where copies do not come out whole, all pages stand alone", () => {
+test("a job shows pages per copy and its copies, or only the total if it does not divide evenly", () => {
   const line = (impressions: number, copies: number): string => {
     const job: Screen = {
       state: "job",

@@ -40,15 +40,15 @@ async function trim(t: TestContext, ...records: (readonly [string, object])[]): 
   return [...stored.keys()];
 }
 
-test("a past period goes with its allowance, but not while pages of it are set aside for this box", async (t) => {
+test("a past quota period is deleted with its offline share, unless this box still holds pages of it", async (t) => {
   assert.deepEqual(await trim(t, accountOf(september, "2029-10-01", 0), allowanceOf(september, 100)), []);
   assert.equal((await trim(t, accountOf(september, "2029-10-01", 100), allowanceOf(september, 0))).length, 2);
 });
 
-test("an allowance that was returned long ago stays while its period lasts", async (t) => {
+test("a returned offline quota share is kept until its period ends", async (t) => {
   assert.equal((await trim(t, accountOf(year, "2030-09-01", 0), allowanceOf(year, 100))).length, 2);
 });
 
-test("an allowance whose account an earlier release has deleted goes too", async (t) => {
+test("an offline quota share orphaned by an earlier release is deleted", async (t) => {
   assert.deepEqual(await trim(t, allowanceOf(september, 0)), []);
 });

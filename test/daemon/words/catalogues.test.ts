@@ -22,14 +22,14 @@ test("French and English hold the same keys", () => {
   assert.ok(keys.length > 100, "the catalogues are read, not empty");
 });
 
-test("every sentence asks for the same things in both languages, and is plural in both or in neither", () => {
+test("every message has the same placeholders and plural forms in both languages", () => {
   for (const key of keys) {
     assert.equal(typeof french[key], typeof english[key], `${key} is plural in one language only`);
     assert.deepEqual(allPlaceholdersOf(french[key]), allPlaceholdersOf(english[key]), key);
   }
 });
 
-test("no sentence is empty, untrimmed, broken by a stray brace, or shouted", () => {
+test("no message is empty, untrimmed, shouted or has a stray brace", () => {
   for (const text of [
     ...keys.flatMap((key) => forms(english[key])),
     ...keys.flatMap((key) => forms(french[key])),
@@ -45,12 +45,12 @@ test("no sentence is empty, untrimmed, broken by a stray brace, or shouted", () 
   }
 });
 
-test("people read of a boîtier, never of a box", () => {
+test('French messages say "boîtier", never "box"', () => {
   for (const text of keys.flatMap((key) => forms(french[key])))
     assert.doesNotMatch(text, /\b(la|une|cette) box\b/i);
 });
 
-test("a whole sentence is never the same in both languages", () => {
+test("no full sentence is left untranslated", () => {
   const same = keys.filter(
     (key) =>
       /^(refused|fault|review)\./.test(key) && JSON.stringify(french[key]) === JSON.stringify(english[key]),
@@ -66,7 +66,7 @@ test("French puts a no-break space before its double punctuation, so that a line
   );
 });
 
-test("the language is the reader's first that we speak, French where none is", () => {
+test("the user's first supported language is chosen, with French as the fallback", () => {
   assert.equal(languageOf("en-US,en;q=0.9"), "en");
   assert.equal(languageOf("de-DE, EN_gb, fr"), "en");
   assert.equal(languageOf("fr-ca"), "fr");
@@ -74,7 +74,7 @@ test("the language is the reader's first that we speak, French where none is", (
   assert.equal(languageOf(undefined), "fr");
 });
 
-test("what fills a hole is never read as a hole itself, and a missing value stays visible", () => {
+test("a placeholder's value is never expanded again, and a missing value stays visible", () => {
   assert.equal(
     say("en", "refused.price-changed.total", { total: "{until}" }).startsWith("The price is now {until}."),
     true,

@@ -35,7 +35,7 @@ test("decimals beyond the currency's own appear only where the amount has them",
   assert.equal(normalizeSpaces(formatMoney("fr", money(122_068_400), "EUR")), "12 206,84 €");
 });
 
-test("a closed day, month and year are named as people name them", () => {
+test("closed days, months and years are formatted as readable dates", () => {
   const at = Date.UTC(2026, 10, 1);
   assert.deepEqual(
     (["day", "month", "year"] as const).map((span) => formatSpan("fr", span, at, "UTC")),
@@ -50,7 +50,7 @@ test("the first of a month is an ordinal in French, and no other day is", () => 
   assert.deepEqual(days("en"), ["1 January 2027", "11 January 2027"]);
 });
 
-test("no amount of money loses or gains a digit on its way to the reader", () => {
+test("formatting an amount never loses or adds a digit", () => {
   fc.assert(
     fc.property(fc.maxSafeInteger(), (whole) => {
       const amount = money(whole);
@@ -66,7 +66,7 @@ test("no amount of money loses or gains a digit on its way to the reader", () =>
   );
 });
 
-test("a date is the site's, whatever the box's own zone", () => {
+test("dates are formatted in the site's time zone, not the machine's", () => {
   const at = Date.UTC(2014, 11, 15, 17, 57, 59);
   assert.equal(normalizeSpaces(formatDate("fr", at, "Europe/Paris")), "15 déc. 2014, 18:57:59");
   assert.equal(normalizeSpaces(formatWhen("fr", at, "Europe/Paris")), "15 déc. 2014, 18:57");
@@ -75,7 +75,7 @@ test("a date is the site's, whatever the box's own zone", () => {
   assert.equal(normalizeSpaces(formatCount("fr", 12_345)), "12 345");
 });
 
-test("an amount is read as people type it, and what is none is nothing", () => {
+test("typed amounts are parsed in their usual forms, and invalid ones are rejected", () => {
   const typed = [
     "5",
     "5,00",
@@ -102,7 +102,7 @@ test("an amount is read as people type it, and what is none is nothing", () => {
   assert.deepEqual([formatAmount("fr", 50_000), formatAmount("en", 195)], ["5,00", "0.0195"]);
 });
 
-test("a time is said as people say it, the more exactly the nearer it is", () => {
+test("times are formatted more precisely the closer they are to now", () => {
   const now = Date.UTC(2026, 11, 22, 15, 30);
   const ago = (minutes: number): string[] =>
     (["fr", "en"] as const).map((language) =>

@@ -17,7 +17,7 @@ const splitAsShell = (command: string): string[] =>
     .trimEnd()
     .split("\n");
 
-test("numbers and names in a quoted command are written for the shell", () => {
+test("numbers and names in suggested commands are formatted for pasting into a shell", () => {
   const name = `L'école "B" $HOME`;
   for (const language of languages) {
     const [closing = ""] = findCommands(

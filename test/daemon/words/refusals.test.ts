@@ -23,7 +23,7 @@ const placeholdersOf = (text: Text): string[] => {
   return [...new Set(Array.from(forms.matchAll(/\{(\w+)\}/g), (match) => match[1] ?? ""))].sort();
 };
 
-test("a sentence asks for no fact that its refusal may lack, and names each fact it asks for", () => {
+test("a refusal's message uses only declared placeholders that the refusal always supplies", () => {
   for (const code of codes) {
     const { sentences } = refusals[code];
     assert.deepEqual(sentences.at(-1)?.needs, [], `${code} has a sentence that needs nothing`);
@@ -35,7 +35,7 @@ test("a sentence asks for no fact that its refusal may lack, and names each fact
   }
 });
 
-test("a quota's refusal counts in the singular too, and asks for fewer pages only while some are left", () => {
+test("a quota refusal has a singular form, and suggests fewer pages only if some remain", () => {
   const sentenceFor = (pages: number) => refusalSentence("en", refuse("quota-reached", { pages }), "EUR");
   assert.deepEqual([2, 1, 0].map(sentenceFor), [
     "You have 2 pages left. Print fewer pages.",
@@ -44,7 +44,7 @@ test("a quota's refusal counts in the singular too, and asks for fewer pages onl
   ]);
 });
 
-test("every sentence of a refusal or fault is in the registry, and none is said by two codes", () => {
+test("every error message belongs to exactly one registered code", () => {
   const usedKeys = [
     ...codes.flatMap((code) => refusals[code].sentences.map(({ key }) => key)),
     ...Object.keys(faults).map((code) => `fault.${code}`),
@@ -53,7 +53,7 @@ test("every sentence of a refusal or fault is in the registry, and none is said 
   assert.deepEqual(usedKeys.toSorted(), written.toSorted());
 });
 
-test("every refusal and fault is told in whole sentences, without a code", () => {
+test("every error is shown in full sentences, without its code", () => {
   for (const language of languages) {
     const texts = [
       ...codes.map((code) => refusalSentence(language, refuse(code), "EUR")),
@@ -66,7 +66,7 @@ test("every refusal and fault is told in whole sentences, without a code", () =>
   }
 });
 
-test("credit too low says how much is missing", () => {
+test("the low-credit message says how much is missing", () => {
   const refusal = refuse("account-limit-reached", { missing: money(4_000), account: "user.1" });
   assert.equal(
     normalizeSpaces(refusalSentence("fr", refusal, "EUR")),
@@ -78,7 +78,7 @@ test("credit too low says how much is missing", () => {
   );
 });
 
-test("a refusal with facts says them, one without says the same thing without them", () => {
+test("a refusal's message includes its details if there are any, and works without them", () => {
   assert.match(
     refusalSentence("fr", refuse("document-format-not-supported", { other: "copieur-1" }), "EUR"),
     /copieur-1 peut l'imprimer/,
@@ -117,7 +117,7 @@ test("a refusal with facts says them, one without says the same thing without th
   );
 });
 
-test("every reason why a field does not fit that the code gives has its words", () => {
+test("every validation error used in the code has a message", () => {
   const daemon = new URL("../../../daemon/", import.meta.url);
   const files = readdirSync(daemon, { recursive: true, encoding: "utf8" }).filter(
     (name) => name.endsWith(".ts") && !name.startsWith("words/"),
@@ -134,14 +134,14 @@ test("every reason why a field does not fit that the code gives has its words", 
   );
 });
 
-test("IPP names and numbers are the registry's own, as another implementation has them", () => {
+test("our IPP status names and numbers match another implementation's", () => {
   const theirs = createRequire(import.meta.url)("ipp").statusCodes as Record<string, number>;
   const compared = Object.entries(ippStatuses).filter(([name]) => theirs[name] !== undefined);
   assert.ok(compared.length >= 15, "the other implementation knows most of them");
   for (const [name, number] of compared) assert.equal(theirs[name], number, name);
 });
 
-test("IPP and HTTP agree on whose fault it is", () => {
+test("each error is a client error in both IPP and HTTP, or in neither", () => {
   for (const code of codes) {
     assert.ok(refusalIppStatus(code) >= 0x0400 && refusalIppStatus(code) <= 0x050c, code);
     assert.ok(refusalHttpStatus(code) >= 400 && refusalHttpStatus(code) < 600, code);

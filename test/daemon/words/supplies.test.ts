@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { supplyName } from "../../../daemon/words/supplies.ts";
 
-test("a plain name is said in the reader's language", () => {
+test("a generic toner name is translated", () => {
   const names = [
     "Black Toner",
     "yellow toner cartridge",
@@ -20,7 +20,7 @@ test("a plain name is said in the reader's language", () => {
   assert.equal(supplyName("en", "Black Toner"), "black toner");
 });
 
-test("any other name stays as the printer gives it", () => {
+test("a supply name that is not generic is shown as the printer reports it", () => {
   for (const name of [
     "Canon GPR-55 Black Toner",
     "Black",

@@ -53,7 +53,7 @@ function textsOf(value: unknown, key = ""): [string, string][] {
 for (const language of ["fr", "en"] as const) {
   const folder = new URL(`../../../daemon/words/${language}/`, import.meta.url);
   for (const file of readdirSync(folder))
-    test(`${language}/${file} speaks as people do`, async () => {
+    test(`the messages in ${language}/${file} follow the style rules`, async () => {
       const texts = Object.values((await import(new URL(file, folder).href)) as object).flatMap((words) =>
         textsOf(words),
       );
@@ -65,7 +65,7 @@ for (const language of ["fr", "en"] as const) {
     });
 }
 
-test("a long sentence, a needless report and a phrase nobody says are found, and their lawful neighbours are not", () => {
+test("the style check flags long sentences, needless statements and odd phrases, but not similar valid ones", () => {
   const long =
     "one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen.";
   assert.equal(faults("en", "page.hint", long).length, 1);

@@ -187,7 +187,7 @@ test('a torn last delivery record is ignored, but other damage is an error rathe
   assert.equal(await spool.deliveryOf(id), undefined);
 });
 
-test("thousands of files do not make the start slow: they are counted after it", async (t) => {
+test("thousands of spool files do not slow start-up, because they are counted afterwards", async (t) => {
   const copies = isSweep ? 20_000 : 2_000;
   const directory = await createTempDirectory(t);
   const first = await openSpool(t, directory);

@@ -20,7 +20,7 @@ import {
 
 const isDamageFault = (error: unknown): boolean => isFault(error, "data-damaged");
 
-test("documents of every awkward size come back whole, with their size, hash and job", async (t) => {
+test("the spool returns documents of boundary sizes intact, with their size, hash and job", async (t) => {
   const spool = await openSpool(t, await createTempDirectory(t));
   for (const bytes of [1, 65_535, 65_536, 65_537, 131_072, 262_144, 300_000, 1_048_576, 20_000_003]) {
     const job = buildSpoolJob();
@@ -34,7 +34,7 @@ test("documents of every awkward size come back whole, with their size, hash and
   }
 });
 
-test("any cutting into pieces gives the same document", async (t) => {
+test("a spooled document is the same however it was chunked", async (t) => {
   const spool = await openSpool(t, await createTempDirectory(t));
   const pieces = fc.array(fc.integer({ min: 0, max: 90_000 }), { minLength: 1, maxLength: 12 });
   await fc.assert(
@@ -52,7 +52,7 @@ test("any cutting into pieces gives the same document", async (t) => {
   );
 });
 
-test("neither title nor document nor sender stand anywhere in the spool's files", async (t) => {
+test("spool files contain no title, content or sender in plaintext", async (t) => {
   const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);
   const job = buildSpoolJob();
@@ -70,7 +70,7 @@ test("neither title nor document nor sender stand anywhere in the spool's files"
   );
 });
 
-test("every flipped bit, cut, exchanged or repeated piece is noticed", async (t) => {
+test("the spool detects flipped bits, truncation, and swapped or repeated chunks", async (t) => {
   const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);
   const job = buildSpoolJob();
@@ -112,7 +112,7 @@ test("every flipped bit, cut, exchanged or repeated piece is noticed", async (t)
   assert.equal((await readAll(spool.read(job.id))).length, 200_000);
 });
 
-test("another box's key opens nothing", async (t) => {
+test("another box's key cannot decrypt a spooled document", async (t) => {
   const directory = await createTempDirectory(t);
   const job = buildSpoolJob();
   const own = await openSpool(t, directory);
@@ -123,7 +123,7 @@ test("another box's key opens nothing", async (t) => {
   await assert.rejects(readAll(stolen.read(job.id)), isDamageFault);
 });
 
-test("destruction overwrites the key in place, and only then removes the file: a copy of the bytes is worth nothing", async (t) => {
+test("destroying a document overwrites its key before the file is removed", async (t) => {
   const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);
   const job = buildSpoolJob();
@@ -145,7 +145,7 @@ test("destruction overwrites the key in place, and only then removes the file: a
   await spool.destroy("01-not-there" as JobId);
 });
 
-test("two that destroy one document at once both have it gone", async (t) => {
+test("two concurrent requests to destroy one document both succeed", async (t) => {
   const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);
   const job = buildSpoolJob();
@@ -189,7 +189,7 @@ test("an aborted, an empty and an unfinished document leave no job", async (t) =
   assert.equal(spool.usage().bytes, 0);
 });
 
-test("aborting while the file is being made leaves nothing either", async (t) => {
+test("aborting while a spool file is being created leaves nothing behind", async (t) => {
   const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);
   const file = assertAccepted(await spool.create(buildSpoolJob()));
@@ -199,7 +199,7 @@ test("aborting while the file is being made leaves nothing either", async (t) =>
   assert.deepEqual(await readdir(directory), ["numbers"]);
 });
 
-test("after a clean stop job numbers go on where they were", async (t) => {
+test("job numbers continue without a gap after a clean shutdown", async (t) => {
   const directory = await createTempDirectory(t);
   const given: number[] = [];
   for (let start = 0; start < 4; start++) {
@@ -210,7 +210,7 @@ test("after a clean stop job numbers go on where they were", async (t) => {
   assert.deepEqual(given, [1, 2, 3, 4, 5, 6, 7, 8]);
 });
 
-test("job numbers are never given twice, across restarts and a spoiled mark", async (t) => {
+test("job numbers are never reused, even after restarts or a corrupt counter file", async (t) => {
   const directory = await createTempDirectory(t);
   const seen = new Set<number>();
   for (let start = 0; start < 6; start++) {

@@ -28,7 +28,7 @@ async function visit(t: TestContext) {
   };
 }
 
-test("a token is shared, kept until near its end, and never given for another secret", {
+test("an OAuth token is cached until shortly before expiry, and never reused for another secret", {
   skip,
 }, async (t) => {
   const { clock, clouds, microsoft, tokens } = await visit(t);
@@ -43,7 +43,9 @@ test("a token is shared, kept until near its end, and never given for another se
   assert.equal(new Set([first, second, await tokens.get(microsoft, outlook)]).size, 3);
 });
 
-test("Microsoft takes a certificate, and each of its refusals has a code", { skip }, async (t) => {
+test("Microsoft tokens can be requested with a certificate, and each refusal has an error code", {
+  skip,
+}, async (t) => {
   const { clouds, application, microsoft, tokens } = await visit(t);
   const { identity } = clouds.microsoft;
   const { key, cert } = identity.addCertificate(application);
@@ -66,7 +68,7 @@ test("Microsoft takes a certificate, and each of its refusals has a code", { ski
   await refused({}, { code: "secret-expired", detail: "AADSTS7000222" });
 });
 
-test("a service account acts for a user at Google's own address, and each refusal has a code", {
+test("a Google service account gets a user's token from Google's own URL, and each refusal has a code", {
   skip,
 }, async (t) => {
   const { clouds, tokens } = await visit(t);

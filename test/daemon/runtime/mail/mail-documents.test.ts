@@ -39,7 +39,7 @@ const logo = pngStart(190, 51);
 const winmail = (content: Buffer): string =>
   multipart("mixed", textPart, attachedPart("winmail.dat", "application/ms-tnef", content));
 
-test("Apple Mail's photos and PDFs in the text are documents, and its signature is not", async () => {
+test("inline photos and PDFs from Apple Mail are printed, but its signature is not", async () => {
   const tiffLogo = tiffOf([{ tags: () => sizeTags(200, 80, 72), strips: [Buffer.alloc(48_000)] }]);
   const related = multipart(
     "related",
@@ -73,7 +73,7 @@ test("Apple Mail's photos and PDFs in the text are documents, and its signature 
   ]);
 });
 
-test("Outlook's logos and banners are no documents, even when they are marked as attachments", async () => {
+test("Outlook's logos and banners are not printed, even when marked as attachments", async () => {
   const related = multipart(
     "related",
     html('<img width=120 src="cid:crest.png"><img width=605 src="cid:image003.png">'),
@@ -92,13 +92,13 @@ test("Outlook's logos and banners are no documents, even when they are marked as
   assert.deepEqual(await found(multipart("mixed", textPart, named)), ["school-logo.png"]);
 });
 
-test("a small picture attached in Gmail is a document, though it has a content identifier", async () => {
+test("a small image attached in Gmail is printed although it has a Content-ID", async () => {
   const code = attachedPart("QR.png", "image/png", pngStart(200, 200), "Content-ID: <f_lx3k9a0>");
   const text = multipart("alternative", textPart, html("<div>Please</div>"));
   assert.deepEqual(await found(multipart("mixed", text, code)), ["QR.png"]);
 });
 
-test("a photo that a webmail program writes into the HTML is a document, and a logo there is not", async () => {
+test("a photo embedded in a webmail's HTML is printed, but a logo is not", async () => {
   const tags = [photo, logo].map(
     (picture) => `<img src="data:image/png;base64,${picture.toString("base64")}">`,
   );
@@ -109,7 +109,7 @@ test("a photo that a webmail program writes into the HTML is a document, and a l
   );
 });
 
-test("Thunderbird's text files are documents, and its signatures, keys and visiting cards are not", async () => {
+test("Thunderbird's text attachments are printed, but signatures, keys and vCards are not", async () => {
   const content = multipart(
     "mixed",
     textPart,
@@ -124,7 +124,7 @@ test("Thunderbird's text files are documents, and its signatures, keys and visit
     assert.deepEqual(await found(multipart("signed", content, signature)), ["Notes.txt"]);
 });
 
-test("forwarded mails give their documents, five deep, and those without any are named", async () => {
+test("attachments are extracted from forwarded mails five levels deep, and mails without any are reported", async () => {
   const lesson = mailWith(multipart("mixed", textPart, pdf("Lesson.pdf")), {
     from: "teacher@school.example",
   });
@@ -151,7 +151,7 @@ test("the limit on parts holds for a mail and the mails inside it together", asy
   assert.deepEqual(await found(multipart("mixed", inner, inner)), ["One.pdf", "Lesson.eml: damaged"]);
 });
 
-test("a winmail.dat gives its files under their long names, also those of a mail inside it", async () => {
+test("files in winmail.dat are extracted under their long names, including those of nested mails", async () => {
   const content = winmailOf([
     { name: "Contrôle d'histoire.pdf", content: "%PDF one" },
     { name: "crest.png", content: logo, contentId: "crest" },
@@ -172,7 +172,7 @@ test("a winmail.dat gives its files under their long names, also those of a mail
   assert.deepEqual(await found(winmail(winmailOf([]))), []);
 });
 
-test("a winmail.dat that is cut short gives its whole files, and is named", async () => {
+test("a truncated winmail.dat yields its complete files and is reported", async () => {
   const content = winmailOf([
     { name: "Whole.pdf", content: "%PDF" },
     { name: "Cut.pdf", content: "%PDF".repeat(100) },
@@ -180,7 +180,7 @@ test("a winmail.dat that is cut short gives its whole files, and is named", asyn
   assert.deepEqual(await found(winmail(content.subarray(0, -200))), ["Whole.pdf", "winmail.dat: damaged"]);
 });
 
-test("a mail wrapped in its S/MIME signature gives its documents, and an encrypted one is named", {
+test("attachments are extracted from S/MIME-signed mail, and encrypted mail is reported", {
   skip: needs("openssl"),
 }, async (t) => {
   const folder = await mkdtemp(join(tmpdir(), "quoin-smime-"));

@@ -38,7 +38,7 @@ function mailboxWith(mails: string[], handle: FetchedMailHandler) {
 
 const many = (count: number, mail: string): string[] => Array(count).fill(mail);
 
-test("a mail between hundreds that have to wait is taken in the first round, and those are tried less and less", async () => {
+test("hundreds of deferred mails do not delay a new one, and are retried with backoff", async () => {
   let tries = 0;
   const mails = [...many(200, "waiting"), "good", ...many(200, "waiting")];
   const { clock, readRound, flagsOf } = mailboxWith(mails, async (raw) => {
@@ -55,7 +55,7 @@ test("a mail between hundreds that have to wait is taken in the first round, and
   assert.equal(flagsOf("waiting"), undefined);
 });
 
-test("slow mails go on beside the next ones, are begun once, and are marked in a later round", async () => {
+test("slow mails are processed once in the background and marked in a later poll", async () => {
   const slow = Promise.withResolvers<"done">();
   let begun = 0;
   const { readRound, flagsOf } = mailboxWith([...many(40, "slow"), "good"], async (raw) => {
@@ -67,7 +67,7 @@ test("slow mails go on beside the next ones, are begun once, and are marked in a
   assert.deepEqual([await readRound(), begun], [40, 41]);
 });
 
-test("a mail that the server does not hand out stays unread, and the next ones are taken", async () => {
+test("a mail that cannot be fetched stays unread and does not block the next ones", async () => {
   const { readRound, flagsOf } = mailboxWith(
     ["refused", "breaking", "huge", "good"],
     async (_, { isTooLarge }) => (isTooLarge ? "too-large" : "done"),

@@ -14,7 +14,7 @@ const verdict = (text: string): string => `Authentication-Results: ${text}`;
 const dmarcPass = "dmarc=pass action=none header.from=school.example";
 const internal = "X-MS-Exchange-Organization-AuthAs: Internal";
 
-test("Microsoft confirms mail within the tenant, and mail from outside that passed DMARC", () => {
+test("Microsoft's headers authenticate senders within the tenant, and external ones that passed DMARC", () => {
   const unsigned = verdict(
     "dkim=none (message not signed)\r\n header.d=none;dmarc=none action=none header.from=school.example;",
   );
@@ -33,7 +33,7 @@ test("Microsoft confirms mail within the tenant, and mail from outside that pass
     assert.equal(confirms(service, internal, verdict(dmarcPass)), false);
 });
 
-test("a named server confirms only the author's own domain, and only in its newest verdict", () => {
+test("only a trusted server's newest Authentication-Results header counts, for the author's domain", () => {
   const says = (checks: string): boolean => confirms("google", verdict(`mx.google.com;\r\n       ${checks}`));
   assert.equal(says("dkim=pass header.i=@school.example header.s=google"), true);
   assert.equal(
@@ -50,7 +50,7 @@ test("a named server confirms only the author's own domain, and only in its newe
   assert.equal(confirms("mail.school.example", verdict(`other.example; ${dmarcPass}`)), false);
 });
 
-test("what a verdict quotes of the sender is no result", () => {
+test("sender-supplied text quoted in Authentication-Results is not read as a result", () => {
   for (const checks of [
     `spf=none (domain of a; ${dmarcPass} ;b) smtp.mailfrom=other.example`,
     `spf=none smtp.mailfrom="a; ${dmarcPass} ;"@other.example`,
@@ -61,7 +61,7 @@ test("what a verdict quotes of the sender is no result", () => {
     assert.equal(confirms("mx", verdict(`mx; ${checks}`)), false, checks);
 });
 
-test("a verdict that may rest on a signature over part of the mail confirms nothing", () => {
+test("an authentication result that may rest on a partial DKIM signature is not trusted", () => {
   const partial = "DKIM-Signature: v=1; d=school.example;\r\n l = 20; b=AAAA";
   assert.equal(
     confirms("mx", verdict(`mx; dkim=pass header.d=school.example; ${dmarcPass}`), partial),
@@ -70,7 +70,7 @@ test("a verdict that may rest on a signature over part of the mail confirms noth
   assert.equal(confirms("mx", verdict(`mx; spf=pass smtp.mailfrom=${from}; ${dmarcPass}`), partial), true);
 });
 
-test("over SMTP a verdict counts only from the addresses of the service", () => {
+test("over SMTP, Authentication-Results is trusted only from the mail service's addresses", () => {
   const raw = mailWith(textPart, { fields: [verdict(`mx; ${dmarcPass}`)] });
   const confirmsFrom = (address: string, ...trustedRelays: string[]): boolean =>
     isConfirmedByService(

@@ -52,13 +52,13 @@ test("a scan is saved in the person's folder, and never replaces a file of its n
   );
 });
 
-test("names that would be commands or paths become plain ones", () => {
+test("SMB file names are sanitised so that they cannot act as commands or paths", () => {
   assert.equal(toSafeFileName('a";rm x;"../b.pdf'), "a-rm x-..-b.pdf");
   assert.equal(toSafeFileName("..\\..\\"), "scan");
   assert.equal(toSafeFileName("Été 2.pdf"), "Été 2.pdf");
 });
 
-test("each failure of the server has its own problem", { skip }, async () => {
+test("each kind of SMB server failure has its own error code", { skip }, async () => {
   await using server = await startFileServer({ password: "secret" });
   await mkdir(join(server.folder, "amelie"));
   assert.equal(problemOf(await deliver(server, "/{login}", { password: "wrong" })), "folder-password");
@@ -69,7 +69,7 @@ test("each failure of the server has its own problem", { skip }, async () => {
   assert.equal(problemOf(await deliver(server, "/{login}")), "saved as Scan.pdf");
 });
 
-test("a server without room keeps no half of a scan", { skip }, async () => {
+test("a full SMB server is left with no partial scan", { skip }, async () => {
   await using server = await startFileServer({ password: "secret", mostKiB: 1_000 });
   assert.equal(problemOf(await deliver(server, "")), "folder-full");
   assert.deepEqual(await readdir(server.folder), []);

@@ -59,7 +59,7 @@ function isAuthorized(name: CommandName, { from, session, login = "ann" }: Origi
   return !isRefusal(outcome) || (outcome.refused !== "browser-needed" && outcome.refused !== "box-observes");
 }
 
-test("of each command: a box that decides is believed; an observer where it saw for itself, or shows whose wish it is", () => {
+test("a voter may send any command, a non-voting box only its own observations or with a user's session", () => {
   for (const name of Object.keys(samples) as CommandName[]) {
     const [may] = samples[name];
     assert.ok(isAuthorized(name, { from: box }), `${name}, at a box that decides`);
@@ -77,7 +77,7 @@ test("of each command: a box that decides is believed; an observer where it saw 
   }
 });
 
-test("a session proves whose it is, and no more: not another's name, not another's account, not once it is over, nor one the box opened itself", () => {
+test("a non-voting box cannot use a session for another user, after expiry, or if it opened it itself", () => {
   assert.ok(
     !isAuthorized("top-up", { from: otherBox, session: "of-ann", login: "amelie" }),
     "under another's name",
@@ -121,7 +121,7 @@ test("a session proves whose it is, and no more: not another's name, not another
   );
 });
 
-test("a cashier adds credit at an observer, in their own browser, and does nothing else there", () => {
+test("at a non-voting box a signed-in cashier can add credit and nothing else", () => {
   const world = createCluster();
   const by = { kind: "operator", name: "cli" } as const;
   const user = "u-carl" as UserId;
@@ -141,7 +141,7 @@ test("a cashier adds credit at an observer, in their own browser, and does nothi
   });
 });
 
-test("an observer takes so much money a day; what another box takes is not counted", () => {
+test("each non-voting box has its own daily limit on payments", () => {
   const world = createCluster();
   const by = { kind: "operator", name: "ann" } as const;
   let n = 0;
@@ -179,7 +179,7 @@ test("an observer takes so much money a day; what another box takes is not count
   assert.deepEqual(world.breaches(), []);
 });
 
-test("what a cut-off box says it took is booked for a week's measure; beyond that it is in suspense, and somebody is told", () => {
+test("offline payments beyond a week's limit go to the suspense account and raise a warning", () => {
   const world = createCluster();
   const chain = new JournalBuilder(world, otherBox);
   const balance = (): number => (world.get(`/q/account/user.${amelie}`) as { balance: number }).balance;
@@ -195,7 +195,7 @@ test("what a cut-off box says it took is booked for a week's measure; beyond tha
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a journal that somebody made up makes no money: an amount below nothing is no fact, and somebody is told", () => {
+test("a negative amount in a forged offline journal creates no money and is reported", () => {
   const world = createCluster();
   const account = (): unknown => world.get(`/q/account/user.${amelie}`);
   world.from = otherBox;
@@ -245,7 +245,7 @@ test("a journal that somebody made up makes no money: an amount below nothing is
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a key at an observer cannot escape its scopes by passing as a box or a user", () => {
+test("an API key at a non-voting box cannot escape its scopes by posing as a box or a user", () => {
   const world = createCluster();
   const key = { name: "intranet", hash: "of-key", scopes: ["people"] } as const;
   world.must({ name: "add-api-key", by: { kind: "operator", name: "cli" }, key });

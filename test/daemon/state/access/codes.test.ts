@@ -38,7 +38,7 @@ const tooShort = (world: World): string[] =>
     },
   ).map((user) => user.login);
 
-test("a code is asked for with a digit to spare, so that ten times as many people shut nobody out", () => {
+test("a new sign-in code needs one spare digit, so that it stays valid with ten times as many users", () => {
   const world = createSchool();
   grow(world, 10);
   assert.deepEqual(
@@ -62,7 +62,7 @@ test("a code is asked for with a digit to spare, so that ten times as many peopl
   assert.deepEqual(tooShort(world), []);
 });
 
-test("a taken code is refused like a short one: more digits are asked for than were given", () => {
+test("a sign-in code that is already taken is refused as if it were too short", () => {
   const world = createSchool();
   grow(world, 3);
   assert.ok("login" in setCode(world, amelie, "48291357"));
@@ -72,7 +72,7 @@ test("a taken code is refused like a short one: more digits are asked for than w
   });
 });
 
-test("who left has no code that could be too short", () => {
+test("former users' codes are not reported as too short", () => {
   const world = createSchool();
   assert.ok("login" in setCode(world, amelie, "48291"));
   grow(world, 11);

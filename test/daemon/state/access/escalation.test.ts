@@ -57,7 +57,7 @@ function resultOf(world: World, command: Command): string {
 const change = (world: World, by: Actor, user: UserId, fields: Change): string =>
   resultOf(world, { name: "change-user", by, user, change: fields });
 
-test("a name that is no active user and no key has no rights", () => {
+test("a caller who is neither an active user nor an API key has no rights", () => {
   const world = createSchool();
   const gone = addPerson(world, "mia", { roles: ["administrator"] });
   const ended = addPerson(world, "eva", { roles: ["administrator"], endsAt: world.now });
@@ -66,7 +66,7 @@ test("a name that is no active user and no key has no rights", () => {
     assert.equal(change(world, named(name), ended, { endsAt: 0 }), "no right", name);
 });
 
-test("of all commands that name a person, only those for money and jobs reach an administrator", () => {
+test("a lesser operator can affect an administrator only through money and job commands", () => {
   const reached = new Set<string>();
   for (const name of Object.keys(samples) as CommandName[]) {
     const sample = samples[name][1];
@@ -91,7 +91,7 @@ test("of all commands that name a person, only those for money and jobs reach an
   );
 });
 
-test("a list takes no login from an administrator, and leaves a directory's settings alone", () => {
+test("an imported list cannot take an administrator's login or change a directory's settings", () => {
   const world = createSchool();
   const by = addKey(world, "people");
   addPerson(world, "chief", { roles: ["administrator"], logins: ["boss"] });
@@ -125,7 +125,7 @@ test("nobody shuts an administrator out by giving their sign-in address to a sec
   );
 });
 
-test("more offered pages, through a group or a department, are given only by those who may give money", () => {
+test("giving somebody more free pages through a group or department needs the right to give money", () => {
   const world = createSchool();
   const people = addKey(world, "people");
   const lea = addPerson(world, "lea", { groups: ["pupils"] });
@@ -176,7 +176,7 @@ test("a group's rights and grants are given only by those who could give them di
   assert.equal(change(world, people, "u-c" as UserId, { groups: [] }), "groups", "leaving can give a right");
 });
 
-test("a technician puts no printer into a group of printers where somebody prints free", () => {
+test("a technician cannot add a printer to a printer group where somebody prints for free", () => {
   const world = createSchool();
   addPerson(world, "theo", { roles: ["technician"] });
   world.apply(new Map([[keys.rights, { staff: { all: {}, printerGroups: { office: { free: true } } } }]]));

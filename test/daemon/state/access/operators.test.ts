@@ -51,7 +51,7 @@ const topUp = (login: string, user: UserId = amelie): Command => ({
   reason: "cash",
 });
 
-test("each role changes what is its own, and nothing else", () => {
+test("each role can change only what it is responsible for", () => {
   const price: Omit<Command<"set-price">, "by"> = {
     name: "set-price",
     profile: { name: "special" as PriceName, mono: money(1), color: money(1), sizes: {} },
@@ -98,7 +98,7 @@ test("each role changes what is its own, and nothing else", () => {
   }
 });
 
-test("a user without a role, or who has left, changes nobody, and programs change everybody", () => {
+test("ordinary and former users can edit nobody, and system callers can edit anybody", () => {
   const world = createSchool();
   addStaff(world, "paul", []);
   const gone = addStaff(world, "mia", ["cashier"]);
@@ -109,7 +109,7 @@ test("a user without a role, or who has left, changes nobody, and programs chang
   assert.equal(refusal(world, topUp("cli")), "done");
 });
 
-test("for a site's manager, people of other sites do not exist", () => {
+test("a site's manager cannot see people of other sites", () => {
   const world = createSchool();
   addStaff(world, "paul", ["administrator"], { sites: ["lyon"] }, "lyon");
   const here = addStaff(world, "lea", [], undefined, "lyon");
@@ -144,7 +144,7 @@ test("for a site's manager, people of other sites do not exist", () => {
   assert.equal(refusal(world, price), "account-authorization-failed", "what all sites share is not theirs");
 });
 
-test("nobody gives a role or a scope that they do not have, or takes over the account of who has more", () => {
+test("nobody can grant a role or scope that they lack, or take over a more privileged account", () => {
   const world = createSchool();
   addStaff(world, "paul", ["administrator"], { sites: ["lyon"] }, "lyon");
   const lea = addStaff(world, "lea", [], undefined, "lyon");
@@ -171,7 +171,7 @@ test("nobody gives a role or a scope that they do not have, or takes over the ac
   );
 });
 
-test("a scope that is emptied is everywhere", () => {
+test("clearing an operator's scope gives access to all sites", () => {
   const world = createSchool();
   const paul = addStaff(world, "paul", ["cashier"], { sites: ["lyon"] });
   world.must({ name: "change-user", by: operator, user: paul, change: { scope: { sites: [] } } });
@@ -179,7 +179,7 @@ test("a scope that is emptied is everywhere", () => {
   assert.equal(refusal(world, topUp("paul")), "done");
 });
 
-test("a person whose login is a program's name has no role of theirs", () => {
+test("a user whose login matches a system caller's name does not get its rights", () => {
   const world = createSchool();
   addStaff(world, "api", ["cashier"]);
   // Commands sent with the API token carry the operator name "api", so this layer cannot tell them from the
@@ -188,7 +188,7 @@ test("a person whose login is a program's name has no role of theirs", () => {
   assert.equal(refusal(world, topUp("api")), "done");
 });
 
-test("an administrator cannot shut themselves out, and another can", () => {
+test("an administrator cannot lock themselves out, but another administrator can", () => {
   const world = acceptTestJob(createSchool());
   const id = addStaff(world, "paul", ["administrator"]);
   addStaff(world, "mia", ["administrator"]);
@@ -206,7 +206,7 @@ test("an administrator cannot shut themselves out, and another can", () => {
   for (const act of losses("mia").reverse()) assert.equal(refusal(world, act), "done", JSON.stringify(act));
 });
 
-test("those who answer for a site change its printers, and no others", () => {
+test("a site's operators can change only that site's printers", () => {
   const world = createSchool();
   addStaff(world, "theo", ["technician"], { sites: ["lyon"] });
   const set = (login: string, printer: string, site?: string): Command => ({

@@ -62,7 +62,7 @@ function createCluster(credit = 50_000, limited = true): World {
   return world;
 }
 
-test("a box is given one euro, more where more waits there, and never more than a quarter", () => {
+test("a box gets one euro of offline credit, more if jobs wait there, and at most a quarter of the balance", () => {
   assert.equal(grant(createCluster()), 10_000);
   assert.equal(grant(createCluster(), 12_000), 12_000);
   assert.equal(grant(createCluster(), 40_000), 12_500);
@@ -71,14 +71,14 @@ test("a box is given one euro, more where more waits there, and never more than 
   assert.equal(grant(createCluster(50_000, false)), 0, "who is unlimited needs none");
 });
 
-test("what a box still has counts: it asks twice and is given once", () => {
+test("a box that requests offline credit twice gets it once", () => {
   const world = createCluster();
   assert.deepEqual([grant(world), grant(world), grant(world, 12_000)], [10_000, 0, 2_000]);
   assert.equal(availableCredit(account(world)), 38_000);
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a grant never exceeds what is free, and a quarter counts what is there already", () => {
+test("offline credit never exceeds the free balance, and its cap includes what the box already holds", () => {
   const amount = fc.integer({ min: 0, max: 10_000_000 }).map(money);
   fc.assert(
     fc.property(amount, amount, amount, (free, there, amount) => {
@@ -93,7 +93,7 @@ test("a grant never exceeds what is free, and a quarter counts what is there alr
   );
 });
 
-test("no box asks for another", () => {
+test("a box cannot request offline credit for another box", () => {
   const answer = createCluster().execute({
     name: "grant-allowance",
     by: byBox,
@@ -104,7 +104,7 @@ test("no box asks for another", () => {
   assert.deepEqual(answer, { refused: "account-authorization-failed" });
 });
 
-test("what is set aside is spent nowhere else, and a correction leaves it", () => {
+test("credit set aside for a box cannot be spent elsewhere or taken by a correction", () => {
   const world = createCluster(10_000);
   grant(world);
   world.must({ name: "accept-job", by: byBox, job: jobOf("j1", buildDocumentFacts(3)) });
@@ -130,7 +130,7 @@ test("what is set aside is spent nowhere else, and a correction leaves it", () =
   assert.equal("refused" in less && less.refused, "account-limit-reached");
 });
 
-test("recalled, a box is given no more until it gave back", () => {
+test("after a recall, a box gets no more offline credit until it has returned what it holds", () => {
   const world = createCluster(10_000);
   grant(world);
   world.must({ name: "recall-allowance", by: byBox, box: otherBox, account: creditAccount });
@@ -144,7 +144,7 @@ test("recalled, a box is given no more until it gave back", () => {
   assert.deepEqual(world.breaches(), []);
 });
 
-test("recalled while it prints, a box gives back what was not spent, and its answer of nothing ends the recall, too", () => {
+test("a box recalled during a print returns the unspent credit, and returning zero also ends the recall", () => {
   const world = createCluster(10_000);
   grant(world);
   const chain = new JournalBuilder(world, otherBox);
@@ -165,7 +165,7 @@ test("recalled while it prints, a box gives back what was not spent, and its ans
   assert.deepEqual(world.breaches(), []);
 });
 
-test("declared dead: what it holds is free, its job waits again, and what it printed goes into suspense", () => {
+test("declaring a box dead frees its credit, holds its job again and books its prints to suspense", () => {
   const world = createCluster(20_000);
   grant(world);
   const chain = new JournalBuilder(world, otherBox);
@@ -207,7 +207,7 @@ test("declared dead: what it holds is free, its job waits again, and what it pri
   assert.equal(world.rows.filter((row) => row.kind === "audit" && row.act === "box declared dead").length, 1);
 });
 
-test("in its next life a box begins at nothing: what an earlier one left is the account's again", () => {
+test("a box that returns after being declared dead starts with no offline credit", () => {
   const world = createCluster(20_000);
   grant(world);
   world.must({
@@ -232,7 +232,7 @@ test("in its next life a box begins at nothing: what an earlier one left is the 
   assert.deepEqual(world.breaches(), []);
 });
 
-test("an epoch that a restored store has forgotten comes back with the box's journal", () => {
+test("a restored store recovers a box's lost epoch from that box's offline journal", () => {
   const world = createCluster(20_000);
   const chain = new JournalBuilder(world, otherBox);
   chain.epoch = 3;

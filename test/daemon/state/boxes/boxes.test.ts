@@ -42,7 +42,7 @@ const joinCommand = (more: Partial<Command<"join-box">> = {}): Command<"join-box
   ...more,
 });
 
-test("a token admits one box, as an observer, once", () => {
+test("a join token admits one box, once, as a non-voting member", () => {
   const world = createCluster();
   assert.equal(world.must(joinCommand()).role, "observer");
   assert.deepEqual(world.execute(joinCommand({ box: "box-3" as BoxId })), { refused: "join-token-unknown" });
@@ -50,7 +50,7 @@ test("a token admits one box, as an observer, once", () => {
   assert.deepEqual(world.get("/q/epoch/box-2"), { epoch: 1 });
 });
 
-test("a token is good for its time: after it, and before it was made, it admits nobody", () => {
+test("a join token works only within its validity period", () => {
   const world = createCluster();
   const madeAt = world.now;
   for (const at of [madeAt + joinTokenMs, madeAt - 1, madeAt + 24 * 60 * 60_000]) {
@@ -61,14 +61,14 @@ test("a token is good for its time: after it, and before it was made, it admits 
   world.must(joinCommand());
 });
 
-test("a token that was ended admits nobody; nor does a secret nobody made", () => {
+test("a revoked or made-up join token admits no box", () => {
   const world = createCluster();
   world.must({ name: "end-join-token", by, hash: "h" });
   assert.deepEqual(world.execute(joinCommand()), { refused: "join-token-unknown" });
   assert.deepEqual(world.execute(joinCommand({ hash: "x" })), { refused: "join-token-unknown" });
 });
 
-test("a box that is there is not admitted again under its name", () => {
+test("a box that is already a member cannot join again under its name", () => {
   const world = createCluster();
   world.must(joinCommand());
   world.must({ name: "add-join-token", by, hash: "h" });
@@ -79,7 +79,7 @@ test("a box that is there is not admitted again under its name", () => {
   assert.ok(world.get("/q/join/h"), "and the token is still good for another");
 });
 
-test("who takes another's place removes it in the same moment, and what it then asks is refused", () => {
+test("a replacement box removes the old one atomically, whose commands are then refused", () => {
   const world = createCluster();
   world.must(joinCommand());
   world.must({ name: "add-join-token", by, hash: "r", replaces: box });
@@ -90,7 +90,7 @@ test("who takes another's place removes it in the same moment, and what it then 
   assert.deepEqual(world.execute({ name: "end-session", by, hash: "any" }), { refused: "box-removed" });
 });
 
-test("a box says who issues its receipts in a few lines, and what it says again is written once", () => {
+test("a box reports its receipt issuer in a few lines, and an unchanged report writes nothing", () => {
   const world = createCluster();
   const says = (issuer: string) => world.execute({ name: "report-box", by, box, issuer });
   says("School");
@@ -102,7 +102,7 @@ test("a box says who issues its receipts in a few lines, and what it says again 
   });
 });
 
-test("a removed box is asked nothing more, and reports nothing", () => {
+test("a removed box's commands and status reports are refused", () => {
   const world = createCluster();
   world.must(joinCommand());
   world.must({ name: "remove-box", by, box: second, reason: "stolen" });
@@ -114,7 +114,7 @@ test("a removed box is asked nothing more, and reports nothing", () => {
   });
 });
 
-test("a certificate stays good until its box says that it holds the next one, however many answers were lost", () => {
+test("a box's certificate stays valid until the box confirms that it has the new one", () => {
   const world = createCluster();
   world.must(joinCommand());
   const certificates = (): unknown[] => {
@@ -138,7 +138,7 @@ test("a certificate stays good until its box says that it holds the next one, ho
   assert.deepEqual(certificates(), ["n2", undefined, ["12", "11", "02"]]);
 });
 
-test("what a box had while it voted is worth nothing to etcd once it votes no more", () => {
+test("a demoted voter's certificates no longer give access to etcd", () => {
   const world = createCluster();
   world.must(joinCommand());
   world.must({ name: "promote-box", by, box: second });
@@ -153,7 +153,7 @@ test("what a box had while it voted is worth nothing to etcd once it votes no mo
   assert.deepEqual(revoked(), ["0v", "02"], "its new one is good");
 });
 
-test("a box that goes on alone begins another life of the ledger, in which the others that voted have no voice", () => {
+test("a box that continues alone starts a new ledger generation, and the other voters lose their votes", () => {
   const world = createCluster();
   world.must(joinCommand());
   world.must({ name: "promote-box", by, box: second });
@@ -188,7 +188,7 @@ test("a box that goes on alone begins another life of the ledger, in which the o
   );
 });
 
-test("a report that says nothing new writes nothing", () => {
+test("an unchanged status report from a box writes nothing", () => {
   const world = createCluster();
   const before = world.revision;
   world.must({ name: "report-box", by, box, version: "2" });
@@ -196,7 +196,7 @@ test("a report that says nothing new writes nothing", () => {
   assert.equal(world.revision, before + 1);
 });
 
-test("the first fingerprint of a key that a box tells of stays: another one later is damage", () => {
+test("the first reported key fingerprint is kept, and a different one later counts as damage", () => {
   const world = createCluster();
   const tell = (keys: Record<string, string>) => world.must({ name: "report-box", by, box, keys });
   tell({ "pepper.key": "a" });

@@ -76,7 +76,7 @@ const assertNoBreaches = (world: World): void => assert.deepEqual(world.breaches
 const moneyRows = (world: World): MoneyRow[] => world.rows.filter(isMoneyRow).slice(1);
 const jobRows = (world: World): JobRow[] => world.rows.filter((row) => row.kind === "job");
 
-test("a print of a box that was cut off is charged as it was decided there, out of what was set aside", () => {
+test("an offline print is charged as the box decided, from the credit set aside for it", () => {
   const { world, chain } = setUpCutOffBox();
   const reservation = chain.reserve("j1");
   chain.settle(reservation);
@@ -95,7 +95,7 @@ test("a print of a box that was cut off is charged as it was decided there, out 
   assertNoBreaches(world);
 });
 
-test("a print of somebody who was removed meanwhile goes into suspense", () => {
+test("an offline print by a user who was removed meanwhile goes to the suspense account", () => {
   const { world, chain } = setUpCutOffBox(0);
   chain.settle(chain.reserve("j1", { allowance: false }));
   for (const key of [
@@ -113,7 +113,7 @@ test("a print of somebody who was removed meanwhile goes into suspense", () => {
   assert.deepEqual([...world.scan("/q/reservation/")], []);
 });
 
-test("group and VAT of such a print are those of its moment, and it counts in the month in which it came out", () => {
+test("an offline print uses the group, VAT rate and month of the time when it was printed", () => {
   const { world, chain } = setUpCutOffBox();
   const price = (permille: number, vat: number) =>
     world.must({
@@ -135,7 +135,7 @@ test("group and VAT of such a print are those of its moment, and it counts in th
   );
 });
 
-test("what comes twice, late or with a part missing is booked once", () => {
+test("offline journal entries that arrive twice, late or with gaps are booked once", () => {
   const { world, chain } = setUpCutOffBox();
   chain.settle(chain.reserve("j1"));
   chain.pay("c-1", 2_000);
@@ -162,7 +162,7 @@ test("what comes twice, late or with a part missing is booked once", () => {
   assertNoBreaches(world);
 });
 
-test("another history in its place is refused, and nothing of it is booked", () => {
+test("an offline journal that contradicts the recorded history is refused entirely", () => {
   const { world, chain } = setUpCutOffBox();
   chain.pay("c-1", 2_000);
   chain.drain();
@@ -179,14 +179,14 @@ test("another history in its place is refused, and nothing of it is booked", () 
   assert.equal(account(world).balance, 52_000);
 });
 
-test("no box tells another's journal", () => {
+test("a box cannot submit another box's offline journal", () => {
   const { world, chain } = setUpCutOffBox();
   chain.pay("c-1", 2_000);
   const answer = world.execute({ name: "drain", by: byBox, box: cutOffBox, entries: chain.entries });
   assert.deepEqual(answer, { refused: "account-authorization-failed" });
 });
 
-test("what was paid in there can be spent there alone, until it is given back", () => {
+test("an offline top-up can be spent only at that box until the box returns it", () => {
   const { world, chain } = setUpCutOffBox(0);
   chain.pay("c-1", 2_000);
   chain.drain();
@@ -201,7 +201,7 @@ test("what was paid in there can be spent there alone, until it is given back", 
   assertNoBreaches(world);
 });
 
-test("a payment that was booked before, unheard, is not booked again; and its id is answered for", () => {
+test("a journaled payment that the cluster had already booked is not booked again", () => {
   const { world, chain } = setUpCutOffBox();
   const payment = {
     name: "top-up",
@@ -223,7 +223,7 @@ test("a payment that was booked before, unheard, is not booked again; and its id
   assertNoBreaches(world);
 });
 
-test("an attempt that was asked for and never answered is void, whether it came to be or not", () => {
+test("a reservation whose response was lost is voided, whether or not it was committed", () => {
   for (const came of [true, false]) {
     const { world, chain } = setUpCutOffBox();
     const command = {
@@ -253,7 +253,7 @@ test("an attempt that was asked for and never answered is void, whether it came 
   }
 });
 
-test("whoever reserved it elsewhere cannot have its bytes: that is void, and what came out is charged once", () => {
+test("a job printed offline is charged once, and a competing reservation elsewhere is voided", () => {
   const { world, chain } = setUpCutOffBox();
   chain.settle(chain.reserve("j1"));
   const elsewhere = world.from;
@@ -272,7 +272,7 @@ test("whoever reserved it elsewhere cannot have its bytes: that is void, and wha
   assertNoBreaches(world);
 });
 
-test("a settlement that was booked before, unheard, is not booked again", () => {
+test("a journaled charge that the cluster had already booked is not booked again", () => {
   const { world, chain } = setUpCutOffBox();
   world.from = cutOffBox;
   const made = world.must({
@@ -292,7 +292,7 @@ test("a settlement that was booked before, unheard, is not booked again", () => 
   assertNoBreaches(world);
 });
 
-test("what somebody released there is theirs to pay, also of a job that was deleted elsewhere meanwhile", () => {
+test("a job printed offline is charged even if it was deleted elsewhere meanwhile", () => {
   const { world, chain } = setUpCutOffBox();
   const reservation = chain.reserve("j1");
   world.must({ name: "cancel-job", by: operator, job: "j1" as JobId, reason: "unwanted" });
@@ -305,7 +305,7 @@ test("what somebody released there is theirs to pay, also of a job that was dele
   assertNoBreaches(world);
 });
 
-test("money for somebody who is gone is kept in suspense", () => {
+test("an offline top-up for a removed user goes to the suspense account", () => {
   const { world, chain } = setUpCutOffBox();
   chain.pay("c-1", 2_000, { user: "u-nobody" as never });
   chain.drain();
@@ -319,7 +319,7 @@ test("money for somebody who is gone is kept in suspense", () => {
   assertNoBreaches(world);
 });
 
-test("who was unlimited there and no longer is pays what they have; the rest is in suspense", () => {
+test("a user limited since an offline print pays what they have, and the rest goes to suspense", () => {
   const world = createSchool(money(1_000), "pull", false);
   const chain = new JournalBuilder(world, "box-1" as BoxId);
   world.must({ name: "accept-job", by: byBox, job: jobOf("j1", buildDocumentFacts(3)) });
@@ -341,7 +341,7 @@ test("who was unlimited there and no longer is pays what they have; the rest is 
   assertNoBreaches(world);
 });
 
-test("what a policy let somebody overspend is owed, and what they pay in goes there first", () => {
+test("an offline overdraft becomes a debt, which the next top-up pays first", () => {
   const world = createSchool(money(1_000));
   world.must({ name: "accept-job", by: byBox, job: jobOf("j1", buildDocumentFacts(3)) });
   const chain = new JournalBuilder(world, "box-1" as BoxId);
@@ -373,7 +373,7 @@ test("what a policy let somebody overspend is owed, and what they pay in goes th
   assertNoBreaches(world);
 });
 
-test("a grant that was lost with a restored store is made good from what is there", () => {
+test("offline credit lost in a restore is covered from the user's current balance", () => {
   const { world, chain } = setUpCutOffBox();
   chain.settle(chain.reserve("j1"));
   world.records.delete(keys.allowance(cutOffBox, creditAccount));
@@ -387,7 +387,7 @@ test("a grant that was lost with a restored store is made good from what is ther
   assertNoBreaches(world);
 });
 
-test("acts without money are done as far as they still can be", () => {
+test("offline actions that involve no money are replayed as far as still possible", () => {
   const { world, chain } = setUpCutOffBox();
   const act = (command: unknown): void => void chain.write({ kind: "act", command: command as never });
   act({ name: "accept-job", by: byBox, job: { ...jobOf("j2", buildDocumentFacts(1)), spoolBox: cutOffBox } });
@@ -406,7 +406,7 @@ test("acts without money are done as far as they still can be", () => {
   assertNoBreaches(world);
 });
 
-test("tries that are booked late neither push out nor forgive the wrong tries made since", () => {
+test("sign-in attempts replayed from an offline box do not clear newer failed attempts", () => {
   const { world, chain } = setUpCutOffBox();
   const limit = { most: 2, withinMs: 60_000 };
   const wrongTry = (subject: string) =>
@@ -432,7 +432,7 @@ test("tries that are booked late neither push out nor forgive the wrong tries ma
   ]);
 });
 
-test("a fact of a later version waits, with all behind it, until this one knows it", () => {
+test("a journal entry from a newer version blocks the replay until this box is upgraded", () => {
   const { chain } = setUpCutOffBox();
   chain.pay("c-1", 2_000);
   chain.write({ kind: "of-the-future" } as never);
@@ -440,7 +440,7 @@ test("a fact of a later version waits, with all behind it, until this one knows 
   assert.deepEqual(chain.drain(), { epoch: 1, drained: 1, head: "box-2-1" });
 });
 
-test("an entry that we cannot book holds up none behind it, and somebody is told", () => {
+test("a journal entry that cannot be booked is reported and does not block later ones", () => {
   const { world, chain } = setUpCutOffBox();
   chain.write({ kind: "returned", account: creditAccount, amount: 0.5 } as never);
   chain.pay("c-2", 2_000);

@@ -48,7 +48,7 @@ const payIn = {
   reason: "cash",
 } as const;
 
-test("refused when it was sent again, it is refused when the first sending arrives, whatever was paid in since", () => {
+test("if a command's retry was refused, the delayed original is refused too, even after a top-up", () => {
   const ask = setUp();
   const no = { refused: "account-limit-reached" };
   assert.partialDeepStrictEqual(ask(take("c-1"), true), no);
@@ -57,7 +57,7 @@ test("refused when it was sent again, it is refused when the first sending arriv
   assert.deepEqual(ask(take("c-2")), { balance: 10_000 }, "nothing else of it was written");
 });
 
-test("refused the only time it was sent, it may be asked for again", () => {
+test("a command refused on its only attempt can be submitted again", () => {
   const ask = setUp();
   assert.ok("refused" in (ask(take("c-1")) as object));
   ask(payIn);

@@ -33,7 +33,7 @@ function setUpPlan() {
   return { world, backup, begin, end, made, isDue };
 }
 
-test("the first backup is due at once, and then one each night, by the clock of the place", () => {
+test("the first backup is due at once, and then one each night in the site's time zone", () => {
   const { world, begin, made, isDue } = setUpPlan();
   assert.ok(begin(north));
   made(north, "monday");
@@ -43,7 +43,7 @@ test("the first backup is due at once, and then one each night, by the clock of 
   assert.ok(isDue());
 });
 
-test("two boxes that begin at once make one backup; the box that was lost over it is stood in for", () => {
+test("two boxes starting at once make one nightly backup, and another takes over if that box is lost", () => {
   const { world, backup, begin, made } = setUpPlan();
   assert.deepEqual([begin(north), begin(south)], [true, false]);
   world.now += 3 * hourMs;
@@ -53,7 +53,7 @@ test("two boxes that begin at once make one backup; the box that was lost over i
   assert.deepEqual([backup().files.map(({ name }) => name), backup().running], [["monday"], undefined]);
 });
 
-test("a failure is tried again after an hour, a refused password only the next night or when it is typed anew", () => {
+test("a failed backup is retried after an hour, but a rejected password only next night or once changed", () => {
   const { world, begin, end, isDue } = setUpPlan();
   for (const [problem, again] of [
     ["disk-full", true],
@@ -74,7 +74,7 @@ test("a failure is tried again after an hour, a refused password only the next n
   );
 });
 
-test("two nights without a backup are too many; old ones go, and never the newest", () => {
+test("two nights without a backup count as overdue, and pruning never deletes the newest", () => {
   const { world, backup, made } = setUpPlan();
   for (const name of ["a", "b", "c", "d"]) made(north, name);
   assert.deepEqual(
@@ -91,7 +91,7 @@ test("two nights without a backup are too many; old ones go, and never the newes
   );
 });
 
-test("a file server's password does not reach another server by way of a local folder", () => {
+test("switching backups to a local folder and back cannot send the password to another server", () => {
   const { world } = setUpPlan();
   const passwordAfter = (folder: string, secrets = {}): unknown => {
     world.must({ name: "set-nightly-backup", by, plan: { ...plan, folder }, secrets });

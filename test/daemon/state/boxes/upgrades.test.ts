@@ -47,7 +47,7 @@ const levelIn = (world: World): number | undefined => (world.get("/q/meta") as M
 const lateIn = (world: World): string[] =>
   getUpgradeStatus([...world.scan("/q/box/")]).late.map(({ id }) => id);
 
-test("the level rises with the last box, and never falls", () => {
+test("the cluster's feature level rises once the last box is upgraded, and never falls", () => {
   const world = createThreeBoxes();
   for (const id of [library, box]) {
     reportStart(world, id, next);
@@ -63,7 +63,7 @@ test("the level rises with the last box, and never falls", () => {
   assert.equal(levelIn(world), next);
 });
 
-test("a removed box holds nothing back; one that joins amid an upgrade does", () => {
+test("a removed box does not delay an upgrade, but one that joins during it does", () => {
   const world = createThreeBoxes();
   reportStart(world, box, next);
   reportStart(world, library, next);
@@ -74,7 +74,7 @@ test("a removed box holds nothing back; one that joins amid an upgrade does", ()
   assert.deepEqual(raise(world), { level: next });
 });
 
-test("code older than the level in force decides nothing, whatever it is asked", () => {
+test("a box older than the cluster's feature level executes no command", () => {
   const world = createThreeBoxes();
   for (const id of [box, library, attic]) reportStart(world, id, next);
   raise(world);
@@ -83,7 +83,7 @@ test("code older than the level in force decides nothing, whatever it is asked",
   assert.equal(world.revision, before);
 });
 
-test("what not every box knows yet is refused without harm, as is what this code has never heard of", () => {
+test("commands that are unknown, or not yet supported by every box, are refused safely", () => {
   const world = createThreeBoxes();
   const before = world.revision;
   for (const name of ["print-on-the-moon", "toString", "__proto__"])
@@ -97,7 +97,7 @@ test("what not every box knows yet is refused without harm, as is what this code
   assert.equal(world.revision, before);
 });
 
-test("a box that is too old for the others neither joins nor reports", () => {
+test("a box too old for the cluster can neither join nor report its status", () => {
   const world = createThreeBoxes();
   world.records.set("/q/meta", {
     value: { ...(world.get("/q/meta") as Meta), level: first },
@@ -107,7 +107,7 @@ test("a box that is too old for the others neither joins nor reports", () => {
   assert.deepEqual(reportStart(world, attic, 0), { refused: "box-outdated" });
 });
 
-test("after 30 days of silence an upgrade goes on without a box; back, it is waited for again", () => {
+test("an upgrade stops waiting for a box after 30 days of silence, and waits again if it returns", () => {
   const world = createThreeBoxes();
   const saidAt = world.now;
   const passOver = (): Outcome => world.execute({ name: "pass-over-box", by, box: attic });
@@ -133,7 +133,7 @@ test("after 30 days of silence an upgrade goes on without a box; back, it is wai
   assert.deepEqual(raise(world), { level: next });
 });
 
-test("a box says once a day that it is there", () => {
+test("a box records a heartbeat once a day", () => {
   const world = createThreeBoxes();
   const before = world.revision;
   world.now += 23 * 60 * 60_000;

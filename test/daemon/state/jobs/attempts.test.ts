@@ -30,7 +30,7 @@ const refused = {
   refusal: lacksCredit,
 } as const;
 
-test("a refused release is kept with what was missing, once however often it is tried at once", () => {
+test("a refused release is logged once with the missing amount, even if retried immediately", () => {
   const world = acceptTestJob(createSchool(money(0)));
   for (let tries = 0; tries < 3; tries += 1) world.must(refused);
   const [row, ...more] = attempts(world);
@@ -49,7 +49,7 @@ test("a refused release is kept with what was missing, once however often it is 
   assert.ok(!JSON.stringify(attempts(world)).includes("title of"));
 });
 
-test("a row names no user, and none is written for a printer that does not exist", () => {
+test("the row for a refused print names no user, and none is written for an unknown printer", () => {
   const world = acceptTestJob(createSchool(money(0)));
   world.must({ ...refused, printer: "hal" as never });
   assert.equal(attempts(world).length, 0);
@@ -60,7 +60,7 @@ test("a row names no user, and none is written for a printer that does not exist
   assert.deepEqual(attempts(world)[1]?.by, operator);
 });
 
-test("one job leaves ten rows a day at most, however many printers and hours are tried", () => {
+test("at most ten failed attempts a day are logged for one job", () => {
   const world = acceptTestJob(createSchool(money(0)));
   const day = 24 * 60 * 60_000;
   world.now = Math.ceil(world.now / day) * day;
@@ -74,7 +74,7 @@ test("one job leaves ten rows a day at most, however many printers and hours are
   assert.equal(attempts(world).length, 11);
 });
 
-test("a document that was not taken leaves a row only where its sender is sure", () => {
+test("a rejected document is logged only if its sender was authenticated", () => {
   const world = createSchool();
   const command = {
     name: "tell-refusal",
@@ -93,7 +93,7 @@ test("a document that was not taken leaves a row only where its sender is sure",
   );
 });
 
-test("a jam before the first page is kept with who stopped it, and the job waits again", () => {
+test("a jam before the first page is logged with who stopped it, and the job is held again", () => {
   const world = acceptTestJob(createSchool());
   const reserved = world.must({
     name: "reserve",
@@ -117,7 +117,7 @@ test("a jam before the first page is kept with who stopped it, and the job waits
   );
 });
 
-test("the box's own tries at a silent printer leave one row", () => {
+test("automatic retries at an unreachable printer are logged once", () => {
   const world = createSchool(money(50_000), "direct");
   acceptTestJob(world, jobBound);
   for (let tries = 0; tries < 3; tries += 1) {
@@ -139,7 +139,7 @@ test("the box's own tries at a silent printer leave one row", () => {
   assert.equal(attempts(world).length, 1);
 });
 
-test("nothing is kept while a box of the first level could not read it", () => {
+test("failed attempts are not logged while a box is at feature level 1", () => {
   const world = acceptTestJob(createSchool(money(0)));
   const meta = world.records.get("/q/meta") as { value: Meta; revision: number };
   world.records.set("/q/meta", { ...meta, value: { ...meta.value, level: 1 } });
@@ -155,7 +155,7 @@ test("nothing is kept while a box of the first level could not read it", () => {
   assert.deepEqual([attempts(world), world.get(`/q/message/${amelie}`)], [[], undefined]);
 });
 
-test("whose document an administrator deletes is told why, whatever they chose to hear", () => {
+test("a user whose job an administrator deletes is told why, regardless of their preferences", () => {
   const world = acceptTestJob(createSchool());
   world.must({ name: "choose-notice", by: asAmelie, user: amelie, event: "expired", notice: "none" });
   world.must({ name: "cancel-job", by: operator, job: "j1" as never, reason: "sent twice" });

@@ -11,7 +11,7 @@ import { amelie, createSchool, hall, operator } from "../school.ts";
 
 const day = 86_400_000;
 
-test("a print of last week is booked for last week, with its price and without a charge, however often its log comes", () => {
+test("a print imported from a log is recorded once on its own date, priced but not charged", () => {
   const world = createSchool();
   const before = JSON.stringify(world.get(keys.account(userAccount(amelie))));
   const print: CountedPrint = {
@@ -52,7 +52,7 @@ test("a print of last week is booked for last week, with its price and without a
   assert.deepEqual(world.get(keys.messages(amelie)) ?? [], []);
 });
 
-test("too many at once and an unknown printer are refused", () => {
+test("importing too many logged prints at once, or for an unknown printer, is refused", () => {
   const world = createSchool();
   const print: CountedPrint = {
     job: "log-1" as never,

@@ -44,7 +44,7 @@ const release = (world: World, job = "j1", more = {}) =>
   world.execute({ name: "reserve", by: asOdile, job: job as JobId, printer: hall, settler: box, ...more });
 const refusalOf = (outcome: object): string => (outcome as Partial<Refusal>).refused ?? "done";
 
-test("the assistant releases, the owner pays, and both names stand in the record", () => {
+test("when a delegate releases a job, the owner pays and both names are recorded", () => {
   const world = createOffice();
   assert.equal(refusalOf(release(world)), "account-authorization-failed", "before she was named");
   assert.equal(refusalOf(give(world, asOdile)), "account-authorization-failed", "nobody names themselves");
@@ -58,7 +58,7 @@ test("the assistant releases, the owner pays, and both names stand in the record
   assert.deepEqual([row.login, row.by.name, row.charged], ["amelie", "odile", 1_500]);
 });
 
-test("it ends by itself, and at once when it is taken back", () => {
+test("a delegation ends on its end date, or immediately when revoked", () => {
   const world = createOffice();
   give(world);
   world.now += hourMs;
@@ -68,7 +68,7 @@ test("it ends by itself, and at once when it is taken back", () => {
   assert.equal(refusalOf(release(world)), "account-authorization-failed");
 });
 
-test("a document with a PIN, or one that its owner keeps to themselves, is left out, and none is printed otherwise than it was sent", () => {
+test("a delegate cannot print PIN-protected or private jobs, or change a job's options", () => {
   const world = createOffice();
   give(world);
   world.must({ name: "accept-job", by: byBox, job: { ...jobOf("j2", buildDocumentFacts(1)), pin: "hash" } });
@@ -84,7 +84,7 @@ test("a document with a PIN, or one that its owner keeps to themselves, is left 
   assert.equal(refusalOf(release(world)), "done");
 });
 
-test("an operator of the owner's site releases there, one of another site does not", () => {
+test("an operator can release a user's job only if they are responsible for that user's site", () => {
   const world = createOffice();
   world.must({ name: "change-user", by: operator, user: amelie, change: { site: "lyon" } });
   const role = (site: string): unknown =>
@@ -100,7 +100,7 @@ test("an operator of the owner's site releases there, one of another site does n
   assert.equal(refusalOf(release(world)), "done");
 });
 
-test("whose group has the right Admin at a printer releases anybody's job there, and nowhere else", () => {
+test("a group with the Admin right on a printer can release anybody's job on that printer only", () => {
   const world = createOffice();
   world.must({ name: "change-user", by: operator, user: odile, change: { groups: ["staff"] } });
   const tick = (where: object): unknown =>
@@ -111,7 +111,7 @@ test("whose group has the right Admin at a printer releases anybody's job there,
   assert.equal(refusalOf(release(world)), "done");
 });
 
-test("an end in the past, after more than thirteen months, or a delegation to oneself is refused", () => {
+test("a delegation to oneself, ending in the past or lasting over thirteen months is refused", () => {
   const world = createOffice();
   const until = (endsAt: number, to = odile): string =>
     refusalOf(world.execute({ name: "set-delegation", by: asAmelie, user: amelie, to, endsAt }));
@@ -121,7 +121,7 @@ test("an end in the past, after more than thirteen months, or a delegation to on
   assert.equal(until(world.now + hourMs, "u-nobody" as UserId), "no-such-thing");
 });
 
-test("a PIN from a key releases nothing by a later role, nor for an owner who is promoted later", () => {
+test("a PIN set by an API key cannot release jobs through a role or promotion granted later", () => {
   for (const promoted of [amelie, odile]) {
     const world = createOffice();
     world.must({ name: "add-api-key", by: operator, key: { name: "hr", hash: "h", scopes: ["people"] } });

@@ -127,7 +127,7 @@ function takeWay(world: World, id: JobId, way: WayOut): number | string {
   return isRefusal(outcome) ? outcome.refused : outcome.quote.total;
 }
 
-test("an explanation gives the answer of the release, also for several jobs, and its ways out work", () => {
+test("a release explanation agrees with the real release, and its suggested alternatives work", () => {
   const seen = new Set<string>();
   for (let seed = 1; seed <= (isSweep ? 5_000 : 250); seed++) {
     const pick = createPicker(seed);
@@ -173,7 +173,7 @@ test("an explanation gives the answer of the release, also for several jobs, and
   ]);
 });
 
-test("a person cannot print exactly if a trial of one black page fails with every payer", () => {
+test("a user is listed as unable to print exactly if one black page is refused with every payer", () => {
   const seen = new Set<string | undefined>();
   for (let seed = 1; seed <= (isSweep ? 5_000 : 250); seed++) {
     const pick = createPicker(seed);

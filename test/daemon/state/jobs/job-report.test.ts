@@ -66,7 +66,7 @@ test("a job's row holds its owner's department and groups, its format, source, s
   });
 });
 
-test("while a box of the version before is there, rows have no such facts, and no salt", () => {
+test("ledger rows get no report details or salt while the cluster has an older box", () => {
   const world = createSchool();
   const meta = world.get("/q/meta") as Meta;
   world.records.set("/q/meta", { value: { ...meta, level: 1 }, revision: 1 });
@@ -74,7 +74,7 @@ test("while a box of the version before is there, rows have no such facts, and n
   assert.ok(row && !("report" in row) && !("salt" in row));
 });
 
-test("what a rule saved is in the job's row, as far as the paper came out", () => {
+test("a job's ledger row records a rule's savings for the pages actually printed", () => {
   const world = createSchool(money(1_000_000));
   const capabilities = {
     makeModel: "x",
@@ -101,7 +101,7 @@ test("what a rule saved is in the job's row, as far as the paper came out", () =
   assert.deepEqual(savedIn(world), { black: { amount: 3_000, sides: 2, sheets: 0 } });
 });
 
-test("a document that nobody fetched saved its paper, and one that was sent on to a cheaper printer the difference", () => {
+test("savings are recorded for uncollected jobs and for jobs moved to a cheaper printer", () => {
   const world = createSchool(money(1_000_000));
   acceptTestJob(world, jobOf("j1", buildDocumentFacts(3)));
   world.must({ name: "cancel-job", by: byBox, job: j1, reason: "retention" });
@@ -141,7 +141,7 @@ test("a document that nobody fetched saved its paper, and one that was sent on t
   assert.deepEqual(savedIn(world), { cheaper: { amount: 3_000, sides: 10, sheets: 0 } });
 });
 
-test("a suggestion that its owner declines is counted with what it would have saved; one that is taken is a saving", () => {
+test("an accepted printer suggestion counts as a saving, and a declined one as a missed saving", () => {
   const world = createSchool(money(1_000_000));
   const copier = "copier" as PrinterName;
   const profile = { name: "low" as PriceName, mono: money(200), color: money(2000), sizes: {} };

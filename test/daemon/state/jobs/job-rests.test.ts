@@ -84,7 +84,7 @@ function printNew(world: World, job: Partial<Job>, evidence: Evidence) {
   return print(world, j1, evidence);
 }
 
-test("a rest keeps its PIN and its secrecy, but no answer; half a sheet is paid with it", () => {
+test("a stopped job's remainder keeps its PIN and confidentiality, and pays for a half-printed sheet", () => {
   const world = createHall();
   const job = {
     ticket: threeCopies,
@@ -108,7 +108,7 @@ test("a rest keeps its PIN and its secrecy, but no answer; half a sheet is paid 
   assert.deepEqual([...world.scan("/q/resolve/")], []);
 });
 
-test("no rest is left by a stop at a working printer, by a lost printer, or beside an older box", () => {
+test("no remainder job is created for a working or lost printer, or in a cluster with an older box", () => {
   const stopped = { ...printedEvidence(2, "canceled"), stoppedBy: asAmelie };
   const old = createHall();
   old.apply(new Map([[keys.meta, { ...(old.get(keys.meta) as object), level: 2 }]]));
@@ -122,7 +122,7 @@ test("no rest is left by a stop at a working printer, by a lost printer, or besi
   }
 });
 
-test("the message about a stopped print says whether its rest was kept", () => {
+test("the message about a stopped print says whether its remainder was kept", () => {
   const sentenceAfter = (evidence: Evidence): string => {
     const world = createHall();
     world.must({ name: "choose-notice", by: asAmelie, user: amelie, event: "refunded", notice: "info" });
@@ -136,7 +136,7 @@ test("the message about a stopped print says whether its rest was kept", () => {
   );
 });
 
-test("without a count, a known order or a confirmation, the rest waits for a person's page", () => {
+test("if it is uncertain where a print stopped, its remainder waits for the user to choose the page", () => {
   const { impressions: _, ...uncounted } = jamAfter(0);
   for (const [world, evidence, suggestion] of [
     [createHall(), uncounted, { page: 1, copy: 1 }],
@@ -157,7 +157,7 @@ test("without a count, a known order or a confirmation, the rest waits for a per
   }
 });
 
-test("a stapled set, a PCL file and a driver's original begin the interrupted copy again", () => {
+test("stapled jobs, PCL and pass-through driver files resume at the start of the interrupted copy", () => {
   const { document } = jobOf(j1, buildDocumentFacts(5));
   assert.ok(document?.facts);
   const ticket = { ...plainTicket, copies: 3 };
@@ -185,14 +185,14 @@ test("a stapled set, a PCL file and a driver's original begin the interrupted co
   }
 });
 
-test("a printer that takes no page ranges gets a rest only if the box can cut it", () => {
+test("a printer without page ranges gets a job's remainder only if the box can extract the pages", () => {
   const world = createHall({ pageRanges: false });
   printNew(world, {}, jamAfter(2));
   assert.match(JSON.stringify(world.execute(reserve(restId))), /printer-not-compatible.*page-ranges/);
   assert.equal(world.must({ ...reserve(restId), engines: ["ghostscript"] }).quote.impressions, 3);
 });
 
-test("the rest of a direct queue with one printer waits in the default queue", () => {
+test("the remainder of a job on a one-printer direct queue is held in the default queue", () => {
   const world = createHall();
   const annex = "annex" as PrinterName;
   const queue = "direct" as QueueName;
@@ -216,7 +216,7 @@ test("the rest of a direct queue with one printer waits in the default queue", (
 const lateReport = (reservation: Reservation | undefined, evidence: Evidence) =>
   ({ name: "settle-late-pages", by: byBox, reservation: reservation as Reservation, evidence }) as const;
 
-test("late pages are charged once, and taken out of a rest that still waits", () => {
+test("pages that print after a cancel are charged once and removed from the held remainder", () => {
   const world = createHall();
   const report = lateReport(settleUnconfirmed(world, j1), jamAfter(2));
   world.from = "box-2" as BoxId;
@@ -232,7 +232,7 @@ test("late pages are charged once, and taken out of a rest that still waits", ()
   ]);
 });
 
-test("a rest ends if all of it came out late, and nothing is charged without a count", () => {
+test("a job's remainder is dropped if all its pages print late, and only counted pages are charged", () => {
   const world = createHall();
   const reservation = settleUnconfirmed(world, j1);
   assert.deepEqual(world.must(lateReport(reservation, printedEvidence(undefined))), { impressions: 0 });
@@ -241,7 +241,7 @@ test("a rest ends if all of it came out late, and nothing is charged without a c
   assert.deepEqual([restOf(world), world.breaches()], [undefined, []]);
 });
 
-test("late pages never overdraw a credit that the rest has used up", () => {
+test("pages that print late never overdraw credit that the job's remainder has used up", () => {
   const world = createHall({}, 1_700);
   const reservation = settleUnconfirmed(world, j1);
   const ticket = chooseResumePoint(restOf(world) as Job, { page: 2 }) as Ticket;
@@ -253,7 +253,7 @@ test("late pages never overdraw a credit that the rest has used up", () => {
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a budget pays all parts, late pages too", () => {
+test("a budget pays for all parts of a resumed job, including pages that print late", () => {
   const world = createHall();
   world.must({ name: "change-user", by: operator, user: amelie, change: { department: owner.name } });
   world.must({ name: "set-budget", by: operator, owner, change: { pays: true } });
@@ -274,7 +274,7 @@ test("a budget pays all parts, late pages too", () => {
   );
 });
 
-test("offered pages go on through the parts, and none is offered twice", () => {
+test("free pages carry over between the parts of a resumed job, and none is used twice", () => {
   const world = createHall();
   const quota = {
     owner: { kind: "user", name: amelie },
@@ -292,7 +292,7 @@ test("offered pages go on through the parts, and none is offered twice", () => {
   );
 });
 
-test("a rest has the sides of the first part, whatever the rules say of it now", () => {
+test("a job's remainder keeps the duplex mode of its first part, whatever the rules now say", () => {
   const rule = { id: "paper", when: {}, action: { do: "two-sided" } } as const;
   for (const [before, after, sheets] of [
     [[rule], [], 2],
@@ -306,7 +306,7 @@ test("a rest has the sides of the first part, whatever the rules say of it now",
   }
 });
 
-test("a delegate may choose where a rest begins and ask for its approval, and nothing else", () => {
+test("a delegate may only choose the start page of a job's remainder and request its approval", () => {
   const world = createHall();
   const to = "u-ann" as UserId;
   world.must({ name: "add-user", by: operator, user: to, login: "ann", displayName: "Ann", limited: true });
@@ -331,7 +331,7 @@ test("a delegate may choose where a rest begins and ask for its approval, and no
   assert.equal(world.must({ ...release, ticket }).quote.impressions, 2);
 });
 
-test("a rest that is made one-sided or longer does not escape a rule for two sides", () => {
+test("making a job's remainder one-sided or longer does not bypass a duplex rule", () => {
   for (const [when, change] of [
     [{}, { sides: "one-sided" }],
     [{ pagesOver: 10 }, { copies: 4 }],
@@ -345,7 +345,7 @@ test("a rest that is made one-sided or longer does not escape a rule for two sid
   }
 });
 
-test("the rest of an original stays confidential where its rule no longer applies", () => {
+test("the remainder of a confidential job stays confidential even if the rule no longer matches", () => {
   const world = createHall();
   const queue = { name: pages, mode: "pull", printers: [hall], raw: true } as const;
   const rules = [{ id: "secret", when: {}, action: { do: "confidential" } }] as const;
@@ -361,7 +361,7 @@ test("the rest of an original stays confidential where its rule no longer applie
   assert.equal(restOf(world)?.ticket.confidential, true);
 });
 
-test("a late confirmation without new pages leaves the page that a person chose", () => {
+test("a late printer report with no new pages keeps the resume page that the user chose", () => {
   const world = createHall();
   const reservation = settleUnconfirmed(world, j1);
   const ticket = chooseResumePoint(restOf(world) as Job, { page: 1 }) as Ticket;
@@ -370,7 +370,7 @@ test("a late confirmation without new pages leaves the page that a person chose"
   assert.deepEqual([restOf(world)?.ticket, restOf(world)?.rest?.mayComeOut], [ticket, undefined]);
 });
 
-test("the print room takes a rest only once its page is chosen", () => {
+test("the print room accepts a job's remainder only once its start page is chosen", () => {
   const world = createHall();
   world.must({ name: "set-print-room", by: operator, room: { open: true, papers: [], bindings: [] } });
   settleUnconfirmed(world, j1);
@@ -388,7 +388,7 @@ test("the print room takes a rest only once its page is chosen", () => {
   assert.equal(world.must(order).state, "asked");
 });
 
-test("the refusal of a rest that cannot be cut says how to begin again", () => {
+test("if a job's remainder cannot be extracted, the refusal says how to start again", () => {
   for (const [sent, advice, point, impressions] of [
     [threeCopies, /Choose page 1 to/, { page: 1 }, 10],
     [{ ...threeCopies, uncollated: true }, /Choose page 1 of copy 1 to/, { page: 1, copy: 1 }, 15],
@@ -401,7 +401,7 @@ test("the refusal of a rest that cannot be cut says how to begin again", () => {
   }
 });
 
-test("the print room's estimate binds only the unfinished copies of a rest", () => {
+test("the print room's estimate for a job's remainder charges binding only for unfinished copies", () => {
   const world = createHall();
   const room = { open: true, papers: [], bindings: [{ name: "comb", price: money(10_000) }] };
   world.must({ name: "set-print-room", by: operator, room });
@@ -425,7 +425,7 @@ test("the print room's estimate binds only the unfinished copies of a rest", () 
   assert.equal(buildOrderView(core, order)?.estimate, 24_000);
 });
 
-test("a rest that was enlarged or reassigned stays when everything comes out late", () => {
+test("a job's remainder that was extended or reassigned is kept even if the original finishes late", () => {
   const user = "u-ann" as UserId;
   for (const change of [{ copies: 2 }, { resumeAt: { page: 1, copy: 1 } }, undefined]) {
     const world = createHall();
@@ -439,7 +439,7 @@ test("a rest that was enlarged or reassigned stays when everything comes out lat
   }
 });
 
-test("late pages show the watermark number of the part that printed them", () => {
+test("pages that print late are recorded with the watermark number of their own print attempt", () => {
   for (const part of [j1, restId])
     assert.deepEqual(toWatermarkField(`${part}-late` as JobId, true), toWatermarkField(part, true));
 });

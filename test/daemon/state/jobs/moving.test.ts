@@ -46,7 +46,7 @@ function withBob(credit: number): World {
 const balanceOf = (world: World, user: string): unknown =>
   (world.get(`/q/account/user.${user}`) as { balance: number }).balance;
 
-test("a job given to another is charged to them, with the reason in the log", () => {
+test("a reassigned job is charged to its new owner, and the reason is logged", () => {
   const world = withBob(10_000);
   const job = world.must({
     name: "accept-job",
@@ -103,7 +103,7 @@ test("a job given to another is charged to them, with the reason in the log", ()
   assert.deepEqual(world.breaches(), []);
 });
 
-test("the log names the box whose number a job has, where there are several", () => {
+test("in a cluster, the audit log names the box that issued a job's number", () => {
   const world = withBob(0);
   const job = world.must({
     name: "accept-job",
@@ -125,7 +125,7 @@ test("the log names the box whose number a job has, where there are several", ()
   assert.deepEqual(subjects, ["1@north to bob", `1@${box.slice(-8)} to amelie`]);
 });
 
-test("who gets a job and cannot pay it keeps it waiting; who left gets none", () => {
+test("a reassigned job stays held if its new owner cannot pay, and cannot go to a former user", () => {
   const world = withBob(0);
   const job = world.must({
     name: "accept-job",
@@ -142,7 +142,7 @@ test("who gets a job and cannot pay it keeps it waiting; who left gets none", ()
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a job moved to another queue comes out and costs as there; none is moved to where nothing is charged", () => {
+test("a job moved to another queue uses its printers and prices, and cannot move to an uncharged queue", () => {
   const world = createSchool();
   const lab = "lab" as PrinterName;
   world.must({
@@ -198,7 +198,7 @@ test("a job moved to another queue comes out and costs as there; none is moved t
   assert.ok(isRefusal(nobodys), "nobody's job is assigned first");
 });
 
-test("a price profile leaves once no printer follows it, a terminal with its screens", () => {
+test("a price profile can be deleted once unused, and deleting a terminal removes its screens", () => {
   const world = createSchool();
   const remove = {
     name: "remove-price",
@@ -232,7 +232,7 @@ test("a price profile leaves once no printer follows it, a terminal with its scr
   );
 });
 
-test("whoever changes what somebody else changed meanwhile is told, and nothing is overwritten", () => {
+test("a conflicting concurrent edit is refused instead of overwriting", () => {
   const world = createSchool();
   const uri = "folder:/paper/hall";
   const set = (comment: string, version: number) =>

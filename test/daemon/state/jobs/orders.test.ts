@@ -129,7 +129,7 @@ test("a jam charges nothing until the print room says that the order is done", (
   assert.deepEqual(world.breaches(), []);
 });
 
-test("an order printed on another machine ends its document, with its price in the log", () => {
+test("an order printed on an outside machine ends its job and logs its price", () => {
   const world = createWithOrder();
   quote(world, 40_000);
   answer(world, 40_000);
@@ -140,7 +140,7 @@ test("an order printed on another machine ends its document, with its price in t
   assert.deepEqual(world.breaches(), []);
 });
 
-test("canceled or deleted, an order sets its money free; its document is an ordinary one again", () => {
+test("canceling or deleting an order frees its money, and its document becomes an ordinary job", () => {
   const world = createWithOrder();
   quote(world, 40_000);
   answer(world, 40_000);
@@ -156,7 +156,7 @@ test("canceled or deleted, an order sets its money free; its document is an ordi
   for (const each of [world, other]) assert.deepEqual(each.breaches(), []);
 });
 
-test("refused: more than the credit, an option that is not offered, another's document, a closed print room", () => {
+test("an order is refused for lack of credit, an unknown option, another's job or a closed print room", () => {
   const world = createWithOrder();
   quote(world, 60_000);
   assert.equal(refusal(answer(world, 60_000)), "account-limit-reached");
@@ -181,7 +181,7 @@ test("refused: more than the credit, an option that is not offered, another's do
   assert.equal(stateOf(world), "refused");
 });
 
-test("the estimate counts the print, paper for each sheet, and binding for each copy", () => {
+test("a print-room estimate includes printing, paper per sheet and binding per copy", () => {
   assert.equal(
     estimateOrderPrice({ total: money(4_500), sheets: 9 }, orderOptions, { ...room }),
     4_500 + 9 * 200 + 3 * 10_000,

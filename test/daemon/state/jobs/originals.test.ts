@@ -146,7 +146,7 @@ const allLost = ["user-code", "tray", "finishing"];
 
 const listOverruns = (world: World) => answerQuery({ name: "overruns" }, readerOf(world));
 
-test("the original passes to its driver's printer as it was sent; any other print is converted, and says what is lost", () => {
+test("a driver file goes unchanged to its own printer, and elsewhere is converted with a list of lost options", () => {
   const world = createWithQueue({ driver });
   const way = (release?: Release) => wayOf(world, send(world, copierJob), release);
   assert.deepEqual(way(), [{ times: 1 }, 4_500]);
@@ -164,7 +164,7 @@ test("the original passes to its driver's printer as it was sent; any other prin
   assert.deepEqual(wayOf(untied, send(untied, copierJob)), [allLost, 4_500]);
 });
 
-test("grey is priced as grey where the box orders it or makes it, and as colour where it can do neither", () => {
+test("a driver file is priced as greyscale only if the box can enforce greyscale", () => {
   const gray = { ...buildDocumentFacts(1, 2), driver: { gray: true, options: ["tray"] } } as const;
   const way = (tied: Partial<QueueDriver>) => {
     const world = createWithQueue({ driver: { ...driver, ...tied } });
@@ -190,7 +190,7 @@ test("blank backs between copies are free, whether the printer counts them or no
   assert.deepEqual(wayOf(world, send(world, copies), { change: { sides: "one-sided" } }), [undefined, 4_000]);
 });
 
-test("a printer that counts more than was reserved: the user's files are converted until an administrator clears it", () => {
+test("if a driver file prints more than was reserved, its user loses pass-through until cleared", () => {
   const world = createWithQueue({ driver });
   const job = send(world, copierJob);
   assert.equal(print(world, job, { impressions: 500 }).charged, 4_500);
@@ -203,7 +203,7 @@ test("a printer that counts more than was reserved: the user's files are convert
   assert.deepEqual(wayOf(world, send(world, copierJob)), [{ times: 1 }, 4_500]);
 });
 
-test("a user's files stay converted however many other people print more than was reserved", () => {
+test("a user's loss of driver pass-through persists however many other users lose it too", () => {
   const world = createWithQueue({ driver });
   print(world, send(world, copierJob), { impressions: 500 });
   const stamp = { at: world.now + 1, box, order: 0 };
@@ -229,7 +229,7 @@ const inBlack = (world: World) =>
     rules: [{ id: "black", when: {}, action: { do: "black" } }],
   });
 
-test("a locked print is charged as the box counted it, unverified, and a rule never has it printed unattended without its lock", () => {
+test("a PIN-locked driver job is charged unverified, and no rule prints it unattended without its lock", () => {
   const world = createWithQueue({ driver, mode: "direct" });
   const { charged, verified, review } = print(
     world,
@@ -257,7 +257,7 @@ test("a rule converts a job, and its owner is told what was lost; PCL that canno
   assert.equal(reserve(old, send(old, copierJob, pcl)), "document-unchangeable");
 });
 
-test("what cannot be counted passes on raw queues and tracked ones with a driver, and nowhere else", () => {
+test("files with uncountable pages are accepted only on raw queues and tracked queues with a driver", () => {
   const way = (queue: Partial<Queue>, format: DocumentFormat) => {
     const world = createWithQueue(queue);
     return wayOf(world, send(world, "document-damaged", format));
@@ -288,7 +288,7 @@ test("a raw queue prices the file as it is, whatever its client asked for, and c
   assert.equal(reserve(world, job(), { change: { numberUp: 2 } }), "document-unchangeable");
 });
 
-test("a queue is raw or tied, and to its own printers only", () => {
+test("a queue is either raw or tied to a driver, and only for its own printers", () => {
   const world = createWithQueue({ driver });
   const set = (queue: Partial<Queue>) =>
     world.execute({

@@ -318,7 +318,7 @@ const acts: fc.Arbitrary<Act> = fc.oneof(
   ),
 );
 
-test("three black pages at 0.05 cost 0.135 on both sides with 0.9, by the pencil and by the box", () => {
+test("three duplex pages at 0.05 with factor 0.9 cost 0.135 in both the reference model and the box", () => {
   const list: Tariff = {
     mono: 500,
     color: 2000,
@@ -348,7 +348,7 @@ test("three black pages at 0.05 cost 0.135 on both sides with 0.9, by the pencil
   assert.equal(office.notebook.own, 0);
 });
 
-test("whatever a person prints, is given or gets back, the box says what the manual's words come to", () => {
+test("random prints, grants and refunds match a reference model written from the manual", () => {
   fc.assert(
     fc.property(limits, tariff, fc.array(acts, { maxLength: 25, size: "max" }), (given, list, all) => {
       const office = new SchoolOffice(given, list);

@@ -32,7 +32,7 @@ for (const [feature, wanted] of [
   ["page-ranges", { pageRanges: [[1, 1]] }],
   ["media", { media: "iso_a3_297x420mm" }],
 ] as const) {
-  test(`${feature} that the printer would leave aside is refused, naming one that does it: nobody gets pages they did not pay`, () => {
+  test(`a job with ${feature} that the printer would ignore is refused, naming a capable printer`, () => {
     const world = createSchool();
     const lobby = "lobby" as typeof hall;
     world.must({ name: "set-printer", by: operator, printer: lobby, uri: "folder:/paper/lobby" });
@@ -105,7 +105,7 @@ test("a printer without colour prints a colour page in black, and that is what i
   assert.deepEqual([reservation.quote.total, reservation.ticket.color], [1500, "monochrome"]);
 });
 
-test("staff pay half: set aside, charged and explained so, also of a job that stopped half-way", () => {
+test("a 50 % staff rate applies to the reservation, charge and breakdown, also for a partial print", () => {
   const world = createSchool();
   world.must({
     name: "set-price",
@@ -148,7 +148,7 @@ test("staff pay half: set aside, charged and explained so, also of a job that st
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a price for the first of January holds from that moment, at a box that heard of it weeks before, and can be called off", () => {
+test("a price scheduled for 1 January starts exactly then, and can be canceled beforehand", () => {
   const world = createSchool();
   world.must({ name: "accept-job", by: byBox, job: jobOf("j1", buildDocumentFacts(2)) });
   const price = (): number | undefined => {
@@ -187,7 +187,7 @@ test("a price for the first of January holds from that moment, at a box that hea
   assert.equal(price(), 2 * 9_000 + 20, "it was called off");
 });
 
-test("what changes today holds after New Year's Eve as well, where the prices of then left it as it was", () => {
+test("a price change today carries into scheduled prices that do not override it", () => {
   const world = createSchool();
   const name = "default" as PriceName;
   const set = (change: Omit<PriceChange, "name">): PriceProfile =>
@@ -215,7 +215,7 @@ test("what changes today holds after New Year's Eve as well, where the prices of
   assert.deepEqual([finishing, vat], [200, 200]);
 });
 
-test("of what is to come, each part can be told by itself", () => {
+test("each part of a scheduled price can be set separately", () => {
   const world = createSchool();
   const name = "default" as PriceName;
   const from = world.now + 12 * 24 * 3_600_000;
@@ -228,7 +228,7 @@ test("of what is to come, each part can be told by itself", () => {
   assert.deepEqual([mono, color, next?.mono, next?.color], [500, 2_000, 600, 2_500]);
 });
 
-test("a form that was open while the prices of a day came into force does not put the old ones back", () => {
+test("a form opened before scheduled prices took effect does not restore the old ones", () => {
   const world = createSchool();
   const name = "default" as PriceName;
   const from = world.now + 12 * 24 * 3_600_000;

@@ -59,7 +59,7 @@ const ticket = (options: Partial<Ticket>): Ticket => ({ ...plainTicket, ...optio
 const extraFor = (options: Partial<Ticket>): number =>
   quoteDocument(fourPages, ticket(options), prices).total - 4 * 500;
 
-test("a finish costs its own price, and staples, holes and booklets without one the common price, once", () => {
+test("a finishing option costs its own price, or else the general finishing price once", () => {
   assert.equal(extraFor({ finishes: ["punch-dual-left"] }), 10);
   assert.equal(extraFor({ finishes: ["staple-dual-left", "punch-dual-left", "fold-z"] }), 70 + 10 + 300);
   assert.equal(extraFor({ finishes: ["staple", "saddle-stitch"] }), 70);
@@ -71,14 +71,14 @@ test("a finish costs its own price, and staples, holes and booklets without one 
   );
 });
 
-test("after a jam the sheets of card that came out are charged, and only whole copies as folded", () => {
+test("after a jam, printed card stock is charged, and folding only for complete copies", () => {
   const folded = ticket({ copies: 3, paperType: "cardstock", finishes: ["fold-half"] });
   assert.equal(quoteFirstImpressions(fourPages, folded, prices, 5).total, 5 * 1500 + 300);
   assert.equal(quoteCheapestImpressions(fourPages, folded, prices, 11).total, 11 * 1500 + 2 * 300);
   assert.equal(quoteCheapestImpressions(fourPages, folded, prices, 0).total, 0);
 });
 
-test("a price of a finish that changes now carries over into coming prices that did not change it", () => {
+test("a changed finishing price carries into scheduled prices that do not override it", () => {
   const now = { ...prices, finishes: { punch: money(20), fold: money(300) } };
   const coming = { ...prices, finishes: { punch: money(10), fold: money(400) } };
   assert.deepEqual(rebaseScheduledPrices(prices, now, coming).finishes, { punch: 20, fold: 400 });
@@ -103,7 +103,7 @@ test("uncollated copies need a printer that makes them all itself, unless their 
   );
 });
 
-test("an orientation, a scaling or a collation that a printer ignores is said before it prints", () => {
+test("the user is warned before printing if the printer ignores orientation, scaling or collation", () => {
   const turned = ticket({ orientation: "landscape", scaling: "none", copies: 2 });
   assert.deepEqual(listOmittedOptions(turned, fourPages, { ...printer, collations: ["uncollated"] }), [
     "orientation",
@@ -121,7 +121,7 @@ test("an orientation, a scaling or a collation that a printer ignores is said be
   );
 });
 
-test("pages at their actual size are not fitted by the box", () => {
+test("the box does not scale pages requested at actual size", () => {
   const actualSize = ticket({ media: a3, scaling: "none" });
   const way = planPrint(actualSize, fourPages, pdf, { ...printer, scalings: ["none"] }, ["ghostscript"]);
   assert.deepEqual(way, { ticket: actualSize, told: actualSize, format: pdf });
@@ -151,7 +151,7 @@ test("a printer refuses a job for the option that it lacks, and says which", () 
   );
 });
 
-test("a queue's defaults are options of its printers", () => {
+test("a queue's default options must be supported by its printers", () => {
   const world = startSchool();
   const setDefaults = (defaults: QueueDefaults) =>
     inEnglish(
@@ -181,7 +181,7 @@ test("a raw queue, which could not print in black, does not price its jobs as bl
   );
 });
 
-test("every finish has a kind, and a name of its own in both languages", () => {
+test("every finishing option has a category and a distinct name in both languages", () => {
   assert.deepEqual(new Set(allFinishes.map(kindOfFinish)), new Set(finishKinds));
   const names = (language: "en" | "fr") =>
     allFinishes.map((finish) => optionValueLabel(language, kindOfFinish(finish), finish));

@@ -67,7 +67,7 @@ test("three pages at 0.05 come out and cost 0.15", () => {
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a job that has ended does not come back, though it is told of once more: neither from the outbox nor from the books", () => {
+test("a finished job is not recreated when its submission is repeated", () => {
   const job = jobOf("j1", buildDocumentFacts(3));
   const command = { name: "accept-job", by: byBox, job } as const;
   const world = acceptTestJob(createSchool(), { ...job, createdAt: createSchool().now });
@@ -107,7 +107,7 @@ test("a jam after page 4 of 10 charges four pages and gives six back", () => {
   });
 });
 
-test("a printer that says completed and counts nothing is believed on the quote, unverified", () => {
+test("a job reported complete without a page count is charged as quoted and marked unverified", () => {
   const world = acceptTestJob(createSchool());
   const reservation = reserve(world, "j1") as Reservation;
   const settled = world.must({
@@ -119,7 +119,7 @@ test("a printer that says completed and counts nothing is believed on the quote,
   assert.deepEqual([settled.charged, settled.verified, settled.review], [1500, false, "no-count"]);
 });
 
-test("a printer that aborts and counts nothing charges nothing and is listed", () => {
+test("a job aborted without a page count is not charged and is listed for review", () => {
   const world = acceptTestJob(createSchool());
   const reservation = reserve(world, "j1") as Reservation;
   const settled = world.must({
@@ -131,7 +131,7 @@ test("a printer that aborts and counts nothing charges nothing and is listed", (
   assert.deepEqual([settled.charged, settled.review, settled.heldAgain], [0, "stopped-without-count", false]);
 });
 
-test("nothing sent: the job waits again and may be released again under a new reservation", () => {
+test("a job of which nothing was sent is held again and can be released anew", () => {
   const world = acceptTestJob(createSchool());
   const first = reserve(world, "j1") as Reservation;
   const settled = world.must({
@@ -175,13 +175,13 @@ test("a reservation voided before it came can never commit", () => {
   assert.deepEqual(world.breaches(), []);
 });
 
-test("two cards, one job: the second finds it being printed", () => {
+test("when two cards release one job, the second is told that it is already printing", () => {
   const world = acceptTestJob(createSchool());
   reserve(world, "j1");
   assert.deepEqual(reserve(world, "j1"), { refused: "job-not-possible" });
 });
 
-test("0.10 is missing: the refusal says so and nothing is set aside", () => {
+test("a release that is 0.10 short is refused with that amount and reserves nothing", () => {
   const world = acceptTestJob(createSchool(money(500)));
   const refused = reserve(world, "j1");
   assert.deepEqual(refused, {
@@ -191,7 +191,7 @@ test("0.10 is missing: the refusal says so and nothing is set aside", () => {
   assert.equal((world.get(keys.account(userAccount(amelie))) as Account).reserved, 0);
 });
 
-test("an unlimited person prints below zero and is counted", () => {
+test("an unlimited user can print into a negative balance", () => {
   const world = acceptTestJob(createSchool(money(0), "pull", false));
   const { id } = reserve(world, "j1") as Reservation;
   world.must({ name: "settle", by: byBox, reservation: id, evidence: printedEvidence(3) });
@@ -199,7 +199,7 @@ test("an unlimited person prints below zero and is counted", () => {
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a price changed between the screen and the key is shown again, with the new total", () => {
+test("a price that changes before the user confirms is shown again with the new total", () => {
   const world = acceptTestJob(createSchool());
   world.must({
     name: "set-price",
@@ -223,7 +223,7 @@ test("what was reserved is charged at the price it was reserved at", () => {
   );
 });
 
-test("a merely named job never prints by itself on a direct queue; a proven one does", () => {
+test("a direct queue prints a job automatically only if its sender is authenticated", () => {
   const named = acceptTestJob(createSchool(money(50_000), "direct"));
   assert.deepEqual(reserve(named, "j1", undefined, byBox), { refused: "strength-too-low" });
   const proven = acceptTestJob(
@@ -233,7 +233,7 @@ test("a merely named job never prints by itself on a direct queue; a proven one 
   assert.ok("holds" in reserve(proven, "j1", undefined, byBox));
 });
 
-test("on a tracked queue a named job prints by itself, with its owner and its price, and nobody is charged", () => {
+test("a tracking-only queue prints an unauthenticated job and records owner and price without charging", () => {
   const world = acceptTestJob(createSchool(money(50_000), "tracked"));
   const reservation = reserve(world, "j1", undefined, byBox) as Reservation;
   assert.deepEqual(reservation.holds, []);
@@ -379,7 +379,7 @@ test("a person who is being printed for cannot be closed; afterwards their held 
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a jam amid two copies, with one page in colour: the sides that came out are charged as the cheapest", () => {
+test("a jam during two copies with one colour page is charged for the cheapest possible sides", () => {
   const world = acceptTestJob(createSchool(), jobOf("j1", buildDocumentFacts(2, 1)));
   const reservation = world.must({
     name: "reserve",
@@ -398,7 +398,7 @@ test("a jam amid two copies, with one page in colour: the sides that came out ar
   assert.deepEqual([reservation.quote.total, settled.charged], [6000, 2000]);
 });
 
-test("a jam amid A3: how the printer counts it is not known, so the fewest and cheapest sides are charged", () => {
+test("a jam during an A3 job is charged for the fewest and cheapest possible sides", () => {
   const a3 = { color: false, size: "a3" } as const;
   const world = acceptTestJob(
     createSchool(),
@@ -414,7 +414,7 @@ test("a jam amid A3: how the printer counts it is not known, so the fewest and c
   assert.deepEqual([quote.total, charged, impressions, verified], [4000, 1000, 2, false]);
 });
 
-test("a job tried in vain for ever can still end in one transaction", () => {
+test("a job with very many failed attempts can still be ended in one transaction", () => {
   const world = acceptTestJob(createSchool());
   let tried = 0;
   for (let outcome = reserve(world, "j1"); !isRefusal(outcome); outcome = reserve(world, "j1")) {

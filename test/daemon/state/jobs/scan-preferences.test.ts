@@ -9,7 +9,7 @@ import { operator as by, createSchool } from "../school.ts";
 
 const cloudServers = ["https://dav.example"];
 
-test("a cloud folder needs a listed server, and its password goes with the folder or the account", () => {
+test("a cloud scan folder must be on an allowed server, and its password is deleted with it or the account", () => {
   const world = createSchool();
   const user = "u-lea" as UserId;
   world.must({ name: "add-user", by, user, login: "lea", displayName: "Léa", limited: true });
@@ -27,7 +27,7 @@ test("a cloud folder needs a listed server, and its password goes with the folde
   assert.equal(world.get(keys.scanPreferences(user)), undefined);
 });
 
-test("recognition, clouds and recipients wait for the end of an upgrade", () => {
+test("OCR, cloud folders and scan recipients are unavailable until an upgrade is complete", () => {
   const world = createSchool();
   world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
   for (const part of [

@@ -59,7 +59,7 @@ function setUpCopiedJob(mode: "pull" | "direct" = "pull"): { world: World; chain
 const keep = { name: "keep-copy", by: byBox, job: j1 } as const;
 const reserve = { name: "reserve", by: asAmelie, job: j1, printer: hall, settler: keeper } as const;
 
-test("the box that has it says so; not the one that took it, nor of what goes on by itself", () => {
+test("only another box can register a backup copy of a job, and not for a job that prints automatically", () => {
   const { world } = setUpCopiedJob();
   world.from = spoolBox;
   assert.deepEqual(world.execute(keep), { refused: "job-not-possible" });
@@ -70,7 +70,7 @@ test("the box that has it says so; not the one that took it, nor of what goes on
 });
 
 for (const first of ["the copy", "the journal"] as const)
-  test(`released at both, each is paid for: ${first} is booked first`, () => {
+  test(`a job printed at two boxes is charged for both, when ${first} is booked first`, () => {
     const { world, chain } = setUpCopiedJob();
     world.must(keep);
     const there = chain.reserve("j1");
@@ -86,7 +86,7 @@ for (const first of ["the copy", "the journal"] as const)
     assert.deepEqual([world.get(keys.suspense), world.breaches()], [undefined, []]);
   });
 
-test("what is deleted at a box that is cut off does not take the money of a copy that is being printed", () => {
+test("deleting a job at an offline box keeps the reservation for its copy printing elsewhere", () => {
   const { world, chain } = setUpCopiedJob();
   world.must(keep);
   const here = world.must(reserve) as ReservationAnswer;
@@ -96,7 +96,7 @@ test("what is deleted at a box that is cut off does not take the money of a copy
   assert.deepEqual([balance(world), world.get(keys.job(j1)), world.breaches()], [48_500, undefined, []]);
 });
 
-test("nothing came out of the one that was cut off: its job waits as before", () => {
+test("a job is held again if the offline box printed none of it", () => {
   const { world, chain } = setUpCopiedJob();
   world.must(keep);
   const there = chain.reserve("j1");

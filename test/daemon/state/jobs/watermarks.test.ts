@@ -97,7 +97,7 @@ function release(options: Release): Reservation | RefusalCode {
   return isRefusal(answer) ? answer.refused : (world.get(keys.reservation(answer.id)) as Reservation);
 }
 
-test("a watermark changes no price, and a driver's original is converted for it", () => {
+test("a watermark does not change the price, and forces a driver file to be converted", () => {
   const cases: readonly Release[] = [
     {},
     { ticket: { numberUp: 2, copies: 3, sides: "two-sided-long-edge" } },
@@ -112,7 +112,7 @@ test("a watermark changes no price, and a driver's original is converted for it"
   }
 });
 
-test("what cannot be stamped is refused on every kind of queue", () => {
+test("a job that cannot get its required watermark is refused on every kind of queue", () => {
   const mixed: DocumentFacts = {
     ...buildDocumentFacts(2),
     pages: [
@@ -132,7 +132,7 @@ test("what cannot be stamped is refused on every kind of queue", () => {
   );
 });
 
-test("a tracked queue stamps for a sender who is only named, also below a refusal that it ignores", () => {
+test("a tracking-only queue watermarks unauthenticated jobs, even after a refusal rule that it ignores", () => {
   const rules: readonly Rule[] = [
     { id: "no", when: {}, action: { do: "refuse" } },
     { id: "hers", when: { logins: ["amelie"] }, action: { do: "watermark", diagonal: true } },
@@ -142,19 +142,19 @@ test("a tracked queue stamps for a sender who is only named, also below a refusa
   assert.deepEqual(quote.ruled?.watermark, { diagonal: true, message: "Exam" });
 });
 
-test("a person who was not told of the watermark is asked again", () => {
+test("a user who was not shown the watermark notice must confirm again", () => {
   assert.equal(release({ effect: "none" }), "price-changed");
   assert.equal(typeof release({ effect: "watermark" }), "object");
 });
 
-test("no rule can stamp while a box of an older release counts", () => {
+test("watermark rules are refused while the cluster has an older box", () => {
   const world = createSchool();
   world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
   const answer = world.execute({ name: "set-rules", by: operator, zone: "UTC", rules: [stampAll] });
   assert.deepEqual(answer, { refused: "upgrade-under-way" });
 });
 
-test("a cut-off box stamps or refuses, and the job's row says so once it is linked", async (t) => {
+test("an offline box watermarks a job or refuses it, and the ledger records that on reconnection", async (t) => {
   const cluster = await new Cluster().found(50_000);
   await cluster.must({ name: "set-rules", by: operator, zone: "UTC", rules: [stampAll] });
   const north = await OfflineBox.open(t, cluster, "north");
@@ -174,7 +174,7 @@ test("a cut-off box stamps or refuses, and the job's row says so once it is link
   assert.partialDeepStrictEqual(cluster.rows, [{ kind: "job", job: "exam", watermarked: true }]);
 });
 
-test("a job's number stays what was printed, and is read as people type it", () => {
+test("a job's watermark number is stable, and is parsed as people type it", () => {
   const number = watermarkNumberOf("0193f2a1-7c40-7abc-8def-0123456789ab" as JobId);
   assert.equal(number, "01JFS-A2Z20-DW890");
   assert.equal(jobIdPrefixOf(number), "0193f2a1-7c40");

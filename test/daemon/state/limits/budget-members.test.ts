@@ -54,7 +54,7 @@ const setMember = (world: World, isMember: boolean, owner: BudgetOwner = letters
     world.execute({ name: "set-budget-member", by: asHead, user: head, owner, member: amelie, isMember }),
   );
 
-test("a head adds somebody of another department, whose record stays, and the budget pays for her", () => {
+test("a budget's manager can add somebody from another department, and the budget then pays for them", () => {
   const world = createSchoolWithHead();
   changeAmelie(world, { department: "Sciences" });
   const before = world.get(keys.user(amelie));
@@ -69,7 +69,7 @@ test("a head adds somebody of another department, whose record stays, and the bu
   assert.deepEqual(balancesOf(world), [49_000, 9_000]);
 });
 
-test("somebody whom the head removed stays in the department, pays herself, and cannot choose the budget", () => {
+test("a user removed from a budget stays in the department but pays for themselves", () => {
   const world = createSchoolWithHead();
   const chosen = sendJob(world, 1, 0, { purse: "department:Lettres" });
   setPayer(world, { kind: "user", name: amelie }, { pays: "department:Lettres" });
@@ -82,7 +82,7 @@ test("somebody whom the head removed stays in the department, pays herself, and 
   assert.equal(codeOf(tryRelease(world, chosen)), "done");
 });
 
-test("a head changes no other budget and hands no bill to the establishment, and nobody else acts as the head", () => {
+test("a budget's manager can change only that budget, and cannot shift costs to the establishment", () => {
   const world = createSchoolWithHead();
   setBudget(world, theatre, { pays: true });
   assert.equal(setMember(world, true, theatre), "no-such-thing");
@@ -106,7 +106,7 @@ test("a head changes no other budget and hands no bill to the establishment, and
   assert.equal(setMember(world, false), "account-authorization-failed");
 });
 
-test("the account that a client names chooses the payer, and a budget of others is refused", () => {
+test("the account named by a print client selects the payer, but never somebody else's budget", () => {
   const world = createBudgetSchool();
   setBudget(world, theatre, { pays: false });
   allocate(world, theatre, 10_000);
@@ -132,7 +132,7 @@ test("the account that a client names chooses the payer, and a budget of others 
   assert.deepEqual(["unknown code", "lettres"].map(paying), [undefined, "department:Lettres"]);
 });
 
-test("a quota of money becomes a budget with what is left, once, and is filled up in the next period", () => {
+test("a money quota converts once into a budget with its remaining amount, and is refilled next period", () => {
   const world = createQuotaSchool();
   const owner = { kind: "department", name: "physics" } as const;
   setQuota(world, owner, { amount: 20_000, pages: 100 });
@@ -150,7 +150,7 @@ test("a quota of money becomes a budget with what is left, once, and is filled u
   assert.equal(accountOf(world, owner).balance, 19_000);
 });
 
-test("a removed budget that a refund opens again has none of its added members, and is nobody's payer", () => {
+test("a deleted budget reopened by a refund has no added members and pays for nobody", () => {
   for (const way of ["added", "payer"] as const) {
     const world = createSchoolWithHead();
     changeAmelie(world, { department: "Sciences" });
@@ -171,7 +171,7 @@ test("a removed budget that a refund opens again has none of its added members, 
   }
 });
 
-test("a budget that was opened before its department, in other capitals, gets that department's head", () => {
+test("a budget created before its department gets that department's head, ignoring case", () => {
   const world = createSchoolWithHead();
   const typed = { kind: "department", name: "sciences" } as const;
   setBudget(world, typed, { pays: true });
@@ -181,7 +181,7 @@ test("a budget that was opened before its department, in other capitals, gets th
   assert.equal(codeOf(world.execute({ name: "remove-budget", by: operator, owner: typed })), "budget-in-use");
 });
 
-test("an account that looks like a budget's name holds no job of somebody who has only their credit", () => {
+test("a job that names a budget-like account is not held if its user can pay only from own credit", () => {
   const world = createQuotaSchool();
   print(world, 1, 0, { activity: "department:Physics" });
   assert.deepEqual([lastJobRow(world)?.charged, lastJobRow(world)?.purse], [500, undefined]);

@@ -96,7 +96,7 @@ test("a budget pays for copies, scans and faxes, and the copier is told what the
   assert.deepEqual(balancesOf(world), [39_000, 6_000]);
 });
 
-test("copies beyond a budget go to review and not to the person; what it has lent is recalled first", () => {
+test("copies beyond a budget recall its offline shares first, then go to review instead of to the user", () => {
   const world = withCopier(createBudgetSchool(20_000));
   const account = accountOf(world, letters).id;
   world.must({ name: "grant-allowance", by: byBox, box, account, wanted: money(0) });
@@ -108,7 +108,7 @@ test("copies beyond a budget go to review and not to the person; what it has len
   assert.deepEqual([...balancesOf(world), ...world.breaches()], [10_000, 10_000]);
 });
 
-test("a copier counts what is set aside for a box, unless that box is silent or keeps it", () => {
+test("a copier's spending limit includes credit held by other boxes, if it can be recalled", () => {
   const world = withCopier(createBudgetSchool(10_000));
   setQuota(world, person, { pages: 5 });
   const accounts = [
@@ -129,7 +129,7 @@ test("a copier counts what is set aside for a box, unless that box is silent or 
   assert.deepEqual(listLimits(), [0, 0, 0]);
 });
 
-test("credit that is set aside is recalled before a copy, a scan or a fax goes unpaid", () => {
+test("offline credit is recalled before a copy, scan or fax is left unpaid", () => {
   const world = withCopier(createBudgetSchool());
   const account = userAccount(amelie);
   world.must({ name: "grant-allowance", by: byBox, box, account, wanted: money(0) });
@@ -163,7 +163,7 @@ function quoteOrder(world: World): JobId {
 
 const accept = (world: World) => world.execute({ name: "answer-order", by: asAmelie, ...ofOrder, price });
 
-test("an order is refused by the budget's name, held in the budget once accepted, and freed when canceled", () => {
+test("a print-room order is checked against its budget, reserved on acceptance and freed on cancellation", () => {
   const world = createBudgetSchool(10_000);
   quoteOrder(world);
   assert.partialDeepStrictEqual(accept(world), { refused: "budget-reached", with: { name: "Lettres" } });
@@ -270,7 +270,7 @@ function followMessages(world: World): (language?: "fr") => string {
     );
 }
 
-test("messages name offered pages and the establishment, and no amount of 0.00", () => {
+test("print messages mention free pages or the establishment as payer, never an amount of 0.00", () => {
   const world = createSchool();
   const lastMessage = followMessages(world);
   setQuota(world, person, { pages: 6 }, { offered: { beyond: "credit" } });
@@ -300,7 +300,7 @@ test("messages about a jam and an order name the budget, and promise its member 
   assert.match(lastMessage(), /€2\.00 charged\. Paid by the budget of “Lettres”\.$/);
 });
 
-test("the message about an order that is offered names no amount", () => {
+test("the message about a free print-room order shows no amount", () => {
   const world = createSchool();
   const lastMessage = followMessages(world);
   setQuota(world, person, { pages: 20 }, { offered: { beyond: "credit" } });
@@ -310,7 +310,7 @@ test("the message about an order that is offered names no amount", () => {
   assert.equal(lastMessage(), "“Essay” is ready in the print room. 12 pages were offered.");
 });
 
-test("a budget's charge bears no VAT and uses no offered pages", () => {
+test("a charge to a budget has no VAT and uses no free pages", () => {
   const world = createBudgetSchool();
   world.must({ name: "set-price", by: operator, profile: { name: "default" as PriceName, vat: 200 } });
   setQuota(world, person, { pages: 2 }, { offered: { beyond: "refuse" } });

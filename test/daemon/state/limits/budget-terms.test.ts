@@ -42,7 +42,7 @@ function balanceIn(world: World, month: number): number {
   return accountOf(world, letters).balance;
 }
 
-test("a budget gets its amount once a period up to its ceiling, also for periods in which nothing ran", () => {
+test("a budget is funded once per period up to its ceiling, including missed periods", () => {
   const world = createBudgetSchool(10_000);
   const refill = { ...monthly("add", 20_000), ceiling: money(100_000) };
   setBudget(world, letters, { refill });
@@ -65,7 +65,7 @@ test("a budget gets its amount once a period up to its ceiling, also for periods
   assert.deepEqual(balancesOf(world), [20_000, 10_000], "the months without a refill are not made up for");
 });
 
-test("a budget is filled up before the first print of a period, never lowered, and not once its unit is closed", () => {
+test("a budget is refilled before a period's first print, never lowered, and not after its unit closes", () => {
   const world = createBudgetSchool(80_000);
   setBudget(world, letters, { refill: monthly("fill-up", 50_000) });
   print(world, 160);
@@ -77,14 +77,14 @@ test("a budget is filled up before the first print of a period, never lowered, a
   assert.deepEqual([balanceIn(world, 3), ...world.breaches()], [45_000]);
 });
 
-test("a wrong clock does not bring the next refill forward", () => {
+test("a wrong clock does not refill a budget early", () => {
   const world = createBudgetSchool(10_000);
   setBudget(world, letters, { refill: monthly("add", 10_000) });
   world.skew = Date.UTC(2026, 1, 1) - world.now;
   assert.equal(balanceIn(world, 2), 20_000);
 });
 
-test("a budget without limit goes below zero; with a limit again it refuses until that is made up for", () => {
+test("an unlimited budget can go negative, and once limited refuses prints until the deficit is covered", () => {
   const world = createBudgetSchool(1_000);
   setBudget(world, letters, { unlimited: true });
   print(world, 10);
@@ -97,7 +97,7 @@ test("a budget without limit goes below zero; with a limit again it refuses unti
   assert.deepEqual([...balancesOf(world), ...world.breaches()], [0, 10_000]);
 });
 
-test("an allocation is taken back as far as it is neither spent nor reserved", () => {
+test("a budget's funding can be withdrawn only as far as it is neither spent nor reserved", () => {
   const world = createBudgetSchool();
   release(world, sendJob(world, 20));
   assert.equal(
@@ -130,7 +130,7 @@ function addUser(world: World, login: string, change: Command<"change-user">["ch
   return user;
 }
 
-test("the head is mailed once when a tenth is left, and again after the next allocation runs low", () => {
+test("a budget's manager is mailed once each time it drops to 10 %", () => {
   const world = createBudgetSchool();
   const manager = addUser(world, "head", { email: "head@school.example" });
   world.must({ name: "set-unit", by: operator, unit: { ...letters, manager } });
@@ -166,7 +166,7 @@ const allocation = (
     ...more,
   });
 
-test("an administrator of a department allocates only to it, and its head, a cashier and an operator not at all", () => {
+test("a department's administrator can fund only its budget, and heads, cashiers and operators none", () => {
   const world = createBudgetSchool();
   addUser(world, "of-letters", { roles: ["administrator"], scope: { departments: ["Lettres"] } });
   addUser(world, "of-north", { roles: ["administrator"], scope: { sites: ["north"] } });
@@ -179,7 +179,7 @@ test("an administrator of a department allocates only to it, and its head, a cas
   assert.deepEqual(allocation(world, "of-letters", letters), { balance: 650_000 });
 });
 
-test("large allocations and refills, and paying without limit, need a fresh proof and an approval", () => {
+test("large budget allocations and unlimited payers need re-authentication and approval", () => {
   const world = createBudgetSchool();
   for (const [safeguards, refused] of [
     [{ lacksProof: true }, "proof-needed"],
@@ -210,7 +210,7 @@ test("large allocations and refills, and paying without limit, need a fresh proo
   }
 });
 
-test("a key that manages people, but no money, cannot put anybody where a budget or the establishment pays", () => {
+test("an API key without money rights cannot make a budget or the establishment pay for a user", () => {
   const world = createBudgetSchool();
   allocate(world, theatre, 10_000);
   setPayer(world, { kind: "group", name: "staff" }, { pays: "establishment" });

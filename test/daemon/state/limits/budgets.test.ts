@@ -48,7 +48,7 @@ test("a teacher prints for her department: one row names her and the budget, and
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a jam charges the budget what came out, and a void nothing", () => {
+test("a jammed print charges the budget for the printed pages, and a voided one for nothing", () => {
   const world = createBudgetSchool();
   settle(world, release(world, sendJob(world, 10)), 4);
   const job = sendJob(world, 10);
@@ -56,7 +56,7 @@ test("a jam charges the budget what came out, and a void nothing", () => {
   assert.deepEqual([...balancesOf(world), accountOf(world, letters).reserved], [48_000, 10_000, 0]);
 });
 
-test("a budget that lacks refuses by name and never falls back on the person, who may choose to pay", () => {
+test("an exhausted budget refuses the print, and the user pays only by choosing to", () => {
   const world = createBudgetSchool(1_000);
   const job = sendJob(world, 3);
   assert.equal(
@@ -79,7 +79,7 @@ test("a budget that lacks refuses by name and never falls back on the person, wh
   );
 });
 
-test("the purse is the job's choice, the activity's budget, the person's setting, the groups', the department's", () => {
+test("the payer is chosen by job, then activity, user, groups and department", () => {
   const world = createBudgetSchool();
   changeAmelie(world, { groups: ["teachers", "staff"], activities: ["theatre", "choir"] });
   assert.equal(payerOfPrint(world), "department:Lettres");
@@ -115,7 +115,7 @@ test("the establishment pays without limit: no money moves, and the job's row ho
   );
 });
 
-test("only members charge a budget, whatever the job names and whenever they left", () => {
+test("only current members can charge a budget, whatever the job requests", () => {
   const world = createBudgetSchool();
   setBudget(world, theatre, { pays: true });
   allocate(world, theatre, 10_000);
@@ -134,7 +134,7 @@ test("only members charge a budget, whatever the job names and whenever they lef
   assert.deepEqual([accountOf(world, theatre).balance, accountOf(world).balance], [10_000, 10_000]);
 });
 
-test("somebody who was shown that the budget pays is asked again when their own credit would", () => {
+test("the user must confirm again if the payer changes from a budget to their own credit", () => {
   const world = createBudgetSchool();
   const job = sendJob(world, 1);
   const effect = encodeRuleEffect({ purse: "department:Lettres" });
@@ -144,7 +144,7 @@ test("somebody who was shown that the budget pays is asked again when their own 
   assert.ok(!isRefusal(tryRelease(world, job, { effect })));
 });
 
-test("budgets and payers wait until every box has level 3", () => {
+test("budgets and payers are unavailable until every box is at feature level 3", () => {
   const world = createSchool();
   const job = sendJob(world, 1);
   const outcomes = beforeUpgrade(world, () => [

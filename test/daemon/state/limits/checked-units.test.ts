@@ -35,7 +35,7 @@ const setRule = (world: World, ...actions: readonly RuleAction[]): void =>
     rules: actions.map((action, i) => ({ id: `r${i}`, when: {}, action })),
   });
 
-test("an activity that its sender does not have is in no row as the activity: printed, deleted, or only recorded", () => {
+test("a job is never recorded under an activity that its sender may not use", () => {
   const world = createSchool();
   setQuota(world, project, { pages: 10 });
   print(world, 2, 0, { activity: "P-1" });
@@ -63,7 +63,7 @@ test("an activity that its sender does not have is in no row as the activity: pr
   assert.deepEqual(lastActivities(tracked), [undefined, "P-1"], "a name proves no membership");
 });
 
-test("the activity of a rule is charged as the row says, also for a person who could not choose it", () => {
+test("an activity set by a print rule is charged even if the user could not choose it", () => {
   const world = createSchool();
   setQuota(world, project, { pages: 10 });
   setRule(world, { do: "activity", activity: "P-1" });
@@ -79,7 +79,7 @@ for (const [action, expectedSentence] of [
   [{ do: "two-sided" }, "A rule prints this on both sides."],
   [{ do: "activity", activity: "P;9" }, "A rule charges this to “P;9”."],
 ] as const)
-  test(`a rule (${action.do}) that came after the job was shown asks again at the same price`, () => {
+  test(`a rule (${action.do}) added after a job was shown needs a new confirmation, even at the same price`, () => {
     const world = createQuotaSchool();
     const capabilities = {
       makeModel: "x",

@@ -45,7 +45,7 @@ function createClass(): World {
   return world;
 }
 
-test("another group's yes overrules a no at a release, and does not overrule a never", () => {
+test("another group's permission overrides the right `no`, but not the right `never`", () => {
   const world = createClass();
   const release = (job: string) => {
     acceptTestJob(world, jobOf(job, buildDocumentFacts(1)));
@@ -66,7 +66,7 @@ for (const [mode, strength, afterNo] of [
   ["tracked", "proven", "done"],
   ["tracked", "named", "done"],
 ] as const)
-  test(`a never holds back the colour of a ${strength} sender on a ${mode} queue`, () => {
+  test(`a ban on colour applies to a ${strength} sender on a ${mode} queue`, () => {
     const world = createSchool(undefined, mode);
     world.must({ name: "report-printer", by, printer: hall, capabilities: colorCapabilities });
     world.must({ name: "change-user", by, user: amelie, change: { groups: ["6A"] } });
@@ -108,7 +108,7 @@ test("a file that cannot be read does not reach a colour printer for somebody wh
   assert.deepEqual([release("j2", true), release("j3", false)], ["right-missing", "done"]);
 });
 
-test("a never closes a copier's colour, a scan's destination and the way around a black rule", () => {
+test("the right `never` also blocks colour copies, scan destinations and overriding a black-only rule", () => {
   const world = createClass();
   const copier = "library" as CopierName;
   world.must({
@@ -132,7 +132,7 @@ test("a never closes a copier's colour, a scan's destination and the way around 
   assert.deepEqual(open(), [false, false, false]);
 });
 
-test("a never for a group of printers holds at each of them, whatever the printer's own tick says", () => {
+test("a ban on a printer group applies to each of its printers, despite per-printer rights", () => {
   const rights: Rights = {
     pupils: { all: {}, printerGroups: { floor: { copy: "never" } }, printers: { hall: { copy: true } } },
   };
@@ -153,7 +153,7 @@ test("the print room takes no colour order from somebody who may never print in 
   assert.deepEqual([place("j1", 1), place("j2", 0)], ["right-missing", "done"]);
 });
 
-test("a never does not free its group from what everybody else is forbidden, nor does lifting it", () => {
+test("setting or lifting a group's ban does not exempt it from the default restrictions", () => {
   const world = createSchool();
   const mayFax = (): boolean => judgeRight(rightsOf(world), ["6A"], "fax").allowed;
   setRight(world, "*", { ticks: { fax: false } });
@@ -163,7 +163,7 @@ test("a never does not free its group from what everybody else is forbidden, nor
   assert.equal(mayFax(), false);
 });
 
-test("a client that knows only yes and no cannot erase a never", () => {
+test("an API client that knows only yes and no cannot erase the right `never`", () => {
   const world = createSchool();
   setRight(world, "6A", { ticks: { fax: "never" } });
   assert.equal(setRight(world, "6A", { ticks: { fax: false, copy: true } }), "done");
@@ -173,7 +173,7 @@ test("a client that knows only yes and no cannot erase a never", () => {
   assert.equal(rightsOf(world)["6A"]?.all.fax, false);
 });
 
-test("never is refused until every box knows it", () => {
+test("the right `never` is refused until every box supports it", () => {
   const world = createSchool();
   world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
   assert.equal(setRight(world, "6A", { ticks: { fax: "never" } }), "upgrade-under-way");

@@ -72,7 +72,7 @@ function openFunctions(world: World, mono = 0, color = 0): string {
     .join(" ");
 }
 
-test("copies are offered, the dearest first, and the rest is paid", () => {
+test("free pages cover the most expensive copies first, and the rest are charged", () => {
   const world = offering({ pages: 5, color: 2 }, "credit");
   assert.deepEqual(book(world, 4, 3), { impressions: 7, charged: 2_500 });
   const row = lastJobRow(world);
@@ -85,7 +85,7 @@ test("copies are offered, the dearest first, and the rest is paid", () => {
   );
 });
 
-test("without credit, a copier is open for the offered pages and no further", () => {
+test("a user without credit can copy only up to their free pages", () => {
   const world = offering({ pages: 5, color: 2 }, "credit", 0);
   assert.deepEqual(
     [openFunctions(world), openFunctions(world, 0, 2), openFunctions(world, 3, 2)],
@@ -95,13 +95,13 @@ test("without credit, a copier is open for the offered pages and no further", ()
   assert.equal(lastJobRow(world)?.price, 500);
 });
 
-test("with credit, a copier stays open beyond the offered pages only where paying is allowed", () => {
+test("a user with credit can copy beyond their free pages only if the quota allows paying", () => {
   assert.equal(openFunctions(offering({ pages: 5 }, "credit"), 5), "copy copy-color");
   assert.equal(openFunctions(offering({ pages: 5 }, "refuse"), 5), "");
   assert.equal(openFunctions(offering({ color: 1 }, "refuse"), 0, 1), "copy");
 });
 
-test("copies that pages at a cut-off box would have covered are not charged, and the copier then closes", () => {
+test("copies covered by free pages held at an offline box are not charged, and the copier then locks", () => {
   const world = offering({ pages: 20 }, "credit");
   const lent = { by: byBox, box: box as BoxId, account: quotaAccount(person, "pages", "2026-01-01") };
   world.must({ name: "grant-allowance", ...lent, wanted: zero });
@@ -116,7 +116,7 @@ test("copies that pages at a cut-off box would have covered are not charged, and
   assert.deepEqual(world.breaches(), []);
 });
 
-test("credit is recalled together with offered pages, and not for copies that are offered", () => {
+test("offline credit is recalled along with free pages, but not for copies that are free", () => {
   const world = offering({ pages: 20 }, "credit", 10_000);
   const accounts = [quotaAccount(person, "pages", "2026-01-01"), userAccount(amelie)];
   for (const id of accounts)
@@ -125,7 +125,7 @@ test("credit is recalled together with offered pages, and not for copies that ar
   assert.partialDeepStrictEqual(book(world, 22), { with: { recall: accounts.join(" ") } });
 });
 
-test("scans are offered by a quota of money, and not by one of pages", () => {
+test("a money quota can make scans free, but a page quota cannot", () => {
   for (const [limits, price] of [
     [{ amount: 250 }, 100],
     [{ pages: 10 }, 300],
@@ -151,7 +151,7 @@ function quoteOrder(world: World): JobId {
 const answer = (world: World, more: Partial<Command<"answer-order">>) =>
   world.execute({ name: "answer-order", by: asAmelie, user: amelie, order, ...more });
 
-test("an order's offered pages take their share off its price, as shown before it is accepted", () => {
+test("free pages reduce a print-room order's price, as shown before acceptance", () => {
   const world = offering({ pages: 6 }, "credit");
   const job = quoteOrder(world);
   const price = money(20_000);
@@ -186,7 +186,7 @@ test("an order beyond a quota that allows no paying is refused, and a canceled o
   assert.deepEqual([openFunctions(world), world.breaches()], ["copy copy-color", []]);
 });
 
-test("an offered order that is finished by hand after a jam has a row with its value, and can be refunded", () => {
+test("a free order finished by hand after a jam is recorded with its value, and can be refunded", () => {
   const world = offering({ pages: 10 }, "refuse", 0);
   const job = quoteOrder(world);
   answer(world, { price: money(20_000) });

@@ -78,7 +78,7 @@ test("100 pages a month cost a pupil without credit nothing, and page 101 is ref
   );
 });
 
-test("page 101 is paid where the quota says so, at the price that was shown", () => {
+test("the page after 100 free ones is charged at the shown price, if the quota allows paying", () => {
   const world = offering({ pages: 100 });
   print(world, 98);
   const job = sendJob(world, 2, 1);
@@ -95,7 +95,7 @@ test("page 101 is paid where the quota says so, at the price that was shown", ()
   );
 });
 
-test("a quota of 20 colour pages offers them without credit, and black pages are paid", () => {
+test("a quota of 20 free colour pages needs no credit, while black pages are charged", () => {
   const poor = offering({ color: 20 }, thenRefused, 0);
   print(poor, 0, 20);
   assert.equal(formatQuotaUsage(poor, person), "20/20 color a month");
@@ -104,7 +104,7 @@ test("a quota of 20 colour pages offers them without credit, and black pages are
   assert.equal(paid(world), 1500);
 });
 
-test("a colour side is offered only while both counters have room, and a paid one uses neither", () => {
+test("a colour side is free only within both the page and colour quotas, and a paid one uses neither", () => {
   const world = offering({ pages: 6, color: 1 });
   settle(world, release(world, sendJob(world, 1, 2, ticket({ copies: 2 }))), 6);
   assert.deepEqual(
@@ -119,7 +119,7 @@ test("a colour side is offered only while both counters have room, and a paid on
   );
 });
 
-test("after a jam the first sides are still the offered ones", () => {
+test("after a jam, free pages still apply to the first sides", () => {
   for (const [printed, due, used] of [
     [3, 0, 3],
     [5, 0, 5],
@@ -137,7 +137,7 @@ test("after a jam in several copies the user pays the least that the count allow
   assert.deepEqual([paid(world), formatQuotaUsage(world, person)], [2500, "5/20 color a month"]);
 });
 
-test("a quota in sheets offers both sides of each sheet, with its paper", () => {
+test("a quota of free sheets covers both sides and the paper", () => {
   const world = offering({ pages: 3 }, { ...thenPaid, sheets: true });
   world.must({
     name: "set-price",
@@ -149,19 +149,19 @@ test("a quota in sheets offers both sides of each sheet, with its paper", () => 
   assert.deepEqual(jobRow(world)?.offered, { pages: 5, sheets: 3, color: 0, amount: 2800 });
 });
 
-test("a quota of money offers whole sides while their value fits", () => {
+test("a money quota makes whole sides free as long as their value fits", () => {
   const world = offering({ amount: 3200 });
   settle(world, release(world, sendJob(world, 1, 2, ticket({ copies: 2 }))), 6);
   assert.deepEqual([paid(world), formatQuotaUsage(world, person)], [6000, "3000/3200 amount a month"]);
 });
 
-test("pages that are being printed are not offered a second time", () => {
+test("free pages reserved by a running print cannot be used twice", () => {
   const world = offering({ pages: 5 });
   release(world, sendJob(world, 4));
   assert.equal(quote(world, sendJob(world, 4)).total, 1500);
 });
 
-test("a department's offer is shared, and its cap counts offered pages at list price", () => {
+test("a department's free pages are shared, and count against its spending cap at list price", () => {
   const world = offering({ pages: 10 });
   changeAmelie(world, { department: physics.name });
   setQuota(world, physics, { pages: 4 }, thenPaid);
@@ -176,7 +176,7 @@ test("a department's offer is shared, and its cap counts offered pages at list p
   assert.ok(isRefusal(tryRelease(world, sendJob(world, 1))));
 });
 
-test("of a person's and their department's offer, the one that runs out first decides whether they may pay", () => {
+test("whichever runs out first, the user's or the department's free pages, decides if they may pay", () => {
   const isAllowed = (own: number, shared: number): boolean => {
     const world = offering({ pages: own }, thenRefused);
     changeAmelie(world, { department: physics.name });
@@ -186,7 +186,7 @@ test("of a person's and their department's offer, the one that runs out first de
   assert.deepEqual([isAllowed(5, 3), isAllowed(3, 5), isAllowed(3, 3)], [true, false, false]);
 });
 
-test("of several groups the largest offer counts, and paying is allowed if any offer allows it", () => {
+test("a user in several groups gets the largest free quota, and may pay if any of them allows it", () => {
   const world = createSchool();
   changeAmelie(world, { groups: ["a", "b", "c"] });
   setQuota(world, group("a"), { pages: 500 });
@@ -196,7 +196,7 @@ test("of several groups the largest offer counts, and paying is allowed if any o
   assert.deepEqual([paid(world), formatQuotaUsage(world, person)], [500, "5/5 pages a month"]);
 });
 
-test("a refund gives paid pages back as money, and offered ones as pages only", () => {
+test("a refund returns paid pages as money and free pages as pages", () => {
   for (const [amount, pages, due, used] of [
     [1500, undefined, 0, 0],
     [500, undefined, 1000, 5],
@@ -215,7 +215,7 @@ test("a refund gives paid pages back as money, and offered ones as pages only", 
   assert.deepEqual([paid(world), formatQuotaUsage(world, person)], [0, "0/5 pages a month"]);
 });
 
-test("an offer in another unit begins with the sides that were offered, and not with those that were paid", () => {
+test("when a free quota changes unit, only the free sides count as already used", () => {
   const world = offering({ color: 20 });
   print(world, 30, 2);
   setQuota(world, person, { pages: 100, color: 20, amount: money(10_000) }, thenPaid);
@@ -223,7 +223,7 @@ test("an offer in another unit begins with the sides that were offered, and not 
   assert.deepEqual(offered?.left, { pages: 98, color: 18, amount: 6_000 });
 });
 
-test("sides that the establishment paid use nothing of a later offer in another unit", () => {
+test("sides paid by the establishment do not count against a later free quota in another unit", () => {
   const world = offering({ amount: money(40_000) });
   const owner = { kind: "user", name: amelie } as const;
   world.execute({ name: "set-payer", by: operator, owner, setting: { pays: "establishment" } });
@@ -232,7 +232,7 @@ test("sides that the establishment paid use nothing of a later offer in another 
   assert.equal(formatQuotaUsage(world, person), "0/25 pages a month");
 });
 
-test("a cap that follows an offer counts the paid sides too, and a reset forgets both counts", () => {
+test("a cap that replaces a free quota also counts paid sides, and a reset clears both counts", () => {
   const world = offering({ pages: 4 });
   print(world, 6);
   const usageUnder = (offer: Partial<Quota>): string => {
@@ -244,7 +244,7 @@ test("a cap that follows an offer counts the paid sides too, and a reset forgets
   assert.deepEqual([usageUnder({}), usageUnder(thenPaid)], ["0/10 pages a month", "0/10 pages a month"]);
 });
 
-test("VAT is due on the paid part only", () => {
+test("VAT is due only on the paid part of a partly free job", () => {
   const world = offering({ pages: 5 });
   world.must({ name: "set-price", by: operator, profile: { name: "default" as PriceName, vat: 250 } });
   print(world, 8);
@@ -252,7 +252,7 @@ test("VAT is due on the paid part only", () => {
   assert.deepEqual(charge?.vat, { permille: 250, net: 1200, amount: 300 });
 });
 
-test("a quota offers nothing until every box is upgraded, and caps again once it is set without an offer", () => {
+test("a quota gives no free pages until every box is upgraded, and can be turned back into a cap", () => {
   const world = offering({ pages: 5 });
   const quota = { owner: person, limits: { pages: 5 }, span: "month", zone: "UTC", ...thenPaid } as const;
   assert.deepEqual(

@@ -102,7 +102,7 @@ const listMails = (world: World): readonly (readonly string[])[] =>
 const listMessages = (world: World): readonly string[] =>
   ((world.get(keys.messages(amelie)) ?? []) as Message[]).map(wordMessage);
 
-test("a colour print waits for the teacher, who is mailed once and without the title", () => {
+test("a colour print waits for the teacher's approval, who is mailed once without the title", () => {
   const world = setUp(martin);
   assert.equal(release(world), "rule-approval-needed");
   assert.deepEqual(
@@ -122,7 +122,7 @@ test("a colour print waits for the teacher, who is mailed once and without the t
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a no stays for the same print, and black needs no approval", () => {
+test("a rejected colour print stays rejected, but needs no approval in black", () => {
   const world = setUp(martin);
   ask(world);
   answer(world, "martin", { approves: false });
@@ -134,7 +134,7 @@ test("a no stays for the same print, and black needs no approval", () => {
   assert.equal(release(world, { ticket: withMonochrome(plainTicket) }), "done");
 });
 
-test("a yes does not hold for more copies, a higher price or another owner, but for a lower price", () => {
+test("a print approval covers a lower price, but not more copies, a higher price or another owner", () => {
   const world = setUp(martin);
   ask(world);
   answer(world, "martin");
@@ -155,7 +155,7 @@ test("a yes does not hold for more copies, a higher price or another owner, but 
   assert.equal(release(world), "done");
 });
 
-test("an answer to what was shown does not approve a job that was changed meanwhile", () => {
+test("an approval does not apply to a job that changed after the approver saw it", () => {
   const world = setUp(martin);
   ask(world);
   const ticket = { ...plainTicket, copies: 9 };
@@ -173,7 +173,7 @@ test("an answer to what was shown does not approve a job that was changed meanwh
   assert.deepEqual([answer(world, "martin", { number: 2 }), release(world)], ["done", "done"]);
 });
 
-test("a job asks ten times at most", () => {
+test("approval can be requested at most ten times for one job", () => {
   const world = setUp(martin);
   const asked = Array.from({ length: 11 }, (_, n) =>
     ask(world, { ticket: { ...plainTicket, copies: n + 1 } }),
@@ -181,7 +181,7 @@ test("a job asks ten times at most", () => {
   assert.deepEqual(asked.slice(9), ["done", "rule-approval-declined"]);
 });
 
-test("any member of a group answers, but not the owner, an outsider, or an administrator in a member's name", () => {
+test("any member of the approver group can decide, but not the owner, an outsider or an impersonator", () => {
   const world = setUp(teachers);
   world.must({ name: "change-user", by, user: amelie, change: { groups: ["teachers"] } });
   assert.equal(ask(world, { candidates: [amelie, idOf("hugo")] }), "rule-approver-missing");
@@ -197,7 +197,7 @@ test("any member of a group answers, but not the owner, an outsider, or an admin
   assert.deepEqual([answer(world, "rose"), answer(world, "martin")], ["done", "rule-approval-over"]);
 });
 
-test("two rules need both answers, and a rule that is gone needs none", () => {
+test("two approval rules need two approvals, and a deleted rule needs none", () => {
   const world = setUp(martin, { kind: "person", name: "rose" });
   ask(world);
   assert.deepEqual([answer(world, "martin"), release(world)], ["done", "rule-approval-awaited"]);
@@ -208,7 +208,7 @@ test("two rules need both answers, and a rule that is gone needs none", () => {
   );
 });
 
-test("the head of the class is asked, else that of the department, and never the owner", () => {
+test("the approver is the class's head, else the department's, and never the job's owner", () => {
   const world = setUp({ kind: "class-head" });
   const setHead = (kind: "group" | "department", name: string, manager: UserId): void =>
     void world.must({ name: "set-unit", by, unit: { kind, name, manager } });
@@ -227,7 +227,7 @@ test("the head of the class is asked, else that of the department, and never the
   assert.equal(whoIsAsked(), "ROSE");
 });
 
-test("the head of a person's thousandth group is asked, and approves", () => {
+test("the head of a user's thousandth group can still approve their print", () => {
   const world = setUp({ kind: "class-head" });
   const groups = Array.from({ length: 1_000 }, (_, n) => `group-${n}`);
   world.must({ name: "change-user", by, user: amelie, change: { groups } });
@@ -237,7 +237,7 @@ test("the head of a person's thousandth group is asked, and approves", () => {
   mustStore(world, { name: "reserve", by, job, printer: hall, settler: box });
 });
 
-test("the print room is no way around the approval", () => {
+test("a print-room order cannot bypass a print approval", () => {
   const world = setUp(martin);
   world.must({ name: "set-print-room", by, room: { open: true, papers: [], bindings: [] } });
   const order = (copies: number): string =>
@@ -257,7 +257,7 @@ test("the print room is no way around the approval", () => {
   assert.deepEqual([order(30), order(1)], ["rule-approval-needed", "done"]);
 });
 
-test("a rule is refused if it names nobody, or while a box is at level 2", () => {
+test("an approval rule is refused without an approver, or while a box is at feature level 2", () => {
   const world = setUp();
   assert.equal(codeOf(setApprovers(world, { kind: "person", name: "nobody" })), "no-such-thing");
   world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));

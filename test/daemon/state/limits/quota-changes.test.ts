@@ -22,7 +22,7 @@ import { operator } from "../school.ts";
 
 const january = (day: number): number => Date.UTC(2026, 0, day, 8);
 
-test("a person who changes groups has the new group's quota at once, with what they used", () => {
+test("a user who changes groups gets the new quota at once, with their usage carried over", () => {
   const world = createQuotaSchool();
   setQuota(world, group("pupils"), { pages: 5 }, { span: "year" });
   setQuota(world, group("staff"), { pages: 500 });
@@ -37,7 +37,7 @@ test("a person who changes groups has the new group's quota at once, with what t
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a personal quota that is set or removed, and a group's that is removed and set again, hold at once", () => {
+test("setting or removing a personal or group quota takes effect immediately", () => {
   const world = createQuotaSchool();
   changeAmelie(world, { groups: ["pupils"] });
   setQuota(world, group("pupils"), { pages: 5 });
@@ -53,7 +53,7 @@ test("a personal quota that is set or removed, and a group's that is removed and
   assert.equal(formatQuotaUsage(world, person), "5/9 pages a month");
 });
 
-test("a change of period shows the new limit with the pages of the new period's days", () => {
+test("after a quota's period is changed, its usage is that of the new period's days", () => {
   const world = createQuotaSchool();
   setQuota(world, physics, { pages: 10 });
   print(world, 6);
@@ -76,7 +76,7 @@ test("a change of period shows the new limit with the pages of the new period's 
   assert.equal(formatQuotaUsage(world, physics), "11/12 pages a year", "also those of months that are over");
 });
 
-test("pages on their way to a printer stay set aside through a change of period, and count once", () => {
+test("pages reserved for a running print survive a change of quota period and count once", () => {
   const world = createQuotaSchool();
   setQuota(world, person, { pages: 10 });
   const printing = release(world, sendJob(world, 8));
@@ -88,7 +88,7 @@ test("pages on their way to a printer stay set aside through a change of period,
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a change of unit counts what was printed in the new unit; sheets wait for the next period without `now`", () => {
+test("changing a quota's unit recounts its usage, but sheets wait for the next period without `now`", () => {
   const world = createQuotaSchool();
   setQuota(world, person, { pages: 10 });
   print(world, 4, 2, { ticket: { ...plainTicket, sides: "two-sided-long-edge" } });
@@ -100,7 +100,7 @@ test("a change of unit counts what was printed in the new unit; sheets wait for 
   assert.equal(formatQuotaUsage(world, person), "2/2 color a month, 6000/10000 amount a month");
 });
 
-test("a change for later periods does not undo the one that held at once before it", () => {
+test("a quota change scheduled for later does not undo an earlier immediate one", () => {
   const world = createQuotaSchool();
   setQuota(world, person, { pages: 100 });
   print(world, 1);
@@ -111,7 +111,7 @@ test("a change for later periods does not undo the one that held at once before 
   assert.equal(formatQuotaUsage(world, person), "0/20 pages a month");
 });
 
-test("a reset forgives its own period only, also after a change to a longer one", () => {
+test("a quota reset clears only its own period, even after a change to a longer period", () => {
   const world = createQuotaSchool();
   setQuota(world, person, { pages: 10 });
   print(world, 7);
@@ -123,7 +123,7 @@ test("a reset forgives its own period only, also after a change to a longer one"
   assert.equal(formatQuotaUsage(world, person), "8/10 pages a year");
 });
 
-test("what the release before counted goes on counting after a change of group and period", () => {
+test("quota usage recorded by the previous version survives a change of group and period", () => {
   const world = createQuotaSchool();
   const printing = beforeUpgrade(world, () => {
     setQuota(world, group("pupils"), { pages: 5 });
@@ -140,7 +140,7 @@ test("what the release before counted goes on counting after a change of group a
   assert.deepEqual(world.breaches(), []);
 });
 
-test("before every box is upgraded a new size waits for the next period, and a new group holds at once", () => {
+test("during an upgrade a new quota size waits for the next period, but a new group applies at once", () => {
   const world = createQuotaSchool();
   beforeUpgrade(world, () => {
     setQuota(world, group("pupils"), { pages: 5 });

@@ -87,7 +87,7 @@ function threeQuotas(): World {
   return world;
 }
 
-test("six pages are refused for the project that has five, and none of the three quotas moves; five are taken from all", () => {
+test("a print is debited from the user's, department's and project's quotas together or not at all", () => {
   const world = threeQuotas();
   send(world, "j1", 6);
   const refused = reserve(world, "j1");
@@ -111,7 +111,7 @@ test("six pages are refused for the project that has five, and none of the three
   assert.deepEqual(world.breaches(), []);
 });
 
-test("whoever is refused for a unit's quota reads who may help", () => {
+test("a refusal for a shared quota says whom to contact", () => {
   const world = threeQuotas();
   const head = "u-marie" as UserId;
   world.must({
@@ -136,7 +136,7 @@ test("whoever is refused for a unit's quota reads who may help", () => {
   );
 });
 
-test("after a jam only what came out counts, in the month that the pages were taken from", () => {
+test("after a jam only printed pages count against the quota, in the month they were reserved", () => {
   const world = threeQuotas();
   send(world, "j1", 5);
   const held = reserve(world, "j1");
@@ -148,7 +148,7 @@ test("after a jam only what came out counts, in the month that the pages were ta
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a new month begins at the place's midnight, with all pages again", () => {
+test("a monthly quota resets at midnight in the site's time zone", () => {
   const world = threeQuotas();
   send(world, "j1", 5);
   const first = reserve(world, "j1");
@@ -164,7 +164,7 @@ test("a new month begins at the place's midnight, with all pages again", () => {
   assert.equal(remainingIn(world, activity), 0, "a clock that is put back gives nothing anew");
 });
 
-test("a clock that jumps a year ahead begins no period", () => {
+test("a clock that jumps a year ahead starts no new quota period", () => {
   const world = threeQuotas();
   send(world, "j1", 5);
   const first = reserve(world, "j1");
@@ -179,7 +179,7 @@ test("a clock that jumps a year ahead begins no period", () => {
   assert.equal(remainingIn(world, activity, "pages", "2027-01-01"), undefined);
 });
 
-test("colour has a part of its own: the twenty-first colour page is refused, and black still prints", () => {
+test("a colour quota of twenty refuses the next colour page, while black still prints", () => {
   const world = createSchool(money(1_000_000));
   world.must({ name: "change-user", by, user: amelie, change: { groups: ["students"] } });
   limit(world, { kind: "group", name: "students" }, { color: 20 });
@@ -194,7 +194,7 @@ test("colour has a part of its own: the twenty-first colour page is refused, and
   assert.ok(!isRefusal(reserve(world, "j3")));
 });
 
-test("of two groups the more generous counts, and a person's own quota alone where there is one", () => {
+test("the more generous of two group quotas applies, and a personal quota overrides both", () => {
   const world = createSchool(money(1_000_000));
   world.must({ name: "change-user", by, user: amelie, change: { groups: ["students", "tutors"] } });
   limit(world, { kind: "group", name: "students" }, { pages: 3 });
@@ -210,7 +210,7 @@ test("of two groups the more generous counts, and a person's own quota alone whe
   assert.ok(!isRefusal(reserve(world, "j2")));
 });
 
-test("a changed limit holds from the next month, or from now where that is said", () => {
+test("a changed quota applies from next month, or immediately on request", () => {
   const world = threeQuotas();
   send(world, "j1", 5);
   const held = reserve(world, "j1");
@@ -235,7 +235,7 @@ test("a quota of sheets counts paper, and one of money what was paid", () => {
   assert.ok(!isRefusal(reserve(world, "j1")));
 });
 
-test("a group is the same however it is written, and a project's pages are its own people's", () => {
+test("quotas match a group however it is spelt, and only members use a project's quota", () => {
   const world = createSchool(money(1_000_000));
   world.must({ name: "change-user", by, user: amelie, change: { groups: ["Élèves"] } });
   limit(world, { kind: "group", name: "eleves" }, { pages: 3 });
@@ -248,7 +248,7 @@ test("a group is the same however it is written, and a project's pages are its o
   assert.ok(isRefusal(reserve(world, "j2")));
 });
 
-test("a print that is given back whole counts no more", () => {
+test("a fully refunded print no longer counts against the quota", () => {
   const world = threeQuotas();
   send(world, "j1", 5);
   const held = reserve(world, "j1");
@@ -269,7 +269,7 @@ test("a print that is given back whole counts no more", () => {
   );
 });
 
-test("a tracked queue holds nothing back and counts all the same", () => {
+test("a tracking-only queue counts against quotas but never blocks a job", () => {
   const world = createSchool(money(1_000_000), "tracked");
   limit(world, person, { pages: 5 });
   acceptTestJob(world, jobOf("j1", buildDocumentFacts(6), "bound"));
@@ -286,7 +286,7 @@ test("a tracked queue holds nothing back and counts all the same", () => {
   assert.deepEqual(world.breaches(), []);
 });
 
-test("thirty people at once never print more than their department has", () => {
+test("thirty concurrent users never exceed their department's quota", () => {
   const world = createSchool(money(1_000_000));
   limit(world, department, { pages: 100 });
   let taken = 0;

@@ -81,7 +81,7 @@ const send = (world: World, id: string, mono: number, color = 0, more: Partial<T
     ticket: { ...plainTicket, ...more },
   });
 
-test("a group without colour is refused colour and prints black; a tick for one printer counts there", () => {
+test("a group without the colour right prints only black, except on a printer where it is granted", () => {
   const world = setUp();
   groups(world, "sales");
   world.must({ name: "set-right", by, group: "sales", ticks: { print: true, "print-color": false } });
@@ -99,7 +99,7 @@ test("a group without colour is refused colour and prints black; a tick for one 
   assert.equal(refusedFor(reserve(world, "j2")), "printed");
 });
 
-test("a tick for a group of printers counts at each of them, and one for the printer itself before it", () => {
+test("a right on a printer group applies to each printer, unless the printer has its own", () => {
   const world = setUp();
   const floor = "First floor";
   const copiers = "Copiers";
@@ -135,7 +135,7 @@ test("a tick for a group of printers counts at each of them, and one for the pri
   assert.equal(printsColor("j5"), "printed", "in no group it follows the ticks for all printers");
 });
 
-test("one yes among a person's groups is enough, and everybody else follows the row for everybody", () => {
+test("permission from any one of a user's groups is enough, and other users get the default rights", () => {
   const world = createSchool(money(1_000_000));
   world.must({ name: "set-right", by, group: "*", ticks: { print: false } });
   send(world, "j1", 1);
@@ -146,7 +146,7 @@ test("one yes among a person's groups is enough, and everybody else follows the 
   assert.equal(refusedFor(reserve(world, "j1")), "printed");
 });
 
-test("rules run from top to bottom on what those before left, and the price is that of the result", () => {
+test("print rules apply in order, each to the previous result, which is then priced", () => {
   const world = setUp();
   rules(
     world,
@@ -167,7 +167,7 @@ test("rules run from top to bottom on what those before left, and the price is t
   assert.equal(refusedFor(reserve(world, "j2")), "rule-refuses");
 });
 
-test("colours come back for those whose group has a tick for them, and for nobody else", () => {
+test("only groups with the right to do so can restore colour after a rule forced black", () => {
   const world = setUp();
   rules(world, { when: {}, action: { do: "black" } });
   send(world, "j1", 0, 1, { asSent: true });
@@ -180,7 +180,7 @@ test("colours come back for those whose group has a tick for them, and for nobod
   assert.ok(!isRefusal(colored) && colored.quote.impressionsColor === 1);
 });
 
-test("a question waits for its yes, and a printer is named where the document belongs elsewhere", () => {
+test("a print rule can require confirmation or direct the job to another printer", () => {
   const world = createSchool(money(1_000_000));
   const copier = "copier" as PrinterName;
   world.must({
@@ -213,7 +213,7 @@ test("a question waits for its yes, and a printer is named where the document be
   assert.equal(refusedFor(reserve(world, "j2", { printer: copier })), "printed");
 });
 
-test("a rule sets the price and the activity of what it is about, and of nothing else", () => {
+test("a print rule sets the price and activity only of the jobs that it matches", () => {
   const world = createSchool(money(1_000_000));
   world.must({ name: "set-unit", by, unit: { kind: "activity", name: "Exams" } });
   rules(
@@ -235,7 +235,7 @@ test("a rule sets the price and the activity of what it is about, and of nothing
   }
 });
 
-test("each condition has a job that meets it and one that does not", () => {
+test("each print rule condition matches one sample job and rejects another", () => {
   const world = createSchool(money(1_000_000));
   groups(world, "Temporary staff");
   const met = (when: Rule["when"], job: string): boolean => {
@@ -257,7 +257,7 @@ test("each condition has a job that meets it and one that does not", () => {
   }
 });
 
-test("a printer says when it opens, and confidential documents print at a cleared one only", () => {
+test("a closed printer says when it opens, and confidential jobs print only on cleared printers", () => {
   const world = createSchool(money(1_000_000));
   const open = { hours: [{ from: "10:00", to: "12:00" }], zone: "Europe/Paris" };
   world.must({ name: "set-printer", by, printer: hall, uri: "folder:/paper/hall", open });
@@ -289,7 +289,7 @@ test("a person with several activities has to name one, and one that is not thei
   assert.equal((world.get("/q/job/j1") as { activity?: string }).activity, "P-2");
 });
 
-test("a pattern with many stars is compared in one pass", () => {
+test("a pattern with many wildcards is matched in one pass", () => {
   assert.ok(matchesWildcard("Fac*2026*", "facture n° 7 de 2026.pdf"));
   assert.ok(!matchesWildcard("fac*2027*", "facture 2026.pdf"));
   assert.ok(!matchesWildcard("ab*ba", "aba"));
@@ -304,7 +304,7 @@ function applies(world: World, when: Rule["when"], more: Partial<Job> = {}): boo
   return refusedFor(reserve(world, id, { shown: money(1) })) === "rule-refuses";
 }
 
-test("a rule tests how a job arrived, and how it is labelled", () => {
+test("a print rule can match a job's source and label", () => {
   const world = setUp();
   const sources = ["mail", "portal"] as const;
   assert.deepEqual(
@@ -334,7 +334,7 @@ test("a rule tests how a job arrived, and how it is labelled", () => {
   assert.equal(refusedFor(reserve(world, "marked")), "rule-refuses", "an earlier rule's label counts");
 });
 
-test("a rule tests the least that a quota has left, and never fits somebody without one", () => {
+test("a print rule checks the lowest remaining quota, and never matches a user without one", () => {
   const world = setUp();
   assert.equal(applies(world, { pagesLeftUnder: 1_000 }), false);
   world.must({ name: "change-user", by, user: amelie, change: { department: "maths" } });

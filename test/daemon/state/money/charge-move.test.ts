@@ -62,7 +62,7 @@ function reportPayers(world: World): readonly number[] {
   return [charged - budgets, budgets, establishment];
 }
 
-test("a charge goes from a person to a budget, to another and back, and its refund goes to the last payer", () => {
+test("a charge can be moved between a user and budgets, and its refund goes to the last payer", () => {
   const world = createBudgetSchool(50_000);
   changeAmelie(world, { activities: [theatre.name] });
   allocate(world, theatre, 5_000);
@@ -90,7 +90,7 @@ test("a charge goes from a person to a budget, to another and back, and its refu
   assert.deepEqual(reportPayers(world), [0, 1_500, 0]);
 });
 
-test("a repeat moves nothing, also once its stored answer is gone", () => {
+test("repeating a charge move does nothing, even after its idempotency record has expired", () => {
   const world = createBudgetSchool(50_000);
   const own = print(world, 4, 0, ownCredit);
   move(world, own, budget);
@@ -103,7 +103,7 @@ test("a repeat moves nothing, also once its stored answer is gone", () => {
   assert.equal(world.rows.length, count);
 });
 
-test("a payer without the money, a stranger's budget and the present payer are refused, and nothing changes", () => {
+test("a charge cannot be moved to a payer without funds, a foreign budget or its current payer", () => {
   const world = createBudgetSchool(15_000);
   allocate(world, theatre, 50_000);
   const large = print(world, 24);
@@ -123,7 +123,7 @@ test("a payer without the money, a stranger's budget and the present payer are r
   assert.deepEqual(balancesOf(world), [0, 10_000]);
 });
 
-test("VAT is reversed when a budget takes over, and due when the person does", () => {
+test("moving a charge to a budget reverses its VAT, and moving it to the user adds VAT", () => {
   const world = createBudgetSchool(50_000);
   const { price } = world.get(keys.printer(hall)) as { price: never };
   world.apply(new Map([[keys.price(price), { ...(world.get(keys.price(price)) as object), vat: 250 }]]));
@@ -139,7 +139,7 @@ test("VAT is reversed when a budget takes over, and due when the person does", (
   assert.equal(sumVat(), 0);
 });
 
-test("offered pages go back when a budget takes over at list price, and are used when the person does", () => {
+test("moving a charge to a budget returns the user's free pages, and moving it to the user uses them", () => {
   const world = createBudgetSchool(50_000);
   setQuota(world, person, { pages: 6 }, { offered: { beyond: "credit" } });
   const standing = (): unknown[] => [formatQuotaUsage(world, person), ...reportPayers(world)];
@@ -168,7 +168,7 @@ test("a charge that is moved away and back costs the person no more than at firs
   assert.deepEqual(balancesOf(world), [50_000, 9_500], "the colour page is offered, and a black one paid");
 });
 
-test("a job of last month uses none of this month's offered pages", () => {
+test("moving last month's charge uses none of this month's free pages", () => {
   const world = createBudgetSchool(50_000);
   setQuota(world, person, { pages: 6 }, { offered: { beyond: "refuse" } });
   const charge = print(world, 4);
@@ -177,7 +177,7 @@ test("a job of last month uses none of this month's offered pages", () => {
   assert.deepEqual([formatQuotaUsage(world, person), accountOf(world).balance], ["0/6 pages a month", 8_000]);
 });
 
-test("a quota that caps counts the job once, and an activity's quota follows its budget", () => {
+test("a moved charge counts once against a quota, and an activity's quota follows its budget", () => {
   const world = createBudgetSchool(50_000);
   changeAmelie(world, { activities: [theatre.name, "choir"] });
   const choir = { kind: "activity", name: "choir" } as const;

@@ -5,7 +5,7 @@ import { type CommandId, userAccount } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import { amelie, createSchool, operator } from "../school.ts";
 
-test("who owes is not made limited before the debt is paid", () => {
+test("a user in debt cannot be given a credit limit until the debt is paid", () => {
   const world = createSchool(money(0), "pull", false);
   world.must({
     name: "adjust",

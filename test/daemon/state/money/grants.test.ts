@@ -97,7 +97,7 @@ function checkBooks(world: World): void {
   assert.equal(granted, balancesOf(world)[1]);
 }
 
-test("0.50 takes the granted 0.30 and 0.20 of one's own; a refund gives both back, own money first", () => {
+test("a charge spends free credit before own money, and a refund returns own money first", () => {
   const world = createSchool(money(10_000));
   grant(world, 3_000, "2026-09-01");
   const reservation = print(world, "j1", 10);
@@ -107,7 +107,7 @@ test("0.50 takes the granted 0.30 and 0.20 of one's own; a refund gives both bac
   checkBooks(world);
 });
 
-test("after a jam the granted money is spent first, too", () => {
+test("a jammed print also spends free credit first", () => {
   const world = createSchool(money(10_000));
   grant(world, 3_000, "2026-09-01");
   print(world, "j1", 10, 4);
@@ -115,7 +115,7 @@ test("after a jam the granted money is spent first, too", () => {
   checkBooks(world);
 });
 
-test("granted money ends on its day, one's own never, and a refund of what had ended lapses", () => {
+test("free credit expires but own money does not, and a refund into expired credit lapses", () => {
   const world = createSchool(money(10_000));
   grant(world, 3_000, "2026-09-01");
   const reservation = print(world, "j1", 4);
@@ -127,7 +127,7 @@ test("granted money ends on its day, one's own never, and a refund of what had e
   checkBooks(world);
 });
 
-test("money of a grant that ends during a print is still spent by it", () => {
+test("free credit that expires during a print still pays for that print", () => {
   const world = createSchool(money(10_000));
   grant(world, 3_000, "2026-09-01");
   acceptTestJob(world, jobOf("j1", buildDocumentFacts(4)));
@@ -148,7 +148,7 @@ test("money of a grant that ends during a print is still spent by it", () => {
   checkBooks(world);
 });
 
-test("what is paid out is a person's own money, and who leaves keeps nothing that was granted", () => {
+test("only own money is paid out, and a user who leaves loses their free credit", () => {
   const world = createSchool(money(10_000));
   grant(world, 3_000, "2026-09-01");
   world.must({
@@ -165,7 +165,7 @@ test("what is paid out is a person's own money, and who leaves keeps nothing tha
   checkBooks(world);
 });
 
-test("a group's people are given the same each month, once, and what they did not spend ends", () => {
+test("a group's members get their monthly grant once, and the unspent part expires", () => {
   const world = createSchool(money(0));
   world.must({ name: "change-user", by, user: amelie, change: { groups: ["pupils"] } });
   const plan = { amount: money(2_000), span: "month", ...paris } as const;
@@ -182,7 +182,7 @@ test("a group's people are given the same each month, once, and what they did no
   checkBooks(world);
 });
 
-test("a regular grant that adds up is there until the school year ends", () => {
+test("a cumulative recurring grant lasts until the school year ends", () => {
   const world = createSchool(money(0));
   world.must({ name: "change-user", by, user: amelie, change: { groups: ["pupils"] } });
   const plan = { amount: money(2_000), span: "month", ...paris, adds: true } as const;
@@ -205,7 +205,7 @@ test("a regular grant that adds up is there until the school year ends", () => {
   checkBooks(world);
 });
 
-test("whoever does not print is given theirs, too: once, however often boxes look", () => {
+test("users who do not print also get their recurring grant, exactly once", () => {
   const world = createSchool(money(0));
   world.must({ name: "change-user", by, user: amelie, change: { groups: ["pupils"] } });
   const plan = { amount: money(2_000), span: "month", ...paris } as const;

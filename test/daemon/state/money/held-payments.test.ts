@@ -52,7 +52,7 @@ function setUp() {
   };
 }
 
-test("the payments of a removed box wait after a token brings it back, and each is booked or dismissed once", () => {
+test("a readmitted box's offline payments are held for review, and each is booked or dismissed once", () => {
   const { world, journal, credited, waiting, inSuspense } = setUp();
   assert.deepEqual(journal.drain(), { refused: "box-removed" });
   const { removed, role, revoked, returned } = join(world, "second", {
@@ -87,7 +87,7 @@ test("the payments of a removed box wait after a token brings it back, and each 
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a payment that the cluster had booked before the box went away does not wait a second time", () => {
+test("a readmitted box's payment is not held for review if it was already booked", () => {
   const { world, journal, credited, waiting } = setUp();
   const [{ fact } = assert.fail()] = journal.entries;
   if (fact.kind === "paid-in") world.must(fact.command);
@@ -96,7 +96,7 @@ test("a payment that the cluster had booked before the box went away does not wa
   assert.deepEqual([credited(), waiting().map(({ amount }) => amount)], [10_000, [20_000]]);
 });
 
-test("a payment whose payer is gone keeps waiting until it is dismissed", () => {
+test("a held payment whose user was removed stays held until it is dismissed", () => {
   const { world, journal, waiting } = setUp();
   journal.pay("three", 5_000, { user: "gone" as UserId });
   join(world, "second", { returns: true, journalEnd: 3 });
@@ -114,7 +114,7 @@ test("a payment whose payer is gone keeps waiting until it is dismissed", () => 
   world.must({ name: "dismiss-held-payment", by, payment, reason: "nobody" });
 });
 
-test("a second token, after the answer to the first was lost, leaves the same payments waiting", () => {
+test("readmitting a box twice after a lost response leaves the same payments held", () => {
   const { world, journal, credited, waiting } = setUp();
   join(world, "second", { returns: true, journalEnd: 2 });
   const { removed } = join(world, "third", { returns: true, journalEnd: 2 }, attic) as BoxRecord;
@@ -123,7 +123,7 @@ test("a second token, after the answer to the first was lost, leaves the same pa
   assert.deepEqual([credited(), waiting().length], [0, 2]);
 });
 
-test("no token brings back a box of another cluster, or any box before every box can hold payments", () => {
+test("a box cannot be readmitted from another cluster, or before all boxes support held payments", () => {
   const { world } = setUp();
   const returning = { returns: true, journalEnd: 2 };
   assert.deepEqual(join(world, "a", { ...returning, box: "other" as BoxId }), { refused: "box-not-awaited" });
@@ -131,7 +131,7 @@ test("no token brings back a box of another cluster, or any box before every box
   assert.deepEqual(join(world, "b", returning), { refused: "upgrade-under-way" });
 });
 
-test("a token takes the place of a voter only once that voter is removed or declared dead", () => {
+test("a join token can replace a voter only after that voter is removed or declared dead", () => {
   const { world } = setUp();
   const returning = { returns: true, journalEnd: 2 };
   const { removed: _, ...member } = world.get(keys.box(attic)) as BoxRecord;

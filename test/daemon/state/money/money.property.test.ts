@@ -326,7 +326,7 @@ function audit({ world, people }: Scenario): void {
   for (const row of world.rows.filter(isMoneyRow)) assert.equal(findUnbalancedCurrency(row.legs), undefined);
 }
 
-test("whatever people do, every answer and every charge is the one expected by somebody who only hears the answers", () => {
+test("under random actions, every outcome and charge matches an independent accounting model", () => {
   fc.assert(
     fc.property(fc.array(anyStep, { maxLength: 80, size: "max" }), (list) => {
       const town = new Scenario();

@@ -18,7 +18,7 @@ for (const [name, change] of [
   ["on overdraft", { overdraft: euro }],
   ["without a limit", { limited: false }],
 ] as const)
-  test(`a print ${name}, a grant and a refund leave no own money`, () => {
+  test(`a print ${name}, then a grant and a refund, cannot turn free credit into own money`, () => {
     const site = new Bursary();
     const ann = site.add("ann", change);
     const print = site.print(ann, 10);
@@ -29,7 +29,7 @@ for (const [name, change] of [
     assert.equal(refusalOf(site.payOutCash(ann, 1)), "account-limit-reached");
   });
 
-test("cash that was given to a friend is not taken back out of a grant; a cheque is, as a debt", () => {
+test("after a transfer, a cash payment cannot be reversed from free credit, and a cheque leaves a debt", () => {
   const site = new Bursary();
   const friend = site.add("friend");
   site.grant(amelie, 10 * euro);
@@ -41,7 +41,7 @@ test("cash that was given to a friend is not taken back out of a grant; a cheque
   assert.deepEqual(site.pockets(amelie), [-3 * euro, 10 * euro]);
 });
 
-test("a chargeback is owed beside a grant, outlasts it, and is paid by the next payment", () => {
+test("a chargeback's debt is paid by the next payment, never by free credit", () => {
   const site = new Bursary();
   const payment = site.payOnline(amelie, 5 * euro);
   site.payOut(amelie, 5 * euro);
@@ -77,7 +77,7 @@ test("a visitor's voucher holds the coins, not the free credit of the visitors' 
   assert.deepEqual(site.pockets(visitor), [0, euro]);
 });
 
-test("a machine sells against own money only, and a failed sale returns there", () => {
+test("a vending machine charges only own money, and refunds a failed sale to it", () => {
   const site = new Bursary();
   site.grant(amelie, 5 * euro);
   site.payAtTill(amelie, euro);
@@ -87,7 +87,7 @@ test("a machine sells against own money only, and a failed sale returns there", 
   assert.deepEqual(site.pockets(amelie), [euro, 5 * euro]);
 });
 
-test("a correction that reaches into a grant is undone into that grant", () => {
+test("undoing a correction that took free credit restores it as free credit", () => {
   const site = new Bursary();
   site.grant(amelie, 5 * euro);
   site.payAtTill(amelie, euro);
@@ -100,7 +100,7 @@ test("a correction that reaches into a grant is undone into that grant", () => {
   assert.equal(site.account(amelie).corrected, undefined);
 });
 
-test("a grant that has ended is not taken back out of own money", () => {
+test("revoking an expired grant takes nothing from own money", () => {
   const site = new Bursary();
   site.payAtTill(amelie, 5 * euro);
   site.grant(amelie, 2 * euro, "2026-01-06");
@@ -112,7 +112,7 @@ test("a grant that has ended is not taken back out of own money", () => {
   );
 });
 
-test("a refund reaches a person who left: own money stays for them, granted money lapses", () => {
+test("a refund to a former user restores own money, while free credit lapses", () => {
   const site = new Bursary();
   site.grant(amelie, 4 * pagePrice);
   site.payAtTill(amelie, 6 * pagePrice);
@@ -137,7 +137,7 @@ test("own money that a box holds or a print reserves is not paid out, whatever t
   assert.deepEqual(site.payOut(ann, 3 * euro), { refused: "account-limit-reached", with: amounts });
 });
 
-test("a print from an allowance is charged as a debt after its payment was charged back", () => {
+test("an offline print becomes a debt if the payment behind it was charged back", () => {
   const site = new Bursary();
   const payment = site.payOnline(amelie, 2 * euro);
   site.lend(amelie);
@@ -185,7 +185,7 @@ test("several refunds of one charge return own money first, then the grant spent
   assert.deepEqual(partsOf(400, 600), [{ ...late, amount: 100 }, early]);
 });
 
-test("where a box was lent an overdraft, a refused transfer says that more than its amount has to be recalled", () => {
+test("a transfer refused over an offline overdraft reports the larger amount that must be recalled", () => {
   const site = new Bursary();
   const ann = site.add("ann", { overdraft: 2 * euro });
   site.payAtTill(ann, euro / 2);

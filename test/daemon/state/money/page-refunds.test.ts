@@ -72,7 +72,7 @@ const reportedCharges = (world: World, by: "department" | "activity"): Record<st
     computeReport(booksOf(world.rows), { by, ...always }).lines.map(({ key, charged }) => [key, charged]),
   );
 
-test("a refund of money gives back its share of the pages; named pages and colour pages go back as they are named", () => {
+test("a refund by amount returns a proportional number of pages, and one by pages exactly those", () => {
   const world = withQuotas();
   refund(world, print(world, 6, 4), 5_500);
   assert.deepEqual(quotaUsage(world), [5, 2, 5_500, 5]);
@@ -84,7 +84,7 @@ test("a refund of money gives back its share of the pages; named pages and colou
   );
 });
 
-test("no more pages or colour pages are refunded than came out, and nothing at all is no refund", () => {
+test("a refund cannot be empty or exceed the pages printed", () => {
   const world = withQuotas();
   const charge = print(world, 6, 4);
   assert.deepEqual(
@@ -106,7 +106,7 @@ test("no more pages or colour pages are refunded than came out, and nothing at a
   );
 });
 
-test("a refund goes to the department and activity that were checked at the release, wherever the person is by now", () => {
+test("a refund goes to the department and activity of the original print, even if the user has moved", () => {
   const world = withQuotas();
   const music = { kind: "department", name: "music" } as const;
   setQuota(world, music, { amount: 50_000 });
@@ -124,7 +124,7 @@ test("a refund goes to the department and activity that were checked at the rele
   assert.deepEqual(reportedCharges(world, "department"), { music: 1_000, physics: 500 });
 });
 
-test("pages go back only while their period runs, never beyond what is used, and in today's unit", () => {
+test("pages return to a quota only within their period, up to the used amount, in its current unit", () => {
   const world = withQuotas();
   const first = print(world, 4);
   const second = print(world, 6);
@@ -142,7 +142,7 @@ test("pages go back only while their period runs, never beyond what is used, and
   assert.equal(formatQuotaUsage(world, physics), "3/40 pages a month", "January's pages are not February's");
 });
 
-test("a print that cost nothing is refunded in pages, once; also one that the release before counted", () => {
+test("a free print is refunded in pages once, even if the previous version recorded it", () => {
   const world = createQuotaSchool();
   makeFree(world);
   const old = beforeUpgrade(world, () => {
@@ -160,7 +160,7 @@ test("a print that cost nothing is refunded in pages, once; also one that the re
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a print from before the quota, and one of a print server's log, are refunded without a page for the quota", () => {
+test("refunding a print older than the quota, or imported from a log, returns no quota pages", () => {
   const world = createQuotaSchool();
   const early = print(world, 4);
   setQuota(world, person, { pages: 20 });
@@ -174,7 +174,7 @@ test("a print from before the quota, and one of a print server's log, are refund
   assert.equal(formatQuotaUsage(world, person), "3/20 pages a month");
 });
 
-test("copies give back pages and money; scans and faxes, which take no paper, only money", () => {
+test("refunds return pages and money for copies, but only money for scans and faxes", () => {
   const world = withQuotas();
   world.must({
     name: "set-price",
@@ -221,7 +221,7 @@ function quoteOrder(world: World): JobId {
 
 const accept = (world: World) => world.execute({ name: "answer-order", by: asAmelie, ...ofOrder, price });
 
-test("an order is refused for a quota when it is accepted, holds its pages from then on, and frees them when it is canceled", () => {
+test("a print-room order is checked against the quota on acceptance, and reserves pages until canceled", () => {
   const world = withQuotas();
   const charge = print(world, 9);
   quoteOrder(world);
@@ -263,7 +263,7 @@ for (const way of ["at a printer", "by hand", "by hand after a jam"] as const)
     assert.deepEqual(world.breaches(), []);
   });
 
-test("a refund of a charge of the first release lowers the line of jobs without facts", () => {
+test("refunding a charge from release 1 lowers the report line for jobs without details", () => {
   const world = createQuotaSchool();
   const charge = print(world, 4);
   print(world, 2);

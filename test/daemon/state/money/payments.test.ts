@@ -84,7 +84,7 @@ function setUpPayment(
   };
 }
 
-test("a payment is credited once, however often, by whichever box, and also when its receipt is long gone", () => {
+test("a payment is credited once across repeats and boxes, even after its idempotency record expires", () => {
   const { world, credit } = setUpPayment();
   const first = world.must(credit);
   assert.deepEqual(first, { balance: 150_000 });
@@ -109,7 +109,7 @@ test("a payment is credited once, however often, by whichever box, and also when
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a request to begin that arrives again after the credit does not open the payment again", () => {
+test("a repeated request to start a payment does not reopen it once it is credited", () => {
   const { world, credit } = setUpPayment();
   const begun = world.get(keys.payment(payment)) as Payment;
   world.must(credit);
@@ -117,7 +117,7 @@ test("a request to begin that arrives again after the credit does not open the p
   assert.equal(world.get(keys.payment(payment)), undefined);
 });
 
-test("a person whose account was closed meanwhile begins no payment", () => {
+test("a user whose account was just closed cannot start a payment", () => {
   const { world } = setUpPayment();
   const next = {
     ...(world.get(keys.payment(payment)) as Payment),
@@ -130,7 +130,7 @@ test("a person whose account was closed meanwhile begins no payment", () => {
   assert.equal(world.must({ name: "begin-payment", by: byBox, payment: next }).state, "open");
 });
 
-test("another amount, another person, another id or a trial is no credit", () => {
+test("a payment with the wrong amount, user or id, or in test mode, is not credited", () => {
   const { world, credit } = setUpPayment();
   for (const wrong of [{ amount: money(1_000_000) }, { id: "mine" as CommandId }, { user: hugo }])
     assert.ok(
@@ -150,7 +150,7 @@ test("another amount, another person, another id or a trial is no credit", () =>
   assert.equal(accountOf(trial.world).balance, 50_000);
 });
 
-test("money that the provider takes back is owed where it was spent, and the next payment pays it first", () => {
+test("a chargeback of spent money becomes a debt, which the next payment pays first", () => {
   const { world, credit } = setUpPayment("live", money(0));
   world.must(credit);
   world.must({
@@ -214,7 +214,7 @@ function setUpRefundRequest(): { world: World; reservation: ReservationId } {
   return { world, reservation };
 }
 
-test("a refund of three pages is asked for, two are given, and both are told", () => {
+test("a refund request for three pages can be granted for two, and both figures are reported", () => {
   const { world, reservation } = setUpRefundRequest();
   const decision = {
     name: "decide-refund",
@@ -243,7 +243,7 @@ test("a refund of three pages is asked for, two are given, and both are told", (
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a refused request gives nothing, and a refund at the desk meanwhile is not given twice", () => {
+test("a rejected refund request pays nothing, and a refund made at the desk meanwhile is not repeated", () => {
   const refused = setUpRefundRequest();
   const no = {
     name: "decide-refund",
@@ -312,7 +312,7 @@ test("the refunds that a person asked for are erased with them", () => {
   assert.equal(world.get(keys.refundRequest(reservation)), undefined);
 });
 
-test("credit goes from one person to another in one act, where that is allowed, and never from nothing", () => {
+test("a credit transfer is atomic, must be enabled and needs sufficient funds", () => {
   const world = createSchool();
   world.must({
     name: "add-user",

@@ -61,7 +61,7 @@ function setUpCharge(): { world: World; charge: MoneyRow; asked: Command<"refund
   return { world, charge, asked: command };
 }
 
-test("all of it: the row names the charge, and of both together no VAT is left", () => {
+test("a full refund references its charge and cancels its VAT", () => {
   const { world, charge, asked: command } = setUpCharge();
   assert.deepEqual(world.must(command), { balance: 50_000 });
   const refund = world.rows.at(-1) as MoneyRow;
@@ -71,7 +71,7 @@ test("all of it: the row names the charge, and of both together no VAT is left",
   assert.deepEqual(world.breaches(), []);
 });
 
-test("once: asked again it answers the same, and another amount, reason or key gives nothing more, also when its row is in the books", () => {
+test("a repeated refund returns the same result and never pays twice, even with other parameters", () => {
   const { world, asked: command } = setUpCharge();
   const first = world.must({ ...command, amount: money(333) });
   assert.deepEqual(world.must({ ...command, amount: money(333) }), first);
@@ -89,7 +89,7 @@ test("once: asked again it answers the same, and another amount, reason or key g
   assert.deepEqual(later(command), refuse("command-conflict"));
 });
 
-test("what was refused after its answer was lost can be asked for again, with another amount", () => {
+test("a refund refused after a lost response can be requested again with another amount", () => {
   const { world, asked: command } = setUpCharge();
   const stamp = { at: world.now, box, order: 0, again: true };
   const view = new View((key) => world.records.get(key) ?? { value: undefined, revision: 0 }, stamp);
@@ -100,7 +100,7 @@ test("what was refused after its answer was lost can be asked for again, with an
   assert.deepEqual(world.must(command), { balance: 50_000 });
 });
 
-test("no more than was charged, to nobody else, and for no print that was not", () => {
+test("a refund cannot exceed the charge, go to another user or be for an unknown print", () => {
   const { world, asked: command } = setUpCharge();
   const most = refuse("bad-input", { field: "amount", detail: "most-money", total: 999 });
   assert.deepEqual(world.execute({ ...command, amount: money(1000) }), most);
@@ -117,7 +117,7 @@ test("no more than was charged, to nobody else, and for no print that was not", 
   );
 });
 
-test("a charge that nothing proved is found right once, by a row that says who did; one that was proved needs no word", () => {
+test("an unverified charge can be confirmed once, recording by whom, and a verified one needs no review", () => {
   const { world } = setUpCharge();
   const approve = { name: "approve-charge", by: operator, job: "j1" as JobId } as const;
   assert.deepEqual(world.execute(approve), refuse("job-not-possible"));

@@ -43,7 +43,7 @@ function pupil(euros: number, span: Span = "month"): School {
   return school;
 }
 
-test("after a change of group the new grant holds at once, less what was spent", () => {
+test("after a change of group the new recurring grant applies at once, less what was spent", () => {
   const school = pupil(2);
   school.plan("staff", 10);
   school.spend(1);
@@ -58,7 +58,7 @@ test("after a change of group the new grant holds at once, less what was spent",
   assert.deepEqual(school.grantsAfter(27), [[2, "2026-03-01"]]);
 });
 
-test("leaving and rejoining a group, or removing and setting its plan again, gives nothing anew", () => {
+test("rejoining a group or recreating its recurring grant gives no extra credit", () => {
   const school = pupil(2);
   school.spend(2);
   school.join();
@@ -71,7 +71,7 @@ test("leaving and rejoining a group, or removing and setting its plan again, giv
   assert.deepEqual(school.grantsAfter(), []);
 });
 
-test("a longer period counts the shorter ones that it holds", () => {
+test("switching a recurring grant to a longer period counts the shorter periods within it", () => {
   const school = pupil(1, "day");
   school.spend(1);
   school.wait(1, amelie);
@@ -82,7 +82,7 @@ test("a longer period counts the shorter ones that it holds", () => {
   assert.deepEqual(school.grantsAfter(), [[90, "2026-09-01"]]);
 });
 
-test("a shorter period replaces the unspent amount of a longer one", () => {
+test("switching a recurring grant to a shorter period replaces the unspent amount", () => {
   const school = pupil(120, "year");
   school.spend(5);
   school.plan("pupils", 10);
@@ -90,7 +90,7 @@ test("a shorter period replaces the unspent amount of a longer one", () => {
   assert.deepEqual(school.grantsAfter(27), [[10, "2026-03-01"]]);
 });
 
-test("a month's money that is spent leaves nothing for its weeks, and the person is told when more comes", () => {
+test("a spent monthly grant leaves no weekly grant that month, and the user is told when more comes", () => {
   const school = pupil(27);
   school.spend(27);
   school.plan("pupils", 7, "week");
@@ -106,7 +106,7 @@ test("a month's money that is spent leaves nothing for its weeks, and the person
   assert.deepEqual(school.grantsAfter(7), [[7, "2026-02-09"]]);
 });
 
-test("a smaller plan leaves a person's other grants, and what a print has reserved", () => {
+test("reducing a recurring grant leaves other grants and reserved credit untouched", () => {
   const school = pupil(10);
   school.reserve(amelie, (3 * euro) / pagePrice);
   school.plan("pupils", 1);
@@ -117,7 +117,7 @@ test("a smaller plan leaves a person's other grants, and what a print has reserv
   assert.deepEqual(other.grantsAfter(), [[6, "2026-02-01"]]);
 });
 
-test("an account from before level 3 gets nothing twice, and then follows its person", () => {
+test("an account from before feature level 3 gets no recurring grant twice", () => {
   const school = new School();
   const meta = school.world.get(keys.meta) as Meta;
   school.world.apply(new Map([[keys.meta, { ...meta, level: 2 }]]));
@@ -131,7 +131,7 @@ test("an account from before level 3 gets nothing twice, and then follows its pe
   assert.deepEqual(school.grantsAfter(), [[4, "2026-02-01"]]);
 });
 
-test("a person who spends everything under plans that change daily gets no more than the best plan gives in a year", () => {
+test("changing recurring grants daily never yields more in a year than the most generous one", () => {
   const euros: Readonly<Record<Span, number>> = { day: 0.1, week: 0.7, month: 3, term: 12, year: 36.5 };
   for (let seed = 1; seed <= 3; seed++) {
     const school = new School();

@@ -68,7 +68,7 @@ const bookedBalance = (world: World): number =>
     0,
   );
 
-test("a day at the desk: float, payments of three forms, a mistake, paid in, counted with a difference", () => {
+test("a till books a whole day: float, payments, a reversal, a deposit and a count with a difference", () => {
   const world = createWithOpenTill();
   assert.deepEqual(pay(world, 10), { balance: euros(10), receipt: "desk-1" });
   assert.deepEqual(pay(world, 20, "cheque"), { balance: euros(30), receipt: "desk-2" });
@@ -97,7 +97,7 @@ test("a day at the desk: float, payments of three forms, a mistake, paid in, cou
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a key with a cashier's scope does no more at a colleague's till than a cashier", () => {
+test("an API key with cashier scope can do no more at a colleague's till than a cashier", () => {
   const world = createWithOpenTill();
   world.must({ name: "add-api-key", by: operator, key: { name: "desk", hash: "h", scopes: ["cashier"] } });
   assert.partialDeepStrictEqual(pay(world, 10, "cash", { kind: "operator", name: "key:desk" } as never), {
@@ -105,7 +105,7 @@ test("a key with a cashier's scope does no more at a colleague's till than a cas
   });
 });
 
-test("who did not open the till cannot use it, and after the count only an administrator takes a payment back, with a reason", () => {
+test("only the cashier who opened a till can use it, and later reversals need an administrator's reason", () => {
   const world = createWithOpenTill();
   pay(world, 10);
   assert.deepEqual(pay(world, 10, "cash", { kind: "operator", name: "paul" } as never), {
@@ -125,7 +125,7 @@ test("who did not open the till cannot use it, and after the count only an admin
   });
 });
 
-test("spent credit cannot be taken back, nor paid out, and no more than the till holds", () => {
+test("a till cannot reverse or pay out spent credit, or pay out more than it holds", () => {
   const world = createWithOpenTill();
   pay(world, 10);
   world.must({ name: "adjust", by: operator, id: id(), user: amelie, amount: euros(-8), reason: "prints" });
@@ -171,7 +171,7 @@ test("a till that may not pay out gives nobody cash, whatever it holds", () => {
   assert.equal(bookedBalance(world), euros(50));
 });
 
-test("days, months and years close by themselves, and their totals never restart", () => {
+test("a till's days, months and years close automatically, with running totals that never reset", () => {
   const world = createWithOpenTill();
   world.now = Date.UTC(2026, 11, 30, 12);
   pay(world, 10);
@@ -204,7 +204,7 @@ test("days, months and years close by themselves, and their totals never restart
   );
 });
 
-test("after a restore receipts go on in a new series: the lost ones may be on paper", () => {
+test("after a restore receipts start a new number series, since lost numbers may have been printed", () => {
   const world = createWithOpenTill();
   pay(world, 10);
   world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), incarnation: "i-2" }]]));
@@ -213,13 +213,13 @@ test("after a restore receipts go on in a new series: the lost ones may be on pa
   assert.equal(formatReceiptNumber({ till, series: 27 }, 7), "desk-AA7");
 });
 
-test("a till belongs to its box, and takes a day what an administrator allows there", () => {
+test("a till works only at its own box, within that box's daily limit", () => {
   const world = createWithOpenTill();
   world.from = "box-2" as BoxId;
   assert.equal((pay(world, 10) as { refused: string }).refused, "till-elsewhere");
 });
 
-test("an open till of a box that was removed goes on at another, in a new series", () => {
+test("an open till of a removed box continues at another, with a new receipt series", () => {
   const world = createWithOpenTill();
   pay(world, 10);
   const other = "box-2" as BoxId;
@@ -233,7 +233,7 @@ test("an open till of a box that was removed goes on at another, in a new series
   assert.deepEqual(pay(world, 10), { balance: euros(20), receipt: "desk-B2" });
 });
 
-test("VAT is due with the payment where that is set", () => {
+test("VAT is charged on the top-up if the site is configured that way", () => {
   const world = createWithOpenTill();
   world.must({ name: "set-vat", by: operator, vat: { due: "payment", permille: 200 } });
   pay(world, 12);
@@ -244,7 +244,7 @@ test("VAT is due with the payment where that is set", () => {
   });
 });
 
-test("a voucher is redeemed once, and never after its end", () => {
+test("a voucher can be redeemed once, and not after it expires", () => {
   const world = createSchool(money(0));
   const batch = { id: "b1", title: "Prize", endsAt: world.now + dayMs };
   world.must({
@@ -266,7 +266,7 @@ test("a voucher is redeemed once, and never after its end", () => {
 const differences = (world: World): unknown[] =>
   lines(world).flatMap(({ till: line }) => (line?.act === "difference" ? [line.forms] : []));
 
-test("two restores of one backup begin different series", () => {
+test("two restores of one backup start different receipt series", () => {
   const receipts = ["0000000000a1", "0000000007b2"].map((random) => {
     const world = createWithOpenTill();
     pay(world, 10);
@@ -283,7 +283,7 @@ test("two restores of one backup begin different series", () => {
   assert.deepEqual(receipts, ["desk-BFGA2", "desk-BUXC2"]);
 });
 
-test("a float that differs from what was left is a difference, but for what the accountant added", () => {
+test("an opening float that differs from the cash left is a discrepancy, except for the accountant's additions", () => {
   const world = createWithOpenTill();
   const day = (float: number, topped?: number): void => {
     world.must({
@@ -317,7 +317,7 @@ test("a float that differs from what was left is a difference, but for what the 
 });
 
 for (const form of ["cheque", "card"] as const)
-  test(`a ${form} that is taken back after its deposit or its count leaves the drawer as it is`, () => {
+  test(`reversing a ${form} payment after its deposit or count leaves the cash drawer unchanged`, () => {
     const world = createWithOpenTill();
     const paid = (amount: number) => {
       pay(world, amount, form);
@@ -360,7 +360,7 @@ for (const form of ["cheque", "card"] as const)
     assert.equal(bookedBalance(world), euros(90));
   });
 
-test("cash that is taken back after the count comes from the accountant where the drawer lacks it", () => {
+test("cash reversed after the till's count comes from the accountant if the drawer is short", () => {
   const world = createWithOpenTill();
   pay(world, 80);
   const payment = lines(world).at(-1)?.id ?? assert.fail("no line");

@@ -115,7 +115,7 @@ function vatByRate({ rows }: World): Record<number, number> {
   );
 }
 
-test("a payment on the web bears VAT, and its reversals take out exactly that, at the payment's rate", () => {
+test("reversing an online payment reverses exactly its VAT, at the original rate", () => {
   const world = setUp();
   setRule(world, 200);
   const payment = payOnWeb(world, euros(12));
@@ -134,7 +134,7 @@ test("a payment on the web bears VAT, and its reversals take out exactly that, a
   assert.deepEqual(vatByRate(world), {});
 });
 
-test("a payment that is taken back takes out the VAT that it bore, and none where it bore none", () => {
+test("a reversed payment reverses VAT only if it had any", () => {
   const world = setUp();
   const untaxed = payAtTill(world, 5);
   setRule(world, 200);
@@ -146,7 +146,7 @@ test("a payment that is taken back takes out the VAT that it bore, and none wher
   assert.deepEqual(vatByRate(world), {});
 });
 
-test("a pay-out gives back the latest payments, each at its rate, also to a person who was given the credit", () => {
+test("a pay-out reverses the VAT of the latest payments at their own rates, even after a transfer", () => {
   const world = setUp();
   const bruno = "u-bruno" as UserId;
   world.must({ name: "add-user", by, user: bruno, login: "bruno", displayName: "Bruno", limited: true });
@@ -180,7 +180,7 @@ test("a pay-out gives back the latest payments, each at its rate, also to a pers
   assert.deepEqual(vatByRate(world), {});
 });
 
-test("credit that was taxed as a payment is not taxed again as a print, and a refund takes out what the charge bore", () => {
+test("credit taxed at top-up is not taxed again when spent, and a refund reverses only the charge's VAT", () => {
   const world = setUp();
   setRule(world, 200);
   payAtTill(world, 3.3);
@@ -200,7 +200,7 @@ test("credit that was taxed as a payment is not taxed again as a print, and a re
   assert.deepEqual(vatByRate(world), { 200: 0.55 });
 });
 
-test("credit from before VAT became due with payments is taxed when it is printed", () => {
+test("credit bought before VAT applied to top-ups is taxed when it is spent", () => {
   const world = setUp();
   payAtTill(world, 2.2);
   setRule(world, 200);
@@ -210,7 +210,7 @@ test("credit from before VAT became due with payments is taxed when it is printe
   assert.deepEqual(vatByRate(world), { 200: 2, 100: 0.2 });
 });
 
-test("a guest's rest leaves at the rate at which it came, and its voucher bears the rate of the day it is redeemed", () => {
+test("a guest's leftover credit is reversed at its original VAT rate, and its voucher taxed on redemption", () => {
   const world = setUp();
   const user = "u-guest" as UserId;
   const session = { hash: "s", address: "", agent: "" };
@@ -241,7 +241,7 @@ test("a guest's rest leaves at the rate at which it came, and its voucher bears 
   assert.deepEqual(vatByRate(world), { 100: 0.6 });
 });
 
-test("a payment of a box that was cut off bears the rate of its own time, not of its booking", () => {
+test("an offline payment uses the VAT rate of when it was made, not of when it was booked", () => {
   const world = setUp();
   setRule(world, 200);
   const at = world.now;

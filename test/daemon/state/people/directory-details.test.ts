@@ -30,7 +30,7 @@ const syncJean = (more: Partial<Command<"sync-person">>): Command<"sync-person">
 });
 const describe = (outcome: object): string => (isRefusal(outcome) ? outcome.refused : "done");
 
-test("an end that the directory lifts is gone, and one that an operator set stays", () => {
+test("a directory can clear its own account expiry date, but not one set by an operator", () => {
   const world = createWithRun();
   assert.equal(world.must(syncJean({ fields: { endsAt: june } })).user.endsAt, june);
   assert.equal(world.must(syncJean({})).user.endsAt, undefined);
@@ -38,7 +38,7 @@ test("an end that the directory lifts is gone, and one that an operator set stay
   assert.equal(world.must(syncJean({ fields: { name: "Jean" } })).user.endsAt, june);
 });
 
-test("what older boxes cannot read waits for the end of an upgrade", () => {
+test("directory data that older boxes cannot read is held back until the upgrade ends", () => {
   const world = createWithRun();
   const options = { address: "ldaps://dc1", fallbacks: [{ address: "ldaps://dc2" }] };
   const folder = { path: "{home}", servers: ["files"], user: "scan" };
@@ -55,7 +55,7 @@ test("what older boxes cannot read waits for the end of an upgrade", () => {
   assert.deepEqual(runAll(3), ["done", "done", "done"]);
 });
 
-test("a run of an hour is not replaced while it gives signs of life, and is once its box falls silent", async () => {
+test("a long directory sync is taken over only when its heartbeat stops", async () => {
   const world = createSchool();
   world.must({ name: "set-source", by, source: { name: source, kind: "directory" } });
   const run = world.must({ name: "begin-run", by, source, run: 1, box, full: true });
@@ -77,7 +77,7 @@ test("a run of an hour is not replaced while it gives signs of life, and is once
   assert.deepEqual([beginAfter(14), beginAfter(2)], ["run-under-way", "done"]);
 });
 
-test("a saved password and key go to no server that is added later, and the key ends with its certificate", () => {
+test("saved directory credentials are not sent to a server added later, and a key goes with its certificate", () => {
   const world = createSchool();
   const set = (options: Source["options"], secrets: Partial<Source> = {}): unknown => {
     const saved = world.execute({

@@ -65,7 +65,7 @@ test("a person is in their class's group and all above it, and their record is n
   assert.deepEqual(world.breaches(), []);
 });
 
-test("the outermost group's grant, price, rule, right and quota reach the pupil, and the department's quota stays shared", () => {
+test("a pupil inherits the outermost group's grant, price, rule, right and quota", () => {
   const world = createClasses();
   const plan = { amount: money(20_000), span: "month", zone: "UTC" } as const;
   world.must({ name: "set-grant-plan", by, group: "Élèves", plan });
@@ -100,7 +100,7 @@ test("the outermost group's grant, price, rule, right and quota reach the pupil,
   assert.equal(computeCurrentCredit(state, amelie, world.now)?.account.reserved, 500);
 });
 
-test("a row of copies names the inherited groups, for the reports", () => {
+test("a ledger row for copies lists the user's inherited groups", () => {
   const world = createClasses();
   const copies = { copier: "library" as CopierName, job: "c1" as JobId, number: 1, title: "Copies" };
   const sides = [{ color: false, size: "a4", count: 1 }] as const;
@@ -109,7 +109,7 @@ test("a row of copies names the inherited groups, for the reports", () => {
   assert.deepEqual(row?.report?.groups, ["chess", "Class 6A", "Sixièmes", "Élèves"]);
 });
 
-test("a circle, a ninth level and a closed parent are refused", () => {
+test("group nesting refuses a cycle, a ninth level and a closed parent", () => {
   const world = createSchool();
   for (let level = 1; level < 8; level++) world.must(setGroup(`g${level}`, { parents: [`g${level + 1}`] }));
   assert.equal(groupsOf(stateOf(world), { groups: ["g1"] }).at(-1), "g8");
@@ -122,7 +122,7 @@ test("a circle, a ninth level and a closed parent are refused", () => {
   );
 });
 
-test("of two changes that make a circle together, each depends on what the other writes", () => {
+test("two concurrent changes that would form a group cycle conflict with each other", () => {
   const world = createSchool();
   const one = decideAside(world, setGroup("a", { parents: ["b"] }));
   const other = decideAside(world, setGroup("b", { parents: ["a"] }));
@@ -133,7 +133,7 @@ test("of two changes that make a circle together, each depends on what the other
     assert.ok([...first.writes.keys()].some((key) => key.startsWith("/q/table/") && second.reads.has(key)));
 });
 
-test("a group that holds groups is not removed, and a removed group is in none", () => {
+test("a group with subgroups cannot be deleted, and a deleted group leaves its parents", () => {
   const world = createClasses();
   const remove = (unit: string): string =>
     codeOf(world.execute({ name: "remove-unit", by, kind: "group", unit }));
@@ -163,7 +163,7 @@ test("a person with 1,000 groups is changed and prints within the limits of one 
   assert.equal(computeCurrentCredit(stateOf(world), amelie, world.now)?.account.reserved, 0);
 });
 
-test("a site's administrator nests nothing, and gains no right through a class", () => {
+test("a site's administrator cannot nest groups or gain rights through a class", () => {
   const world = createClasses();
   const paul = { user: "u-paul" as UserId, login: "paul", displayName: "Paul", limited: true, site: "lyon" };
   world.must({ name: "add-user", by, ...paul });
@@ -180,7 +180,7 @@ test("a site's administrator nests nothing, and gains no right through a class",
     );
 });
 
-test("nesting is refused until every box knows it", () => {
+test("nested groups are refused until every box supports them", () => {
   const world = createSchool();
   world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
   assert.deepEqual(

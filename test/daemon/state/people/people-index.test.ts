@@ -60,7 +60,7 @@ function readAllPages(index: PeopleIndex, query: PeopleQuery): { ids: string[]; 
   }
 }
 
-test("whatever came, changed and left, the pages of every order are everybody sorted and searched", () => {
+test("after random changes, the user index pages like a plain sort and filter of all users", () => {
   fc.assert(
     fc.property(
       fc.array(someone, { maxLength: 80 }),
@@ -110,7 +110,7 @@ test("whatever came, changed and left, the pages of every order are everybody so
   );
 });
 
-test("a page begins where the one before ended, also when its last row went meanwhile", () => {
+test("paging the user list continues correctly even if the previous page's last user was deleted", () => {
   const index = new PeopleIndex();
   for (let n = 0; n < 6; n++) put(index, { n, name: `p${n}`, limited: true, closed: false, balance: 0 });
   const query = { sort: "name", down: false, words: [], closed: false, limit: 2 } as const;

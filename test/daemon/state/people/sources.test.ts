@@ -55,7 +55,7 @@ const sync = (
 
 const assertNoBreaches = (world: World): void => assert.deepEqual(world.breaches(), []);
 
-test("somebody who was here before the directory keeps their id and money, and is found again under another login", () => {
+test("a user who predates the directory keeps their id and credit, even after a login change", () => {
   const world = createWithTwoSources();
   const first = sync(world, sciences, "7", "amelie", { fields: { name: "Amélie Martin" } });
   assert.equal(first.user.id, amelie);
@@ -68,7 +68,7 @@ test("somebody who was here before the directory keeps their id and money, and i
   assertNoBreaches(world);
 });
 
-test("two people whose directories call them the same are two, and neither has the other's card", () => {
+test("users with the same login in two directories stay separate, each with their own card", () => {
   const world = createWithTwoSources();
   const cards = [{ index: "1.card" }];
   const one = sync(world, sciences, "1", "paul", { cards });
@@ -98,7 +98,7 @@ test("a former login goes to whoever a directory gives it to", () => {
   assertNoBreaches(world);
 });
 
-test("who leaves one directory stays in the other; who leaves both is out at once and back with their money", () => {
+test("an account closes only when it leaves all its directories, and returns with its credit", () => {
   const world = createWithTwoSources();
   const { user } = sync(world, sciences, "1", "amelie", { cards: [{ index: "1.card" }] });
   world.must({
@@ -124,7 +124,7 @@ test("who leaves one directory stays in the other; who leaves both is out at onc
   assertNoBreaches(world);
 });
 
-test("somebody who returns takes no login that is another's by now, and an administrator is nobody's namesake", () => {
+test("a returning user cannot take a reused login, and no directory user is merged with an administrator", () => {
   const world = createWithTwoSources();
   const first = sync(world, sciences, "1", "martin");
   sync(world, sciences, "1", "martin2");
@@ -138,7 +138,7 @@ test("somebody who returns takes no login that is another's by now, and an admin
   assertNoBreaches(world);
 });
 
-test("fields of a directory are locked, and the first directory gives a field that both have", () => {
+test("directory fields are read-only, and the first directory wins when two supply a field", () => {
   const world = createWithTwoSources();
   const { user } = sync(world, sciences, "1", "amelie", { fields: { department: "Physics", name: "A" } });
   const refused = world.execute({ name: "change-user", by, user: user.id, change: { department: "Maths" } });
@@ -151,7 +151,7 @@ test("fields of a directory are locked, and the first directory gives a field th
   });
 });
 
-test("commands of a run that another one followed do nothing", () => {
+test("commands from a superseded directory sync do nothing", () => {
   const world = createWithTwoSources();
   world.must({ name: "end-run", by, source: sciences, run: 1, counts });
   const late = {
@@ -169,7 +169,7 @@ test("commands of a run that another one followed do nothing", () => {
   assert.deepEqual((world.get(keys.run(sciences)) as SourceRun).left, [{ at: world.now, people: 1 }]);
 });
 
-test("who comes back has to sign in again", () => {
+test("a user whose account is reopened must sign in again", () => {
   const world = createWithTwoSources();
   const { id } = sync(world, sciences, "7", "paul").user;
   const session = (hash: string): BrowserSession => {

@@ -45,7 +45,7 @@ test("a group counts each person once, through any of their groups or their depa
   }
 });
 
-test("counting follows the links of each group, not those of each person", () => {
+test("counting group members follows nesting once per group, not once per user", () => {
   const countLookUps = (people: number): number => {
     const index = new PeopleIndex();
     for (let n = 0; n < people; n++) index.put(createPerson(n, 0), undefined);

@@ -86,7 +86,7 @@ function setRandomLimits(world: World, pick: Pick, printers: readonly PrinterNam
   world.must({ name: "set-rules", by, zone: "UTC", rules: rules.slice(pick(0, 1, 2)) });
 }
 
-test("a job gets the same answer at a printer, whether it is decided there or at one that is alike", () => {
+test("checking a job at one of several equivalent printers gives the same result as at each", () => {
   const seen = new Set<string>();
   for (let seed = 1; seed <= 60; seed++) {
     const pick = createPicker(seed);
@@ -135,7 +135,7 @@ test("a job gets the same answer at a printer, whether it is decided there or at
     assert.ok(seen.has(code), code);
 });
 
-test("a job is priced as often at 200 printers of one kind as at 20", () => {
+test("pricing a job takes no more work for 200 identical printers than for 20", () => {
   const countPricings = (printerCount: number): number => {
     const world = createSchool(money(90_000));
     const job = sendJob(world, 2, 0);

@@ -94,7 +94,7 @@ test("scans and faxes have prices of their own, and a copy without one costs wha
   assert.equal(bookCopies(world, "c4", { mono: 5, service: "scan" }).charged, 0);
 });
 
-test("told twice, pages are booked once", () => {
+test("copier pages reported twice are booked once", () => {
   const world = withCopier();
   bookCopies(world, "c1", { mono: 7 });
   assert.equal(bookCopies(world, "c1", { mono: 7 }).isRepeat, true);
@@ -102,7 +102,7 @@ test("told twice, pages are booked once", () => {
   assert.equal(jobs(world).length, 1);
 });
 
-test("what the credit does not cover is listed, and nobody falls below their limit", () => {
+test("copies beyond a user's credit are listed for review instead of overdrawing the account", () => {
   const world = withCopier(money(1000));
   assert.deepEqual(bookCopies(world, "c1", { mono: 7 }), {
     impressions: 7,
@@ -165,14 +165,14 @@ test("copies count in quotas, scans do not, and a refund gives both back", () =>
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a person without the right who copied all the same pays, and it is listed", () => {
+test("copies made without the right to copy are charged and listed for review", () => {
   const world = withCopier();
   world.must({ name: "set-right", by: operator, group: "*", ticks: { "copy-color": false } });
   assert.equal(bookCopies(world, "c1", { mono: 1 }).review, undefined);
   assert.equal(bookCopies(world, "c2", { color: 1 }).review, "copied-without-right");
 });
 
-test("scans are listed where all three destinations are ticked away, and the copier is closed for them just then", () => {
+test("scanning is blocked and flagged only if all three scan destinations are denied", () => {
   const world = withCopier();
   world.must({
     name: "set-right",
@@ -206,7 +206,7 @@ const terms = (world: World, query: Partial<Query<"copier-terms">> = {}) =>
     ...query,
   });
 
-test("rules close a copier: colours refused, a limit of pages for a visit, and what came out all the same is listed", () => {
+test("print rules restrict a copier's colour and pages per session, and violations are listed", () => {
   const world = withCopier();
   rules(
     world,
@@ -231,7 +231,7 @@ test("rules close a copier: colours refused, a limit of pages for a visit, and w
   assert.equal(bookCopies(world, "c4", { mono: 21, service: "scan" }).review, undefined);
 });
 
-test("a copier cannot wait for approval, tests the quota left, and ignores rules about source and label", () => {
+test("at a copier, rules cannot wait for approval, do check the quota, and ignore source and label", () => {
   const world = withCopier();
   rules(
     world,
@@ -279,7 +279,7 @@ test("outside its hours a copier is closed, and copies count by the time at whic
   assert.equal(at("c3", noon), "copied-without-right");
 });
 
-test("who has to choose an activity is asked for it at the copier; a rule that names one asks nobody", () => {
+test("a copier asks the user for a required activity, unless a rule sets one", () => {
   const world = withCopier();
   assert.equal(terms(world)?.asksActivity, undefined);
   world.must({

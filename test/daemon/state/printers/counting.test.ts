@@ -14,7 +14,7 @@ const able = { formats: ["application/pdf"], color: true, duplex: true, copies: 
 const report = (world: World, fields: object) =>
   world.must({ name: "report-printer", by: byBox, printer: hall, ...fields });
 
-test("a whole job without a count is charged as sent; nobody is asked to look where its printer is known to count nothing", () => {
+test("a completed job on a printer known not to count is charged as sent, without review", () => {
   for (const [fields, review] of [
     [{}, "no-count"],
     [{ evidence }, "no-count"],
@@ -34,7 +34,7 @@ test("a whole job without a count is charged as sent; nobody is asked to look wh
   }
 });
 
-test("how a printer counts is forgotten with the printer: at another address, and where another model answers", () => {
+test("a printer's calibration is reset when its address or model changes", () => {
   const world = createSchool();
   const model = (makeModel: string) => report(world, { capabilities: { ...able, makeModel } });
   model("Old 1");

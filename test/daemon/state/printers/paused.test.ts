@@ -25,7 +25,7 @@ const reserve = (world: World, id: string) =>
     settler: box,
   });
 
-test("nothing is printed of a paused queue, or nothing of what came since, until it goes on", () => {
+test("a paused queue holds all jobs, or only new ones, until it is resumed", () => {
   const world = acceptTestJob(createSchool());
   const pause = (pausedSince: number | false) =>
     world.must({

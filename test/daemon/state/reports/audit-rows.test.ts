@@ -113,7 +113,7 @@ test("every command with which an operator changes something leaves a ledger row
 
 const lastChanges = ({ rows }: World): AuditRow["changes"] => (rows.at(-1) as AuditRow).changes;
 
-test("a row holds roles, prices and quotas before and after, and neither a password nor a mail address", () => {
+test("audit rows hold old and new roles, prices and quotas, but no password or mail address", () => {
   const world = createSchool();
   world.must({ name: "change-user", by, user: amelie, change: { roles: ["cashier"] } });
   const change = { roles: ["auditor"], password: "hash", email: "a@school.example" } as const;
@@ -136,7 +136,7 @@ test("a row holds roles, prices and quotas before and after, and neither a passw
   }
 });
 
-test("a cluster at level 2 writes its audit rows without values", () => {
+test("a cluster at feature level 2 writes audit rows without old and new values", () => {
   const world = createSchool();
   world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
   world.must({ name: "change-user", by, user: amelie, change: { roles: ["cashier"] } });

@@ -28,7 +28,7 @@ const message = (id: string, notice: Message["notice"], at: number): Message => 
   notice,
 });
 
-test("whoever chose nothing is told as the box is set, and their own choice goes before", () => {
+test("messages follow the box's defaults unless the user has their own preference", () => {
   const world = createSchool();
   world.must({ name: "set-notices", by: operator, notices });
   const { revision } = world;
@@ -64,7 +64,7 @@ test("a message is confirmed once, from any device, and the others stay", () => 
   );
 });
 
-test("few are kept: of those that ask for nothing the newest, for an hour; those to be confirmed longest", () => {
+test("only the newest informational messages are kept, for an hour, and those needing confirmation longer", () => {
   let messages: readonly Message[] = [];
   for (let n = 0; n < 40; n++)
     messages = withMessage(messages, message(`m${n}`, n % 2 ? "confirm" : "info", n), n);
@@ -80,7 +80,7 @@ test("few are kept: of those that ask for nothing the newest, for an hour; those
   assert.equal(withMessage(long, message("long", "info", 1), 1).length, 1, "one deed is told once");
 });
 
-test("a job that was refused is told once a minute, however often its client tries, with the facts of its sentence", () => {
+test("a user is notified of a refused job at most once a minute, however often the client retries", () => {
   const world = createSchool();
   world.must({ name: "set-notices", by: operator, notices });
   const refusal = { refused: "account-limit-reached", with: { missing: 4_000 } } as const;
@@ -99,7 +99,7 @@ test("a job that was refused is told once a minute, however often its client tri
   assert.equal(messagesOf(world).length, 3);
 });
 
-test("whoever adds credit is not told afterwards to add some; the rest stays", () => {
+test("a top-up clears the user's low-credit messages and keeps the others", () => {
   const world = createSchool();
   const low = { ...message("low", "confirm", world.now), event: "credit-low" } as const;
   world.apply(new Map([[keys.messages(amelie), [low, message("printed", "info", world.now)]]]));
@@ -116,7 +116,7 @@ test("whoever adds credit is not told afterwards to add some; the rest stays", (
   );
 });
 
-test("a job that lacked credit is told to wait still once credit came, and no more once it is gone", () => {
+test("after a top-up, the user is reminded of a job that lacked credit until that job is gone", () => {
   const world = acceptTestJob(createSchool());
   world.must({ name: "set-notices", by: operator, notices });
   const job = "j1" as JobId;
@@ -141,7 +141,7 @@ test("a job that lacked credit is told to wait still once credit came, and no mo
   assert.deepEqual(says(), []);
 });
 
-test("whoever is known by a name alone hears why nothing came out, and what to do, not that they lack a right", () => {
+test("an unauthenticated sender is told why the job is held and what to do, not that they lack a right", () => {
   const world = acceptTestJob(createSchool(money(50_000), "direct"));
   world.must({ name: "set-notices", by: operator, notices });
   const job = "j1" as JobId;
@@ -159,7 +159,7 @@ test("whoever is known by a name alone hears why nothing came out, and what to d
   assert.deepEqual(messagesOf(world), [], "it waits for somebody else");
 });
 
-test("a document that will soon be deleted is told of until it goes, and then with the paper it saved", () => {
+test("a user is warned before a job expires, and afterwards told how much paper was saved", () => {
   const world = acceptTestJob(createSchool());
   world.must({
     name: "set-notices",
@@ -179,7 +179,7 @@ test("a document that will soon be deleted is told of until it goes, and then wi
   );
 });
 
-test("mails that no box can send yet fit into their record, whatever the documents are called, and the newest stay", () => {
+test("the queue of unsent mails stays within its size limit and keeps the newest", () => {
   const world = createSchool();
   world.must({ name: "set-notices", by: operator, notices });
   world.must({ name: "change-user", by: operator, user: amelie, change: { email: "amelie@school.example" } });

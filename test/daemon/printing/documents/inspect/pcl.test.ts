@@ -108,7 +108,7 @@ test("in PCL a line feed on the last line ends the page, and a form feed after i
   assert.equal(summarize(`\x1bE${lines(3 * 64)}\f\x1bE`), "aaaa x1");
 });
 
-test("PCL page counting honours the line termination mode, and does not count cursor moves as lines", () => {
+test("PCL page counting honours the line termination mode and cursor moves", () => {
   assert.equal(summarize(`\x1bE\x1b&k1G${"line\r".repeat(65)}\x1bE`), "aa x1");
   assert.equal(summarize(`\x1bE${"line\r".repeat(65)}\x1bE`), "a x1");
   assert.equal(summarize(`\x1bE\x1b&a60Rlow${lines(5)}\x1bE`), "aa x1");

@@ -186,7 +186,7 @@ const documents: readonly [name: string, document: string][] = [
   ["is not followed by pages nobody counted", `${body}${uel}@PJL ENTER LANGUAGE=PCL\r\nfree pages`],
 ];
 for (const [name, document] of documents)
-  test(`a document ${name}`, async () => {
+  test(`preparing a document for a PJL printer: a document ${name}`, async () => {
     for (const pieceBytes of [1, 2, 7, 64, 100_000])
       assert.equal(
         await encodeForPrinter(Buffer.from(document, "latin1"), pieceBytes),
