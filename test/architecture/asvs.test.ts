@@ -29,17 +29,17 @@ const requirements = `
 const verdicts = ["tested", "by design", "does not apply", "not met"];
 
 const root = join(import.meta.dirname, "../..");
-const details = readFileSync(join(root, "docs/asvs.md"), "utf8");
-const summary = readFileSync(join(root, "docs/security.md"), "utf8");
+const page = readFileSync(join(root, "docs/asvs.md"), "utf8");
 
-/** Lists each requirement that begins a table row of the page, with the row's other cells. */
-const listRequirements = (page: string): { number: string; cells: string[] }[] =>
-  [...page.matchAll(/^\| (\d+\.\d+\.\d+[\d., ]*) \| (.*) \|$/gm)].flatMap(([, numbers = "", rest = ""]) =>
-    numbers.split(", ").map((number) => ({ number, cells: rest.split(" | ") })),
+/** Each requirement that begins a list item, with the item's text. The heading above it is its verdict. */
+const assessed = page.split(/^## /m).flatMap((section) => {
+  const verdict = section.slice(0, section.indexOf("\n")).toLowerCase();
+  return [...section.matchAll(/^- (\d[\d., ]+):(.*)$/gm)].flatMap(([, numbers = "", text = ""]) =>
+    numbers.split(", ").map((number) => ({ number, verdict, text })),
   );
-const assessed = listRequirements(details);
+});
 const numbersWith = (verdict: string): string[] =>
-  assessed.filter(({ cells }) => cells[0] === verdict).map(({ number }) => number);
+  assessed.filter((each) => each.verdict === verdict).map(({ number }) => number);
 
 test("every ASVS requirement of levels 1 and 2 has exactly one verdict", () => {
   assert.equal(requirements.length, 253);
@@ -47,21 +47,20 @@ test("every ASVS requirement of levels 1 and 2 has exactly one verdict", () => {
 });
 
 test("a requirement that counts as tested names a test, and every named test exists", () => {
-  for (const { number, cells } of assessed)
-    assert.equal(cells[2]?.includes(".test.ts"), cells[0] === "tested", number);
-  for (const [path] of `${details}${summary}`.matchAll(/test\/[\w./-]+\.test\.ts/g))
+  for (const { number, verdict, text } of assessed)
+    assert.equal(text.includes(".test.ts"), verdict === "tested", number);
+  for (const [path] of page.matchAll(/test\/[\w./-]+\.test\.ts/g))
     assert.ok(existsSync(join(root, path)), path);
 });
 
-test("the ASVS summary matches the detailed table and explains each unmet requirement", () => {
-  const explained = listRequirements(summary).map(({ number }) => number);
-  assert.deepEqual(explained.sort(), numbersWith("not met").sort());
+test("the ASVS summary counts the verdicts correctly, and each verdict has a reason", () => {
+  for (const { number, text } of assessed) assert.match(text, /\w/, number);
   for (let chapter = 1; chapter <= 17; chapter++) {
     const counts = verdicts.map(
       (each) => numbersWith(each).filter((n) => n.startsWith(`${chapter}.`)).length,
     );
-    assert.match(summary, new RegExp(`^\\| V${chapter} [^|]+\\| ${counts.join(" \\| ")} \\|`, "m"));
+    assert.match(page, new RegExp(`^\\| V${chapter} [^|]+\\| ${counts.join(" \\| ")} \\|`, "m"));
   }
   const totals = verdicts.map((each) => numbersWith(each).length);
-  assert.match(summary, new RegExp(`both levels, ${totals.join(" \\D+")} are not met`));
+  assert.match(page, new RegExp(`both levels, ${totals.join(" \\D+")} are not met`));
 });
