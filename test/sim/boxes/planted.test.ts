@@ -11,6 +11,8 @@ const enoughSeeds = 300;
  * that, the search goes on with the next seeds.
  */
 const firstSeeds: Partial<Record<Bug, number>> = {
+  "a cut-off box spends a payment that another box has booked": 7,
+  "one of three quotas is not charged": 6,
   "the copy of the state is believed for what was spent": 3,
   "what is drained undoes what is printed elsewhere": 11,
 };

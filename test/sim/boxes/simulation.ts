@@ -226,7 +226,8 @@ export class ClusterSimulation {
       id: `c-${this.#payments.length}` as CommandId,
       user: this.#chance.pick(wallets.people),
       amount: sidePrice * (1 + this.#chance.below(5)),
-      onlyAt: this.#chance.is(0.6) ? branch : undefined,
+      // In one run of three, some payments come from a client that knows all boxes.
+      onlyAt: this.#options.seed % 3 === 1 && this.#chance.is(0.6) ? undefined : branch,
     };
     if (!again) {
       this.#payments.push(payment);
