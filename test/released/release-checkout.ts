@@ -1,4 +1,4 @@
-// Unpacks the code of the last release from this repository's history, so that a test can run it.
+// Unpacks the code of the second release from this repository's history, so that a test can run it.
 import { execFile, spawnSync } from "node:child_process";
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -12,12 +12,12 @@ const run = promisify(execFile);
 const root = join(import.meta.dirname, "../..");
 
 /** Returns the reason to skip a test, in a copy of the repository that lacks the release's commit. */
-export const needsLastRelease = (): string | false =>
+export const needsSecondRelease = (): string | false =>
   spawnSync("git", ["-C", root, "cat-file", "-e", commit]).status !== 0 &&
   "needs the repository's history: git fetch --unshallow";
 
 /** The release runs with this checkout's packages, and has no pages. */
-export async function checkOutLastRelease(): Promise<Checkout> {
+export async function checkOutSecondRelease(): Promise<Checkout> {
   const planted = join(root, ".planted");
   await mkdir(planted, { recursive: true });
   const into = await mkdtemp(join(planted, "release-"));

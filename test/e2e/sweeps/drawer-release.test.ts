@@ -1,7 +1,7 @@
-// Tests certificates in a cluster that still has a box of the last release.
+// Tests certificates in a cluster that still has a box of the second release.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkOutLastRelease, needsLastRelease } from "../../released/release-checkout.ts";
+import { checkOutSecondRelease, needsSecondRelease } from "../../released/release-checkout.ts";
 import { etcdBinary } from "../../setup/etcd.ts";
 import { needs } from "../../setup/tools.ts";
 import { addPerson, removeDirectory, startBoxProcess } from "../box-process.ts";
@@ -18,11 +18,11 @@ import {
 } from "../drawer.ts";
 import { createJumpingClock } from "../jumping-clock.ts";
 
-test("a box of the last release renews at an upgraded voter; once expired, it comes back when it is upgraded", {
-  skip: needs("etcd", "faketime", "tar") || needsLastRelease(),
+test("a box of the second release renews at an upgraded voter; once expired, it comes back when it is upgraded", {
+  skip: needs("etcd", "faketime", "tar") || needsSecondRelease(),
   timeout: 900_000,
 }, async (t) => {
-  await using release = await checkOutLastRelease();
+  await using release = await checkOutSecondRelease();
   const clock = await createJumpingClock(t);
   await using boxes = await startBoxes(2, [], { ...clock.env, QUOIN_ETCD: etcdBinary() ?? "" });
   // Both boxes begin anew with the release's code, so that the cluster is at the release's feature level.

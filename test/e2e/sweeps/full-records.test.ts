@@ -1,9 +1,9 @@
-// Tests a cluster in which a box of the last release still decides: its single records fill up, the upgraded
+// Tests a cluster in which a box of the second release still decides: its single records fill up, the upgraded
 // box says so, and after the last upgrade they take more.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { checkOutLastRelease, needsLastRelease } from "../../released/release-checkout.ts";
+import { checkOutSecondRelease, needsSecondRelease } from "../../released/release-checkout.ts";
 import { proxyLinks } from "../../rig/proxies.ts";
 import { Site, until } from "../../rig/site.ts";
 import { needs } from "../../setup/tools.ts";
@@ -16,11 +16,11 @@ const changes = [
   { list: "rights", path: "rights", body: { ticks: { print: true, copy: true }, printer: "p".repeat(60) } },
 ] as const;
 
-test("quotas and rights that fill the last release's records are refused with a sentence, until the upgrade", {
-  skip: needs("etcd", "faketime", "tar") || needsLastRelease(),
+test("quotas and rights that fill the second release's records are refused with a sentence, until the upgrade", {
+  skip: needs("etcd", "faketime", "tar") || needsSecondRelease(),
   timeout: 480_000,
 }, async (t) => {
-  await using release = await checkOutLastRelease();
+  await using release = await checkOutSecondRelease();
   const clock = await createJumpingClock(t);
   await using site = await Site.start({
     boxes: 2,

@@ -1,7 +1,7 @@
 // Tests passkeys in clusters of real boxes: at boxes that are cut off, and during an upgrade.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkOutLastRelease, needsLastRelease } from "../../released/release-checkout.ts";
+import { checkOutSecondRelease, needsSecondRelease } from "../../released/release-checkout.ts";
 import { proxyLinks } from "../../rig/proxies.ts";
 import { Site, until } from "../../rig/site.ts";
 import { boxProgram } from "../../runner/box-program.ts";
@@ -49,10 +49,10 @@ test("a voter and an observer that are cut off take a passkey once, and add none
 });
 
 test("no device is asked for a passkey until every box is upgraded", {
-  skip: needs("etcd", "faketime", "tar") || needsLastRelease(),
+  skip: needs("etcd", "faketime", "tar") || needsSecondRelease(),
   timeout,
 }, async (t) => {
-  await using release = await checkOutLastRelease();
+  await using release = await checkOutSecondRelease();
   const { env, forward } = await createJumpingClock(t);
   await using site = await Site.start({
     boxes: 2,

@@ -1,4 +1,4 @@
-// Tests that the passwords which the last release kept in plain text are sealed after an upgrade. The release
+// Tests that the passwords which the second release kept in plain text are sealed after an upgrade. The release
 // itself writes the data directory.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
@@ -10,7 +10,7 @@ import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
 import { CertificateFiles } from "../../../daemon/features/network/index.ts";
 import { readOwnSettings } from "../../../daemon/settings/settings-file.ts";
-import { checkOutLastRelease, needsLastRelease } from "../../released/release-checkout.ts";
+import { checkOutSecondRelease, needsSecondRelease } from "../../released/release-checkout.ts";
 import { needs } from "../../setup/tools.ts";
 import { type BoxProcess, newDirectory, removeDirectory, until } from "../box-process.ts";
 import { addAdministrator } from "../console.ts";
@@ -58,10 +58,10 @@ async function assertHasSecrets({ client }: BoxProcess): Promise<void> {
 const fetchLevel = async ({ client }: BoxProcess) => (await client.call("GET /api/v1/cluster", {})).level;
 
 test("an upgraded box can go back for ten minutes, and then keeps no password in plain text", {
-  skip: needs("faketime", "tar") || needsLastRelease(),
+  skip: needs("faketime", "tar") || needsSecondRelease(),
   timeout: 480_000,
 }, async (t) => {
-  await using release = await checkOutLastRelease();
+  await using release = await checkOutSecondRelease();
   const clock = await createJumpingClock(t);
   const data = await newDirectory();
   const backups = await newDirectory();

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { checkOutLastRelease, needsLastRelease } from "../../released/release-checkout.ts";
+import { checkOutSecondRelease, needsSecondRelease } from "../../released/release-checkout.ts";
 import { proxyLinks } from "../../rig/proxies.ts";
 import { Site, until } from "../../rig/site.ts";
 import { needs } from "../../setup/tools.ts";
@@ -97,11 +97,11 @@ test("the trial says what to change at a provider that is as delivered", options
   assert.deepEqual(await tryIt(), ["other-key"]);
 });
 
-test("a service of the last release goes on with the metadata that its provider has", {
+test("a service of the second release goes on with the metadata that its provider has", {
   ...options,
-  skip: options.skip || needs("tar") || needsLastRelease(),
+  skip: options.skip || needs("tar") || needsSecondRelease(),
 }, async (t) => {
-  await using release = await checkOutLastRelease();
+  await using release = await checkOutSecondRelease();
   const { box, origin, ownMetadata } = await startNamedBox(t, ["amelie", "bruno"], {
     program: release.program,
   });

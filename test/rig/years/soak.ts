@@ -1,4 +1,4 @@
-// Lets three real boxes live many school years. They begin with the code of the last release and are upgraded
+// Lets three real boxes live many school years. They begin with the code of the second release and are upgraded
 // in the first year; one of them is replaced in the second. The run ends with the audit of the money.
 import { join } from "node:path";
 import { defaultRetention } from "../../../daemon/domain/people/personal-data-retention.ts";
@@ -6,7 +6,7 @@ import { dayMs, hourMs } from "../../../daemon/domain/time-units.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
 import { newDirectory, removeDirectory } from "../../e2e/box-process.ts";
-import { checkOutLastRelease } from "../../released/release-checkout.ts";
+import { checkOutSecondRelease } from "../../released/release-checkout.ts";
 import { bundleTestBox } from "../../runner/box-program.ts";
 import { type SiteFacts, waitForFinalState } from "../final-state.ts";
 import type { Site } from "../site.ts";
@@ -44,7 +44,7 @@ export async function soakYears(
 ): Promise<Pick<SoakResult, "violations" | "kept">> {
   await using cleanup = new AsyncDisposableStack();
   const firstYear = Number(dateOf(systemClock.now()).slice(0, 4)) + 1;
-  const release = cleanup.use(await checkOutLastRelease());
+  const release = cleanup.use(await checkOutSecondRelease());
   const program = await bundleTestBox(join(import.meta.dirname, "../../.."), "years-box");
   const backups = cleanup.adopt(await newDirectory(), removeDirectory);
   const moved = await MovedSite.start(cleanup, release.program, startOfDay(firstYear, 1, 0, plan) - hourMs);
