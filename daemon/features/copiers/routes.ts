@@ -121,8 +121,8 @@ export const routes = defineRoutes({
   ...panelRoutes,
   "GET /api/v1/copiers": {
     summary: {
-      en: "Every copier, and how far it is controlled",
-      fr: "Tous les copieurs, et à quel point ils sont contrôlés",
+      en: "All copiers, with their level of control",
+      fr: "Tous les copieurs, avec leur niveau de contrôle",
     },
     subject: "printers",
     who: "operator",
@@ -148,8 +148,8 @@ export const routes = defineRoutes({
   },
   "PUT /api/v1/copiers/{copier}": {
     summary: {
-      en: "Add or change a copier. What is not given stays as it is, an empty text takes it away",
-      fr: "Ajouter ou modifier un copieur. Ce qui n'est pas donné reste, un texte vide le retire",
+      en: "Add or change a copier. Omitted fields are kept; an empty string clears a field",
+      fr: "Ajouter ou modifier un copieur. Les champs omis sont conservés ; une chaîne vide efface un champ",
     },
     subject: "printers",
     who: "operator",
@@ -197,8 +197,8 @@ export const routes = defineRoutes({
   },
   "POST /api/v1/copiers/proposal": {
     summary: {
-      en: "Ask a machine who made it, and propose the profile of its counters",
-      fr: "Demander à une machine qui l'a fabriquée, et proposer le profil de ses compteurs",
+      en: "Detect a copier's make and suggest a counter profile",
+      fr: "Détecter la marque d'un copieur et proposer un profil de compteurs",
     },
     subject: "printers",
     who: "operator",
@@ -211,8 +211,8 @@ export const routes = defineRoutes({
   },
   "POST /api/v1/copiers/{copier}/trial": {
     summary: {
-      en: "Compare copies that somebody makes now with what is counted; answers when they are. `stopped`: it is closed with the first, to see whether that locks it",
-      fr: "Comparer des copies faites maintenant avec ce qui est compté ; répond quand elles le sont. `stopped` : il est fermé à la première, pour voir si cela le verrouille",
+      en: "Test a copier's counters against copies made now. Responds once they are counted. `stopped`: lock it at the first copy, to test the lock",
+      fr: "Tester les compteurs d'un copieur avec des copies faites maintenant. Répond une fois qu'elles sont comptées. `stopped` : le verrouiller dès la première, pour tester le verrou",
     },
     subject: "printers",
     who: "operator",
@@ -237,8 +237,8 @@ export const routes = defineRoutes({
   },
   "GET /api/v1/copiers/{copier}/codes": {
     summary: {
-      en: "The list of people's codes to load into a copier that has codes of its own, as CSV",
-      fr: "La liste des codes à charger dans un copieur qui a ses propres codes, en CSV",
+      en: "The user codes to load into a copier, as CSV",
+      fr: "Les codes utilisateur à charger dans un copieur, en CSV",
     },
     subject: "printers",
     who: "operator",
@@ -253,8 +253,8 @@ export const routes = defineRoutes({
   },
   "POST /api/v1/copiers/{copier}/codes": {
     summary: {
-      en: "Read the counters by code that a copier saved; what is new since the last file is charged",
-      fr: "Lire les compteurs par code qu'un copieur a enregistrés ; ce qui est nouveau depuis le dernier fichier est débité",
+      en: "Import a copier's counters by user code, and charge the pages since the last file",
+      fr: "Importer les compteurs par code d'un copieur, et débiter les pages depuis le dernier fichier",
     },
     subject: "printers",
     who: "operator",
@@ -291,8 +291,8 @@ export const routes = defineRoutes({
   },
   "GET /api/v1/me/copier-code": {
     summary: {
-      en: "The code that I type at copiers with codes of their own; absent where there are none",
-      fr: "Le code que je tape aux copieurs qui ont leurs propres codes ; absent s'il n'y en a pas",
+      en: "My user code for copiers, if any copier uses codes",
+      fr: "Mon code pour les copieurs, si l'un d'eux utilise des codes",
     },
     subject: "me",
     who: "person",
@@ -308,8 +308,8 @@ export const routes = defineRoutes({
   },
   "POST /api/v1/kiosk/copies": {
     summary: {
-      en: "Press the panel of the simulated copier beside this screen; refused where no card has opened it",
-      fr: "Appuyer sur le panneau du copieur simulé à côté de cet écran ; refusé si aucune carte ne l'a ouvert",
+      en: "Make copies on this screen's simulated copier. Refused unless a card has unlocked it",
+      fr: "Faire des copies sur le copieur simulé de cet écran. Refusé si aucune carte ne l'a déverrouillé",
     },
     subject: "screen",
     who: "kiosk",

@@ -88,8 +88,8 @@ export type InboxQuery = z.output<typeof inboxQuery>;
 export const routes = defineRoutes({
   "GET /api/v1/inbox": {
     summary: {
-      en: "What waits for the person who is signed in, the worst first. A key or a token has no tasks",
-      fr: "Ce qui attend la personne connectée, le plus grave d'abord. Une clé ou un jeton n'a pas de tâches",
+      en: "The signed-in user's tasks, most severe first. Empty for an API key or a token",
+      fr: "Les tâches de la personne connectée, les plus graves d'abord. Vide pour une clé d'API ou un jeton",
     },
     subject: "box",
     who: "operator",

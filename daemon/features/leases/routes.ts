@@ -291,8 +291,8 @@ export const routes = defineRoutes({
   },
   "PUT /api/v1/leases/{printer}": {
     summary: {
-      en: "Set a device's lease. What is not given stays; a new one needs starts and ends",
-      fr: "Enregistrer le contrat d'un appareil. Le reste est conservé ; un nouveau contrat exige starts et ends",
+      en: "Set a device's lease. Omitted fields are kept; a new lease needs `starts` and `ends`",
+      fr: "Enregistrer le contrat d'un appareil. Les champs omis sont conservés ; un nouveau contrat exige `starts` et `ends`",
     },
     ...changing,
     params,

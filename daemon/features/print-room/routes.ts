@@ -84,7 +84,7 @@ export const routes = defineRoutes({
   },
   "PUT /api/v1/print-room": {
     summary: {
-      en: "Set what the print room offers: papers with their price for a sheet, bindings with theirs for a copy",
+      en: "Set the print room's options: papers priced per sheet, and bindings per copy",
       fr: "Fixer ce que propose la reprographie : papiers à la feuille, reliures à l'exemplaire",
     },
     subject: "jobs",
@@ -111,8 +111,8 @@ export const routes = defineRoutes({
   },
   "PUT /api/v1/orders/{order}/quote": {
     summary: {
-      en: "Quote an order, or without a price refuse it. The person reads `answer`",
-      fr: "Donner le prix d'une commande, ou sans prix la refuser. La personne lit `answer`",
+      en: "Quote a price for an order, or reject it by giving none. `answer`: a message for the customer",
+      fr: "Chiffrer une commande, ou la refuser en omettant le prix. `answer` : un message pour le demandeur",
     },
     subject: "jobs",
     who: "operator",
@@ -160,8 +160,8 @@ export const routes = defineRoutes({
   },
   "GET /api/v1/me/order-trial": {
     summary: {
-      en: "Whether the print room would take an order of a waiting document of mine",
-      fr: "Si la reprographie prendrait la commande d'un de mes documents en attente",
+      en: "Whether the print room would accept an order for one of my held jobs",
+      fr: "Vérifier si la reprographie accepterait une commande pour un de mes documents en attente",
     },
     subject: "me",
     who: "person",
@@ -174,7 +174,7 @@ export const routes = defineRoutes({
   },
   "POST /api/v1/me/orders": {
     summary: {
-      en: "Have a waiting document of mine printed by the print room, which answers with a quote",
+      en: "Order one of my held jobs from the print room, which replies with a quote",
       fr: "Faire imprimer un de mes documents en attente par la reprographie, qui répond par un prix",
     },
     subject: "me",
@@ -188,8 +188,8 @@ export const routes = defineRoutes({
   },
   "PUT /api/v1/me/orders/{order}": {
     summary: {
-      en: "Accept the quote that I was shown, which sets its price aside, or without a price cancel the order",
-      fr: "Accepter le prix affiché, qui est mis de côté, ou sans prix annuler la commande",
+      en: "Accept an order's quote, which reserves its price, or cancel the order by giving no price",
+      fr: "Accepter le devis d'une commande, ce qui réserve son prix, ou l'annuler en omettant le prix",
     },
     subject: "me",
     who: "person",

@@ -39,8 +39,8 @@ const choice = z.boolean().exactOptional();
 export const preferenceRoutes = defineRoutes({
   "GET /api/v1/me/scanning": {
     summary: {
-      en: "What is done with my scans, and my cloud folder",
-      fr: "Le traitement de mes numérisations, et mon dossier cloud",
+      en: "My scan preferences and cloud folder",
+      fr: "Mes préférences de numérisation et mon dossier cloud",
     },
     subject: "me",
     who: "person",
@@ -52,8 +52,8 @@ export const preferenceRoutes = defineRoutes({
   },
   "PUT /api/v1/me/scanning": {
     summary: {
-      en: "Choose what is done with my scans. What is not given stays as it is",
-      fr: "Choisir le traitement de mes numérisations. Ce qui n'est pas donné reste",
+      en: "Change my scan preferences. Omitted fields are kept",
+      fr: "Modifier mes préférences de numérisation. Les champs omis sont conservés",
     },
     subject: "me",
     who: "person",

@@ -138,7 +138,10 @@ export type KioskScanView = z.output<typeof kioskScanView>;
 export const routes = defineRoutes({
   ...preferenceRoutes,
   "GET /api/v1/scanning": {
-    summary: { en: "Scanners, and where scans go", fr: "Les scanners, et où vont les numérisations" },
+    summary: {
+      en: "The scanners and scan destinations",
+      fr: "Les scanners et les destinations des numérisations",
+    },
     subject: "terminals",
     who: "operator",
     permission: "printers.see",
@@ -149,8 +152,8 @@ export const routes = defineRoutes({
   },
   "PUT /api/v1/scanning": {
     summary: {
-      en: "Set where scans go, for everybody and for groups, and the account for folders. What is not given stays as it is",
-      fr: "Fixer où vont les numérisations, pour tous et pour des groupes, et le compte des dossiers. Ce qui n'est pas donné reste",
+      en: "Set the default and per-group scan destinations, and the file server account. Omitted fields are kept",
+      fr: "Définir les destinations des numérisations, par défaut et par groupe, et le compte du serveur de fichiers. Les champs omis sont conservés",
     },
     subject: "terminals",
     who: "operator",
@@ -211,8 +214,8 @@ export const routes = defineRoutes({
   },
   "PUT /api/v1/scanning/scanners/{scanner}": {
     summary: {
-      en: "Add or change a scanner. What is not given stays as it is, an empty text takes it away",
-      fr: "Ajouter ou modifier un scanner. Ce qui n'est pas donné reste, un texte vide le retire",
+      en: "Add or change a scanner. Omitted fields are kept; an empty string clears a field",
+      fr: "Ajouter ou modifier un scanner. Les champs omis sont conservés ; une chaîne vide efface un champ",
     },
     subject: "terminals",
     who: "operator",
@@ -251,8 +254,8 @@ export const routes = defineRoutes({
   },
   "POST /api/v1/scanning/trial": {
     summary: {
-      en: "Write a small file into a person's folder, as a scan would be",
-      fr: "Écrire un petit fichier dans le dossier d'une personne, comme le serait une numérisation",
+      en: "Test a user's scan folder by writing a small file",
+      fr: "Tester le dossier de numérisation d'une personne en y écrivant un petit fichier",
     },
     subject: "terminals",
     who: "operator",
@@ -282,8 +285,8 @@ export const routes = defineRoutes({
   },
   "PUT /api/v1/scans/{scan}/owner": {
     summary: {
-      en: "Give a scan that nobody has claimed to a person",
-      fr: "Attribuer à une personne une numérisation que personne n'a réclamée",
+      en: "Assign an unclaimed scan to a user",
+      fr: "Attribuer une numérisation non réclamée à une personne",
     },
     subject: "terminals",
     who: "operator",
@@ -310,8 +313,8 @@ export const routes = defineRoutes({
   },
   "GET /api/v1/me/scans": {
     summary: {
-      en: "My scans, newest first, and scans of nobody that may be mine",
-      fr: "Mes numérisations, les plus récentes d'abord, et celles de personne qui peuvent être les miennes",
+      en: "My scans, newest first, and unclaimed scans that may be mine",
+      fr: "Mes numérisations, les plus récentes d'abord, et celles non réclamées qui peuvent être les miennes",
     },
     subject: "me",
     who: "person",
@@ -330,7 +333,7 @@ export const routes = defineRoutes({
     }),
   },
   "GET /api/v1/me/scans/{scan}/document": {
-    summary: { en: "Download a scan of mine", fr: "Télécharger une de mes numérisations" },
+    summary: { en: "Download one of my scans", fr: "Télécharger une de mes numérisations" },
     subject: "me",
     who: "person",
     permission: "account",
@@ -343,7 +346,7 @@ export const routes = defineRoutes({
   },
   "PUT /api/v1/me/scans/{scan}": {
     summary: {
-      en: "Send a scan of mine by mail, to my folder or to my cloud, or once more",
+      en: "Send or resend one of my scans by mail, to my folder or to my cloud",
       fr: "Envoyer une de mes numérisations par e-mail, dans mon dossier ou dans mon cloud, ou l'envoyer à nouveau",
     },
     subject: "me",
@@ -365,8 +368,8 @@ export const routes = defineRoutes({
   },
   "POST /api/v1/me/scans/{scan}/claim": {
     summary: {
-      en: "Say that a scan of nobody is mine",
-      fr: "Dire qu'une numérisation de personne est la mienne",
+      en: "Claim an unclaimed scan",
+      fr: "Réclamer une numérisation sans propriétaire",
     },
     subject: "me",
     who: "person",
@@ -379,8 +382,8 @@ export const routes = defineRoutes({
   },
   "DELETE /api/v1/me/scans/{scan}": {
     summary: {
-      en: "Delete a scan of mine. It can be had back for ten seconds",
-      fr: "Supprimer une de mes numérisations. Elle peut être reprise pendant dix secondes",
+      en: "Delete one of my scans. This can be undone for ten seconds",
+      fr: "Supprimer une de mes numérisations. Annulable pendant dix secondes",
     },
     subject: "me",
     who: "person",
@@ -393,8 +396,8 @@ export const routes = defineRoutes({
   },
   "POST /api/v1/me/scans/{scan}/keep": {
     summary: {
-      en: "Have back a scan that I just deleted",
-      fr: "Reprendre une numérisation que je viens de supprimer",
+      en: "Undo the deletion of one of my scans",
+      fr: "Annuler la suppression d'une de mes numérisations",
     },
     subject: "me",
     who: "person",
@@ -407,7 +410,7 @@ export const routes = defineRoutes({
   },
   "GET /api/v1/kiosk/scan": {
     summary: {
-      en: "Scanners beside this screen, destinations of the person who is signed in, and how their scan goes on",
+      en: "This screen's scanners, and the signed-in user's destinations and scan progress",
       fr: "Les scanners à côté de cet écran, les destinations de la personne connectée, et où en est sa numérisation",
     },
     subject: "screen",
@@ -420,7 +423,7 @@ export const routes = defineRoutes({
   },
   "POST /api/v1/kiosk/scan": {
     summary: {
-      en: "Scan what lies in the feeder, else on the glass, for the person who is signed in",
+      en: "Start a scan for the signed-in user, from the feeder if it is loaded, else from the glass",
       fr: "Numériser ce qui est dans le chargeur, sinon sur la vitre, pour la personne connectée",
     },
     subject: "screen",
@@ -455,7 +458,7 @@ export const routes = defineRoutes({
   },
   "DELETE /api/v1/kiosk/scan": {
     summary: {
-      en: "Stop the scan. Pages that came already are kept",
+      en: "Stop the scan, keeping the pages already scanned",
       fr: "Arrêter la numérisation. Les pages déjà arrivées sont gardées",
     },
     subject: "screen",

@@ -184,7 +184,7 @@ export const routes = defineRoutes({
   },
   "PUT /api/v1/tills/{till}": {
     summary: {
-      en: "Add or change a till. A new one stands at this box",
+      en: "Add or change a till. A new till belongs to this box",
       fr: "Ajouter ou modifier une caisse. Une nouvelle caisse est sur ce boîtier",
     },
     subject: "books",
@@ -217,7 +217,7 @@ export const routes = defineRoutes({
   },
   "DELETE /api/v1/tills/{till}": {
     summary: {
-      en: "Remove a till. Its numbers go on if it comes back",
+      en: "Remove a till. Its receipt numbers continue if it is added again",
       fr: "Retirer une caisse. Si elle revient, sa numérotation continue",
     },
     subject: "books",
@@ -231,8 +231,8 @@ export const routes = defineRoutes({
   },
   "GET /api/v1/tills/{till}/people": {
     summary: {
-      en: "People to pay for, by card or by part of their name",
-      fr: "Les personnes pour qui payer, par carte ou par une partie du nom",
+      en: "Find a till's customer by card or by part of their name",
+      fr: "Chercher un client de la caisse par carte ou par une partie du nom",
     },
     subject: "books",
     who: "operator",
@@ -280,7 +280,7 @@ export const routes = defineRoutes({
   },
   "POST /api/v1/tills/{till}/reversals": {
     summary: {
-      en: "Take a payment back: the cashier until the till is counted, later an administrator with a reason",
+      en: "Reverse a till payment. After the till is counted, this needs an administrator and a reason",
       fr: "Annuler un paiement : le caissier tant que la caisse n'est pas comptée, ensuite un administrateur avec un motif",
     },
     subject: "books",
@@ -295,7 +295,7 @@ export const routes = defineRoutes({
   },
   "POST /api/v1/tills/{till}/payouts": {
     summary: {
-      en: "Pay credit out in cash, where the till may",
+      en: "Pay out credit in cash, if the till allows it",
       fr: "Rendre du crédit en espèces, si la caisse y est autorisée",
     },
     subject: "books",
@@ -309,7 +309,10 @@ export const routes = defineRoutes({
     answer: paymentResult,
   },
   "POST /api/v1/tills/{till}/deposits": {
-    summary: { en: "Pay in to the accountant", fr: "Verser au comptable" },
+    summary: {
+      en: "Record a deposit from a till to the accountant",
+      fr: "Enregistrer un versement de la caisse au comptable",
+    },
     subject: "books",
     who: "operator",
     permission: "money.add",
@@ -352,7 +355,7 @@ export const routes = defineRoutes({
   },
   "POST /api/v1/tills/{till}/receipts": {
     summary: {
-      en: "Hand out a receipt, or mail it. Every other one is a duplicate",
+      en: "Issue or mail a receipt. Later copies are marked as duplicates",
       fr: "Remettre un reçu, ou l'envoyer par e-mail. Tous les suivants sont des duplicatas",
     },
     subject: "books",
@@ -382,7 +385,7 @@ export const routes = defineRoutes({
   },
   "GET /api/v1/tills/{till}/lines": {
     summary: {
-      en: "Lines of a till, the last first; `closings`: only counts, and days, months and years that were closed",
+      en: "A till's journal, newest first. `closings`: only cash counts and daily, monthly and yearly closings",
       fr: "Les lignes d'une caisse, la dernière d'abord ; `closings` : seulement les comptages et les clôtures du jour, du mois et de l'année",
     },
     subject: "books",

@@ -72,7 +72,7 @@ export type VoucherListPreview = z.output<typeof listPreview>;
 
 export const routes = defineRoutes({
   "GET /api/v1/vouchers": {
-    summary: { en: "Batches of vouchers, the last first", fr: "Les séries de bons, la dernière d'abord" },
+    summary: { en: "Batches of vouchers, newest first", fr: "Les séries de bons, la dernière d'abord" },
     subject: "books",
     who: "operator",
     permission: "settings.change",
@@ -102,8 +102,8 @@ export const routes = defineRoutes({
   },
   "POST /api/v1/vouchers/preview": {
     summary: {
-      en: "Read a list of cards and say what it would bring, with its sums. Changes nothing",
-      fr: "Lire une liste de cartes et dire ce qu'elle apporterait, avec ses sommes. Ne change rien",
+      en: "Preview a voucher import, with its totals",
+      fr: "Prévisualiser un import de bons, avec ses totaux",
     },
     subject: "books",
     who: "operator",
@@ -117,8 +117,8 @@ export const routes = defineRoutes({
   },
   "POST /api/v1/vouchers/file": {
     summary: {
-      en: "Take over cards from a list with their numbers, values and ends, such as PaperCut's",
-      fr: "Reprendre des cartes d'une liste avec leurs numéros, valeurs et fins, comme celle de PaperCut",
+      en: "Import vouchers from a list of numbers, values and expiry dates, such as PaperCut's",
+      fr: "Importer des bons d'une liste de numéros, valeurs et dates d'expiration, comme celle de PaperCut",
     },
     subject: "books",
     who: "operator",
@@ -136,7 +136,7 @@ export const routes = defineRoutes({
   },
   "GET /api/v1/vouchers/{batch}/sheets": {
     summary: {
-      en: "The cards of a batch as PDF, to print and cut",
+      en: "A batch's vouchers as a PDF, to print and cut",
       fr: "Les bons d'une série en PDF, à imprimer et découper",
     },
     subject: "books",
@@ -152,8 +152,8 @@ export const routes = defineRoutes({
   },
   "DELETE /api/v1/vouchers/{batch}": {
     summary: {
-      en: "End a batch: its cards are worth nothing any more",
-      fr: "Mettre fin à une série : ses bons ne valent plus rien",
+      en: "Invalidate a batch of vouchers",
+      fr: "Invalider une série de bons",
     },
     subject: "books",
     who: "operator",

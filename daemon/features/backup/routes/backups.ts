@@ -6,8 +6,8 @@ import { longText, passphrase } from "../../../http/schemas/shapes.ts";
 export const backupRoutes = defineRoutes({
   "POST /api/v1/backup": {
     summary: {
-      en: "A backup to take away, sealed under a passphrase: without it nobody opens the file, nor does the box",
-      fr: "Une sauvegarde à emporter, scellée sous une phrase secrète : sans elle personne n'ouvre le fichier, pas même le boîtier",
+      en: "Download a backup encrypted with a passphrase. It cannot be restored without the passphrase",
+      fr: "Télécharger une sauvegarde chiffrée par une phrase secrète, indispensable pour la restaurer",
     },
     subject: "box",
     who: "operator",
@@ -22,8 +22,8 @@ export const backupRoutes = defineRoutes({
   },
   "POST /api/v1/backups": {
     summary: {
-      en: "Write a backup to a file of this machine; without a passphrase its key is drawn, and stands in a file beside it",
-      fr: "Écrire une sauvegarde dans un fichier de cette machine ; sans phrase secrète, sa clé est tirée au sort et mise dans un fichier à côté",
+      en: "Write a backup to a file on the box. Without a passphrase, a key is generated and saved beside it",
+      fr: "Écrire une sauvegarde dans un fichier du boîtier. Sans phrase secrète, une clé est générée et enregistrée à côté",
     },
     subject: "box",
     who: "owner",

@@ -43,8 +43,8 @@ export type NightlyBackupView = z.output<typeof nightlyBackup>;
 export const nightlyBackupRoutes = defineRoutes({
   "GET /api/v1/nightly-backup": {
     summary: {
-      en: "When and where the box backs itself up, and how it went",
-      fr: "Quand et où le boîtier se sauvegarde, et comment cela s'est passé",
+      en: "The nightly backup's schedule, destination and last result",
+      fr: "L'horaire, la destination et le dernier résultat de la sauvegarde nocturne",
     },
     subject: "box",
     who: "operator",
@@ -56,8 +56,8 @@ export const nightlyBackupRoutes = defineRoutes({
   },
   "PUT /api/v1/nightly-backup": {
     summary: {
-      en: "Back up every night. `key`: drawn where no passphrase was ever given, and told only here",
-      fr: "Sauvegarder chaque nuit. `key` : choisie si aucune phrase secrète n'a jamais été donnée, et montrée ici seulement",
+      en: "Schedule nightly backups. If no passphrase was ever set, a `key` is generated and returned only here",
+      fr: "Planifier la sauvegarde nocturne. Si aucune phrase secrète n'a été définie, une clé `key` est générée et renvoyée ici seulement",
     },
     subject: "box",
     who: "operator",
@@ -80,8 +80,8 @@ export const nightlyBackupRoutes = defineRoutes({
   },
   "DELETE /api/v1/nightly-backup": {
     summary: {
-      en: "Back up no more by itself; the backups stay",
-      fr: "Ne plus se sauvegarder chaque nuit ; les sauvegardes restent",
+      en: "Turn off nightly backups. Existing backups are kept",
+      fr: "Désactiver la sauvegarde nocturne. Les sauvegardes existantes sont conservées",
     },
     subject: "box",
     who: "operator",
@@ -93,8 +93,8 @@ export const nightlyBackupRoutes = defineRoutes({
   },
   "POST /api/v1/nightly-backup/run": {
     summary: {
-      en: "Make tonight's backup now, and answer when it is safe in its folder",
-      fr: "Faire maintenant la sauvegarde de la nuit, et répondre quand elle est en sûreté dans son dossier",
+      en: "Run the nightly backup now. Responds once the file is stored",
+      fr: "Lancer la sauvegarde nocturne maintenant. Répond une fois le fichier enregistré",
     },
     subject: "box",
     who: "operator",

@@ -56,8 +56,8 @@ export type RestoreView = z.output<typeof restoreView>;
 export const restoreRoutes = defineRoutes({
   "GET /api/v1/restore": {
     summary: {
-      en: "The backup that was brought, and why the last restore failed, where it did",
-      fr: "La sauvegarde apportée, et pourquoi la dernière restauration a échoué, si elle a échoué",
+      en: "The uploaded backup, and the error of the last restore if it failed",
+      fr: "La sauvegarde importée, et l'erreur de la dernière restauration en cas d'échec",
     },
     subject: "box",
     who: "operator",
@@ -69,8 +69,8 @@ export const restoreRoutes = defineRoutes({
   },
   "POST /api/v1/restore": {
     summary: {
-      en: "Bring a backup: the body is the file itself. It is verified whole beside the data, which is not touched",
-      fr: "Apporter une sauvegarde : le corps est le fichier lui-même. Elle est vérifiée entière à côté des données, qui ne sont pas touchées",
+      en: "Upload a backup as the request body and verify it. The current data is not changed",
+      fr: "Importer une sauvegarde dans le corps de la requête et la vérifier. Les données actuelles ne changent pas",
     },
     subject: "box",
     who: "operator",
@@ -84,7 +84,7 @@ export const restoreRoutes = defineRoutes({
     sealed: true,
   },
   "DELETE /api/v1/restore": {
-    summary: { en: "Throw the backup that was brought away", fr: "Jeter la sauvegarde apportée" },
+    summary: { en: "Discard the uploaded backup", fr: "Supprimer la sauvegarde importée" },
     subject: "box",
     who: "operator",
     permission: "settings.change",
@@ -95,8 +95,8 @@ export const restoreRoutes = defineRoutes({
   },
   "POST /api/v1/restore/start": {
     summary: {
-      en: "Put it in the place of everything: `name` is this box's, `password` the person's own. The box starts again with it",
-      fr: "La mettre à la place de tout : `name` est le nom de ce boîtier, `password` le mot de passe de la personne. Le boîtier redémarre avec elle",
+      en: "Replace all data with the uploaded backup and restart. Confirm with the box's `name` and the caller's `password`",
+      fr: "Remplacer toutes les données par la sauvegarde importée et redémarrer. Confirmer par le nom du boîtier (`name`) et le mot de passe de l'appelant (`password`)",
     },
     subject: "box",
     who: "operator",

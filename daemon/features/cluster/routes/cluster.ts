@@ -55,8 +55,8 @@ const boxParams = z.object({ box: text.max(100) });
 export const clusterRoutes = defineRoutes({
   "GET /api/v1/outage": {
     summary: {
-      en: "Since when this box is cut off from those that decide; `since` is absent while it is not. `shutOut`: why they do not let it back in",
-      fr: "Depuis quand ce boîtier est isolé de ceux qui décident ; `since` est absent tant qu'il ne l'est pas. `shutOut` : pourquoi ils ne le réadmettent pas",
+      en: "Whether this box is cut off from its cluster. `since`: the start of the outage, if any. `shutOut`: why it may not rejoin",
+      fr: "L'état d'isolement de ce boîtier. `since` : le début de la coupure, s'il y en a une. `shutOut` : pourquoi il n'est pas réadmis",
     },
     subject: "cluster",
     who: "anyone",
@@ -68,8 +68,8 @@ export const clusterRoutes = defineRoutes({
   },
   "GET /api/v1/cluster": {
     summary: {
-      en: "Every box, as it is seen from this one",
-      fr: "Tous les boîtiers, tels que celui-ci les voit",
+      en: "The cluster's boxes and their status, as seen from this box",
+      fr: "Les boîtiers de l'ensemble et leur état, vus de ce boîtier",
     },
     subject: "cluster",
     who: "operator",
@@ -81,8 +81,8 @@ export const clusterRoutes = defineRoutes({
   },
   "POST /api/v1/cluster": {
     summary: {
-      en: "Begin a cluster with this box: its store moves to etcd, nothing is lost, and it starts again",
-      fr: "Commencer un ensemble avec ce boîtier : son livre passe dans etcd, rien n'est perdu, et il redémarre",
+      en: "Create a cluster from this box. It moves its data to etcd and restarts",
+      fr: "Créer un ensemble à partir de ce boîtier. Il transfère ses données dans etcd et redémarre",
     },
     subject: "cluster",
     who: "operator",
@@ -94,8 +94,8 @@ export const clusterRoutes = defineRoutes({
   },
   "POST /api/v1/cluster/tokens": {
     summary: {
-      en: "Make a token that lets one box in, within 15 minutes; `replaces`: in the place of that box, which is removed",
-      fr: "Faire un jeton qui laisse entrer un boîtier, pendant 15 minutes ; `replaces` : à la place de ce boîtier, qui est retiré",
+      en: "Create a join token for one box, valid for 15 minutes. `replaces`: a box that the new one replaces and removes",
+      fr: "Créer un jeton d'admission pour un boîtier, valable 15 minutes. `replaces` : le boîtier à remplacer, qui est retiré",
     },
     subject: "cluster",
     who: "operator",
@@ -108,8 +108,8 @@ export const clusterRoutes = defineRoutes({
   },
   "POST /api/v1/cluster/membership": {
     summary: {
-      en: "Join the cluster that the token is of. A new box takes over everything, a former member keeps its journal; it starts again",
-      fr: "Rejoindre l'ensemble d'où vient le jeton. Un boîtier neuf reprend tout, un ancien membre garde son journal ; il redémarre",
+      en: "Join a cluster with a token and restart. A new box copies the cluster's data; a former member keeps its offline journal",
+      fr: "Rejoindre un ensemble avec un jeton et redémarrer. Un boîtier neuf copie les données ; un ancien membre garde son journal",
     },
     subject: "cluster",
     who: "operator",
@@ -122,8 +122,8 @@ export const clusterRoutes = defineRoutes({
   },
   "DELETE /api/v1/cluster/membership": {
     summary: {
-      en: "Leave the cluster: what this box set aside goes back, and it keeps nothing. Refused while it holds jobs or is needed to decide; `forget`: also where no other box hears it, and what it has not told is lost",
-      fr: "Quitter l'ensemble : ce que ce boîtier a mis de côté est rendu, et il ne garde rien. Refusé tant qu'il a des impressions ou qu'il faut décider avec lui ; `forget` : même si aucun autre ne l'écoute, et ce qu'il n'a pas reporté est perdu",
+      en: "Leave the cluster, return this box's offline credit and erase its data. Refused while it holds jobs or its vote is needed. `forget`: leave even if no box is reachable, losing unsynchronised data",
+      fr: "Quitter l'ensemble, rendre la réserve locale et effacer les données de ce boîtier. Refusé s'il a des impressions ou si son vote est nécessaire. `forget` : partir même sans joindre les autres, en perdant les données non synchronisées",
     },
     subject: "cluster",
     who: "operator",
@@ -136,8 +136,8 @@ export const clusterRoutes = defineRoutes({
   },
   "POST /api/v1/cluster/boxes/{box}/vote": {
     summary: {
-      en: "Let an observer keep and decide: it becomes a voter",
-      fr: "Faire garder et décider par un boîtier : il devient principal",
+      en: "Promote a box to a voting member of the cluster",
+      fr: "Promouvoir un boîtier en boîtier principal",
     },
     subject: "cluster",
     who: "operator",
@@ -149,7 +149,10 @@ export const clusterRoutes = defineRoutes({
     answer: done,
   },
   "DELETE /api/v1/cluster/boxes/{box}/vote": {
-    summary: { en: "Make a voter an observer", fr: "Ne plus faire décider un boîtier principal" },
+    summary: {
+      en: "Demote a voting box to an observer",
+      fr: "Retirer à un boîtier son rôle de boîtier principal",
+    },
     subject: "cluster",
     who: "operator",
     permission: "cluster.change",
@@ -161,8 +164,8 @@ export const clusterRoutes = defineRoutes({
   },
   "DELETE /api/v1/cluster/boxes/{box}": {
     summary: {
-      en: "Remove a box: whatever it shows, it is heard no more, unless a token lets it in again. What it had printed and not told goes to suspense",
-      fr: "Retirer un boîtier : quoi qu'il montre, on ne l'écoute plus, sauf si un jeton le réadmet. Ce qu'il a imprimé sans le dire est mis en suspens",
+      en: "Remove a box from the cluster. It needs a token to rejoin, and its unreported prints go to the suspense account",
+      fr: "Retirer un boîtier de l'ensemble. Il lui faut un jeton pour revenir, et ses impressions non transmises vont au compte d'attente",
     },
     subject: "cluster",
     who: "operator",
@@ -176,8 +179,8 @@ export const clusterRoutes = defineRoutes({
   },
   "POST /api/v1/cluster/boxes/{box}/passed-over": {
     summary: {
-      en: "Let upgrades go on without a box that said nothing for 30 days. It works again once it is upgraded itself",
-      fr: "Poursuivre les mises à jour sans un boîtier muet depuis 30 jours. Il refonctionne une fois mis à jour lui-même",
+      en: "Let upgrades proceed without a box that has been unreachable for 30 days. It works again once upgraded",
+      fr: "Poursuivre les mises à jour sans un boîtier injoignable depuis 30 jours. Il refonctionne une fois mis à jour",
     },
     subject: "cluster",
     who: "operator",
@@ -190,8 +193,8 @@ export const clusterRoutes = defineRoutes({
   },
   "DELETE /api/v1/cluster/boxes/{box}/holdings": {
     summary: {
-      en: "Free what is set aside for a box, and reserved there: nobody expects it back soon. What it tells later of prints goes to suspense; what was paid in there is credited",
-      fr: "Libérer la réserve locale d'un boîtier et ce qui y est réservé : personne ne l'attend de sitôt. Ce qu'il reportera d'impressions sera mis en suspens ; ce qui y a été rechargé sera crédité",
+      en: "Free the offline credit and reservations of a lost box. Prints that it reports later go to the suspense account; its top-ups are credited",
+      fr: "Libérer la réserve locale et les montants réservés d'un boîtier perdu. Les impressions qu'il transmettra iront au compte d'attente ; ses recharges seront créditées",
     },
     subject: "cluster",
     who: "operator",
@@ -205,8 +208,8 @@ export const clusterRoutes = defineRoutes({
   },
   "POST /api/v1/cluster/recovery": {
     summary: {
-      en: "Go on with this box alone after most voters are lost for good. What only they knew in the last moment is lost",
-      fr: "Continuer avec ce boîtier seul quand la plupart des principaux sont perdus pour de bon. Ce qu'ils étaient seuls à savoir au dernier moment est perdu",
+      en: "Recover the cluster from this box alone after losing most voters. Changes that had not reached it are lost",
+      fr: "Rétablir l'ensemble avec ce seul boîtier après la perte de la majorité des principaux. Les modifications qu'il n'a pas reçues sont perdues",
     },
     subject: "cluster",
     who: "owner",
@@ -219,8 +222,8 @@ export const clusterRoutes = defineRoutes({
   },
   "POST /api/v1/cluster/takeover": {
     summary: {
-      en: "Recover as by the socket, but only while this box is cut off",
-      fr: "Continuer seul comme par le socket, mais seulement quand ce boîtier est isolé",
+      en: "Recover the cluster from this box alone, over HTTP. Allowed only while the box is cut off",
+      fr: "Rétablir l'ensemble avec ce seul boîtier, par HTTP. Permis seulement quand il est isolé",
     },
     subject: "cluster",
     who: "operator",
@@ -233,8 +236,8 @@ export const clusterRoutes = defineRoutes({
   },
   "POST /api/v1/cluster/resumption": {
     summary: {
-      en: "Let this box go on whose data is an older copy: what it did alone and the others do not know is set aside on its disk",
-      fr: "Reprendre avec ce boîtier dont les données sont une copie ancienne : ce qu'il a fait seul, inconnu des autres, est mis de côté sur son disque",
+      en: "Resume a box whose data is an outdated copy. Its unsynchronised operations are archived on its disk",
+      fr: "Remettre en service un boîtier dont les données sont une copie ancienne. Ses opérations non synchronisées sont archivées sur son disque",
     },
     subject: "cluster",
     who: "operator",

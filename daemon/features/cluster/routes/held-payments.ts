@@ -23,8 +23,8 @@ const params = z.object({ payment: text.max(100) });
 export const heldPaymentRoutes = defineRoutes({
   "GET /api/v1/cluster/payments": {
     summary: {
-      en: "The first 200 payments that boxes took before a token brought them back, and that nobody is credited with yet; `count` counts all",
-      fr: "Les 200 premiers paiements que des boîtiers ont encaissés avant d'être réadmis par un jeton, et dont personne n'est encore crédité ; `count` les compte tous",
+      en: "The first 200 offline payments of readmitted boxes that await review. `count`: the total number",
+      fr: "Les 200 premiers paiements hors ligne de boîtiers réadmis qui restent à traiter. `count` : leur nombre total",
     },
     subject: "cluster",
     who: "operator",

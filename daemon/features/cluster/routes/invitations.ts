@@ -8,8 +8,8 @@ const invitedBox = z.object({ name: z.string(), place: z.string().exactOptional(
 export const invitationRoutes = defineRoutes({
   "GET /api/v1/cluster/invitations": {
     summary: {
-      en: "Boxes that are expected and have not come, with the end of their tokens",
-      fr: "Les boîtiers attendus qui ne sont pas venus, avec la fin de leurs jetons",
+      en: "Invited boxes that have not joined yet, with their tokens' expiry",
+      fr: "Les boîtiers invités qui n'ont pas encore rejoint l'ensemble, avec l'expiration de leurs jetons",
     },
     subject: "cluster",
     who: "operator",
@@ -21,8 +21,8 @@ export const invitationRoutes = defineRoutes({
   },
   "POST /api/v1/cluster/invitations": {
     summary: {
-      en: "Expect the boxes of a list (CSV or XLSX; the body is the file itself) with a name and a place in each row. Each gets a token that lets it in once, under its name, within 30 days. No later answer tells the tokens",
-      fr: "Attendre les boîtiers d'une liste (CSV ou XLSX ; le corps est le fichier même), un nom et un lieu par ligne. Chacun reçoit un jeton qui le fait entrer une fois, sous son nom, dans les 30 jours. Aucune réponse ultérieure ne dit les jetons",
+      en: "Invite boxes from a CSV or XLSX body with a name and a location in each row. Each gets a single-use join token, valid for 30 days and returned only here",
+      fr: "Inviter des boîtiers à partir d'un corps CSV ou XLSX, un nom et un lieu par ligne. Chacun reçoit un jeton à usage unique, valable 30 jours et renvoyé ici seulement",
     },
     subject: "cluster",
     who: "operator",
@@ -35,8 +35,8 @@ export const invitationRoutes = defineRoutes({
   },
   "DELETE /api/v1/cluster/invitations/{name}": {
     summary: {
-      en: "Take back the token of a box that is expected",
-      fr: "Reprendre le jeton d'un boîtier attendu",
+      en: "Revoke an invited box's join token",
+      fr: "Révoquer le jeton d'un boîtier invité",
     },
     subject: "cluster",
     who: "operator",

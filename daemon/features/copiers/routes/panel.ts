@@ -72,8 +72,8 @@ export const panelRoutes = defineRoutes({
   "GET /api/v1/copiers/{copier}/panel": {
     ...common,
     summary: {
-      en: "What to type into a copier for sign-in on its own panel, and what became of its last request",
-      fr: "Ce qu'il faut saisir dans un copieur pour la connexion sur son écran, et le sort de sa dernière demande",
+      en: "The settings to enter in a copier for sign-in on its panel, and the result of its last request",
+      fr: "Les réglages à saisir dans un copieur pour la connexion sur son écran, et le résultat de sa dernière requête",
     },
     permission: "queues.change",
     answer: panelView,
@@ -102,8 +102,8 @@ export const panelRoutes = defineRoutes({
   "POST /api/v1/copiers/{copier}/panel/trial": {
     ...common,
     summary: {
-      en: "Wait for somebody to sign in at the panel and copy. `refused`: the box refuses them, and no copy may come out",
-      fr: "Attendre que quelqu'un se connecte sur l'écran et copie. `refused` : le boîtier refuse, et aucune copie ne doit sortir",
+      en: "Test sign-in on a copier's panel: wait for a user to sign in and copy. `refused`: deny the sign-in, and expect no copy",
+      fr: "Tester la connexion sur l'écran d'un copieur : attendre une connexion et une copie. `refused` : refuser la connexion, aucune copie ne doit sortir",
     },
     body: z.strictObject({ part: z.enum(panelTrialParts).default("admitted") }),
     answer: panelView,

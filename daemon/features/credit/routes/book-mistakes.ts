@@ -27,7 +27,7 @@ export type MistakeView = z.output<typeof mistake>;
 export const bookMistakeRoutes = defineRoutes({
   "GET /api/v1/ledger/mistakes": {
     summary: {
-      en: "Rows with wrong VAT or a doubled receipt number, oldest first, with the correcting entry that is offered",
+      en: "Ledger rows with wrong VAT or a duplicate receipt number, oldest first, with the proposed correction",
       fr: "Les écritures à la TVA fausse ou au numéro de reçu en double, avec la correction proposée",
     },
     subject: "books",
@@ -50,8 +50,8 @@ export const bookMistakeRoutes = defineRoutes({
   },
   "POST /api/v1/ledger/corrections": {
     summary: {
-      en: "Append the correcting entry of every such row, or of the one named. Each row is corrected once",
-      fr: "Ajouter l'écriture de correction de chacune, ou de celle qui est nommée. Une seule fois",
+      en: "Book the correcting entry for one faulty ledger row, or for all. Each row is corrected once",
+      fr: "Passer la correction d'une écriture erronée, ou de toutes. Chacune n'est corrigée qu'une fois",
     },
     subject: "books",
     who: "operator",

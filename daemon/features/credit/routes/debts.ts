@@ -25,7 +25,7 @@ const maxSettled = 200;
 export const debtRoutes = defineRoutes({
   "GET /api/v1/debts": {
     summary: {
-      en: "Debts of guests and of people who left, the largest first. `all`: also of limited users who are still here",
+      en: "Debts of guests and former users, largest first. `all`: include current users with a credit limit",
       fr: "Les dettes des invités et des personnes parties, par montant. `all` : aussi celles des utilisateurs actuels",
     },
     subject: "books",

@@ -37,8 +37,8 @@ const nonNegativeInt = z.coerce.number().int().min(0);
 export const entryRoutes = defineRoutes({
   "GET /api/v1/ledger/entries": {
     summary: {
-      en: "Movements of money, newest first: by kind, time, amount whichever way it went, and by part of the login, the reason or who did it",
-      fr: "Les mouvements d'argent, les plus récents d'abord : par genre, par date, par montant quel que soit son sens, et par une partie de l'identifiant, du motif ou de l'auteur",
+      en: "Ledger entries, newest first, filtered by kind, time, absolute amount, login, reason or author",
+      fr: "Les écritures, les plus récentes d'abord, filtrées par type, date, montant absolu, identifiant, motif ou auteur",
     },
     subject: "books",
     who: "operator",

@@ -57,8 +57,8 @@ export type GiftReversal = z.output<typeof reversal>;
 export const giftRoutes = defineRoutes({
   "POST /api/v1/gifts/preview": {
     summary: {
-      en: "Say what it would cost to give credit to several people. Changes nothing",
-      fr: "Dire ce que coûterait un crédit offert à plusieurs personnes. Ne change rien",
+      en: "Preview the cost of giving free credit to several people",
+      fr: "Prévisualiser le coût d'un crédit offert à plusieurs personnes",
     },
     subject: "people",
     who: "operator",
@@ -71,8 +71,8 @@ export const giftRoutes = defineRoutes({
   },
   "POST /api/v1/gifts": {
     summary: {
-      en: "Give each of several people free credit, which ends and is never paid out",
-      fr: "Offrir à plusieurs personnes un crédit qui a une fin et n'est jamais remboursé",
+      en: "Give several people free credit, which expires and is never paid out",
+      fr: "Offrir à plusieurs personnes un crédit qui expire et n'est jamais reversé",
     },
     subject: "people",
     who: "operator",

@@ -47,8 +47,8 @@ const group = z.object({ group: groupName });
 export const grantRoutes = defineRoutes({
   "POST /api/v1/users/{login}/grants": {
     summary: {
-      en: "Give credit that ends: it is spent first, and never paid out",
-      fr: "Offrir un crédit qui a une fin : il sert en premier et n'est jamais remboursé",
+      en: "Give a user free credit, which expires, is spent first and is never paid out",
+      fr: "Offrir à une personne un crédit qui expire, sert en premier et n'est jamais reversé",
     },
     subject: "people",
     who: "operator",
@@ -65,7 +65,7 @@ export const grantRoutes = defineRoutes({
     answer: z.object({ balance: moneyOut, until: z.iso.date() }),
   },
   "GET /api/v1/grants": {
-    summary: { en: "Credit that groups are given regularly", fr: "Les dotations régulières des groupes" },
+    summary: { en: "The groups' recurring grants of credit", fr: "Les dotations régulières des groupes" },
     subject: "people",
     who: "operator",
     permission: "prices.change",
@@ -76,8 +76,8 @@ export const grantRoutes = defineRoutes({
   },
   "PUT /api/v1/grants/{group}": {
     summary: {
-      en: "Give each person of a group credit regularly",
-      fr: "Donner régulièrement du crédit à chaque membre d'un groupe",
+      en: "Set a recurring grant of credit for each member of a group",
+      fr: "Définir une dotation régulière pour chaque membre d'un groupe",
     },
     subject: "people",
     who: "operator",
@@ -90,7 +90,7 @@ export const grantRoutes = defineRoutes({
     answer: plans,
   },
   "DELETE /api/v1/grants/{group}": {
-    summary: { en: "Stop giving a group credit", fr: "Arrêter la dotation d'un groupe" },
+    summary: { en: "Stop a group's recurring grant", fr: "Arrêter la dotation d'un groupe" },
     subject: "people",
     who: "operator",
     permission: "prices.change",

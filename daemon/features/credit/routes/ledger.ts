@@ -49,8 +49,8 @@ const verificationView = z
 export const ledgerRoutes = defineRoutes({
   "GET /api/v1/ledger/rows": {
     summary: {
-      en: "Every row of the books, oldest first",
-      fr: "Toutes les lignes des livres, la plus ancienne d'abord",
+      en: "All ledger rows, oldest first",
+      fr: "Toutes les écritures, la plus ancienne d'abord",
     },
     subject: "books",
     who: "operator",
@@ -63,8 +63,8 @@ export const ledgerRoutes = defineRoutes({
   },
   "GET /api/v1/ledger/verification": {
     summary: {
-      en: "Whether the books add up, and the first break where they do not",
-      fr: "Si les livres tombent juste, et la première rupture sinon",
+      en: "Verify the ledger and return the first inconsistency, if any",
+      fr: "Vérifier les écritures et renvoyer la première incohérence, s'il y en a une",
     },
     subject: "books",
     who: "operator",
@@ -76,8 +76,8 @@ export const ledgerRoutes = defineRoutes({
   },
   "POST /api/v1/ledger/verification": {
     summary: {
-      en: "Begin to verify the books, or join the one under way; it goes on by itself",
-      fr: "Commencer la vérification des livres, ou rejoindre celle qui court ; elle continue d'elle-même",
+      en: "Start verifying the ledger in the background, unless a verification is running",
+      fr: "Lancer la vérification des écritures en arrière-plan, sauf si elle est déjà en cours",
     },
     subject: "books",
     who: "operator",
@@ -89,8 +89,8 @@ export const ledgerRoutes = defineRoutes({
   },
   "GET /api/v1/ledger/verification/progress": {
     summary: {
-      en: "How far the verification under way is, and what came out of the last one",
-      fr: "Où en est la vérification en cours, et ce qu'a donné la dernière",
+      en: "The progress of the running ledger verification, and the result of the last one",
+      fr: "L'avancement de la vérification des écritures, et le résultat de la précédente",
     },
     subject: "books",
     who: "operator",
@@ -102,8 +102,8 @@ export const ledgerRoutes = defineRoutes({
   },
   "GET /api/v1/ledger/statements/{login}": {
     summary: {
-      en: "One person's rows, newest first, a page at a time",
-      fr: "Les lignes d'une personne, les plus récentes d'abord, page par page",
+      en: "A user's account statement, newest first, paginated",
+      fr: "Le relevé de compte d'une personne, du plus récent au plus ancien, paginé",
     },
     subject: "books",
     who: "operator",

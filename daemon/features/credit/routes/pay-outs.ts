@@ -21,7 +21,7 @@ const maxPayOuts = 200;
 export const payOutRoutes = defineRoutes({
   "GET /api/v1/pay-outs": {
     summary: {
-      en: "People who left, and the credit that they get back",
+      en: "Former users and the credit to pay out to them",
       fr: "Les personnes parties, et le crédit à leur rendre",
     },
     subject: "books",
@@ -34,8 +34,8 @@ export const payOutRoutes = defineRoutes({
   },
   "POST /api/v1/pay-outs": {
     summary: {
-      en: "Record that people who left got their credit back, with the reference of the payment",
-      fr: "Noter que des personnes parties ont été remboursées, avec la référence du paiement",
+      en: "Record pay-outs of credit to former users, with a payment reference",
+      fr: "Enregistrer le reversement de leur crédit à des personnes parties, avec la référence du paiement",
     },
     subject: "books",
     who: "operator",

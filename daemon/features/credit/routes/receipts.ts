@@ -48,8 +48,8 @@ export type VatMonthView = z.output<typeof vatMonth>;
 export const receiptRoutes = defineRoutes({
   "GET /api/v1/me/receipt": {
     summary: {
-      en: "The receipt of a charge or a top-up of mine. `of`: its id in my statement",
-      fr: "Le reçu d'un débit ou d'un recrédit à moi. `of` : son identifiant dans mon relevé",
+      en: "The receipt for one of my charges or top-ups. `of`: its id in my statement",
+      fr: "Le reçu d'un de mes débits ou recrédits. `of` : son identifiant dans mon relevé",
     },
     subject: "me",
     who: "person",

@@ -66,8 +66,8 @@ export const refundRequestRoutes = defineRoutes({
   },
   "POST /api/v1/me/refund-requests": {
     summary: {
-      en: "Ask for a refund of a print of mine. `pages`: of so many; absent: of all",
-      fr: "Demander le remboursement d'une de mes impressions. `pages` : de tant de pages ; absent : de toutes",
+      en: "Request a refund for one of my prints. `pages`: the number of pages, by default all",
+      fr: "Demander le remboursement d'une de mes impressions. `pages` : le nombre de pages, toutes par défaut",
     },
     subject: "me",
     who: "person",
@@ -97,8 +97,8 @@ export const refundRequestRoutes = defineRoutes({
   },
   "PUT /api/v1/refund-requests/{reservation}": {
     summary: {
-      en: "Decide a refund: of `pages`, or of an `amount`; 0 refuses it",
-      fr: "Décider un remboursement : de `pages`, ou d'un montant `amount` ; 0 le refuse",
+      en: "Decide a refund request by granting `pages` or an `amount`. 0 rejects it",
+      fr: "Traiter une demande de remboursement en accordant des `pages` ou un montant `amount`. 0 la refuse",
     },
     subject: "books",
     who: "operator",

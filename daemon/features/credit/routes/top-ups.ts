@@ -20,7 +20,7 @@ export type TopUpReversal = z.output<typeof reversal>;
 export const topUpRoutes = defineRoutes({
   "POST /api/v1/users/{login}/top-ups": {
     summary: {
-      en: "Take a payment: the person's own money, counted in the takings",
+      en: "Top up a user's account with a payment, which is their own money and counts as revenue",
       fr: "Encaisser : l'argent appartient à la personne et compte dans les recettes",
     },
     subject: "people",
@@ -67,7 +67,7 @@ export const topUpRoutes = defineRoutes({
   },
   "POST /api/v1/top-ups/reversals": {
     summary: {
-      en: "Undo payments that the caller booked without a till, with their VAT",
+      en: "Reverse top-ups that the caller booked without a till, with their VAT",
       fr: "Annuler des encaissements que l'appelant a saisis sans caisse, avec leur TVA",
     },
     subject: "people",
@@ -80,7 +80,10 @@ export const topUpRoutes = defineRoutes({
     answer: actResult,
   },
   "POST /api/v1/users/{login}/adjustments": {
-    summary: { en: "Correct credit, up or down", fr: "Corriger le crédit, en plus ou en moins" },
+    summary: {
+      en: "Adjust a user's credit up or down",
+      fr: "Corriger le crédit d'une personne, en plus ou en moins",
+    },
     subject: "people",
     who: "operator",
     permission: "money.correct",

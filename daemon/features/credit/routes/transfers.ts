@@ -5,7 +5,10 @@ import { amount, done, moneyOut, typedLogin } from "../../../http/schemas/shapes
 
 export const transferRoutes = defineRoutes({
   "POST /api/v1/me/transfers": {
-    summary: { en: "Give credit of mine to somebody else", fr: "Donner de mon crédit à quelqu'un" },
+    summary: {
+      en: "Transfer some of my credit to another user",
+      fr: "Transférer une partie de mon crédit à une autre personne",
+    },
     subject: "me",
     who: "person",
     permission: "account",
@@ -17,8 +20,8 @@ export const transferRoutes = defineRoutes({
   },
   "GET /api/v1/transfers": {
     summary: {
-      en: "Whether people may give credit to each other",
-      fr: "Si chacun peut donner du crédit à d'autres",
+      en: "Whether credit transfers between users are enabled",
+      fr: "L'état d'activation des transferts de crédit entre utilisateurs",
     },
     subject: "books",
     who: "operator",
@@ -30,8 +33,8 @@ export const transferRoutes = defineRoutes({
   },
   "PUT /api/v1/transfers": {
     summary: {
-      en: "Let people give credit to each other, or not",
-      fr: "Permettre ou non de donner du crédit à d'autres",
+      en: "Enable or disable credit transfers between users",
+      fr: "Activer ou désactiver les transferts de crédit entre utilisateurs",
     },
     subject: "books",
     who: "operator",

@@ -12,8 +12,8 @@ const vatRule = z.object({
 export const vatRuleRoutes = defineRoutes({
   "GET /api/v1/ledger/vat-rule": {
     summary: {
-      en: "When VAT is due, and the rate of payments",
-      fr: "Quand la TVA est due, et le taux des paiements",
+      en: "Whether VAT is due on prints or on payments, and the rate for payments",
+      fr: "L'exigibilité de la TVA (à l'impression ou au paiement), et le taux des paiements",
     },
     subject: "books",
     who: "operator",

@@ -31,8 +31,8 @@ export type PackageView = z.output<typeof packageView>;
 export const aboutRoutes = defineRoutes({
   "GET /api/v1/about": {
     summary: {
-      en: "Which Quoin runs here, on what, and where its data lies",
-      fr: "Quel Quoin tourne ici, sur quoi, et où sont ses données",
+      en: "Quoin's version, platform and data directory",
+      fr: "La version de Quoin, sa plateforme et son dossier de données",
     },
     subject: "box",
     who: "operator",
@@ -44,8 +44,8 @@ export const aboutRoutes = defineRoutes({
   },
   "GET /api/v1/about/packages": {
     summary: {
-      en: "The packages that are installed with it, with their licences",
-      fr: "Les paquets installés avec lui, et leurs licences",
+      en: "The packages installed with Quoin, and their licences",
+      fr: "Les paquets installés avec Quoin, et leurs licences",
     },
     subject: "box",
     who: "operator",

@@ -43,8 +43,8 @@ const logFilter = {
 export const logRoutes = defineRoutes({
   "GET /api/v1/log": {
     summary: {
-      en: "Lines of the log, newest first, by level, part, words and time",
-      fr: "Des lignes du journal, les plus récentes d'abord, par importance, partie, mots et date",
+      en: "Log lines, newest first, filtered by level, component, text and time",
+      fr: "Les lignes du journal, les plus récentes d'abord, filtrées par niveau, composant, texte et date",
     },
     subject: "box",
     who: "operator",
@@ -57,8 +57,8 @@ export const logRoutes = defineRoutes({
   },
   "GET /api/v1/log/lines": {
     summary: {
-      en: "Every line of the log that fits, newest first, to keep as a file",
-      fr: "Toutes les lignes du journal qui correspondent, la plus récente d'abord, à garder en fichier",
+      en: "All matching log lines as a download, newest first",
+      fr: "Toutes les lignes correspondantes du journal à télécharger, les plus récentes d'abord",
     },
     subject: "box",
     who: "operator",
@@ -72,8 +72,8 @@ export const logRoutes = defineRoutes({
   },
   "GET /api/v1/diagnostics": {
     summary: {
-      en: "State, findings, versions, settings without secrets, printers, machine and log, as a .tar.gz for whoever helps",
-      fr: "État, constats, versions, réglages sans secrets, imprimantes, machine et journal, en un .tar.gz pour qui vous aide",
+      en: "A support bundle (.tar.gz) with status, problems, versions, settings without secrets, printers, hardware and log",
+      fr: "Une archive d'assistance (.tar.gz) : état, problèmes, versions, réglages sans secrets, imprimantes, matériel et journal",
     },
     subject: "box",
     who: "operator",

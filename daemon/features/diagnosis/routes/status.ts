@@ -72,7 +72,7 @@ export type FindingView = z.output<typeof finding>;
 
 export const boxRoutes = defineRoutes({
   "GET /api/v1/status": {
-    summary: { en: "How the box is", fr: "Comment va le boîtier" },
+    summary: { en: "The box's status", fr: "L'état du boîtier" },
     subject: "box",
     who: "operator",
     permission: "console.open",
@@ -82,7 +82,7 @@ export const boxRoutes = defineRoutes({
     answer: statusView,
   },
   "GET /api/v1/findings": {
-    summary: { en: "What is wrong, and what to do", fr: "Ce qui ne va pas, et que faire" },
+    summary: { en: "Detected problems and their remedies", fr: "Les problèmes détectés et leurs solutions" },
     subject: "box",
     who: "operator",
     permission: "box.see",

@@ -8,8 +8,8 @@ import { params, trialPerson } from "./sources.ts";
 export const scimRoutes = defineRoutes({
   "POST /api/v1/sources/{source}/token": {
     summary: {
-      en: "Make the token of a SCIM source, in place of its present one. It is in this answer only",
-      fr: "Créer le jeton d'une source SCIM, à la place de l'actuel. Il n'est que dans cette réponse",
+      en: "Create or replace a SCIM source's token, which is returned only here",
+      fr: "Créer ou remplacer le jeton d'une source SCIM, renvoyé ici seulement",
     },
     subject: "people",
     who: "operator",
@@ -22,8 +22,8 @@ export const scimRoutes = defineRoutes({
   },
   "DELETE /api/v1/sources/{source}/token": {
     summary: {
-      en: "Revoke the token of a SCIM source. Its people stay",
-      fr: "Révoquer le jeton d'une source SCIM. Ses personnes restent",
+      en: "Revoke a SCIM source's token. Its users are kept",
+      fr: "Révoquer le jeton d'une source SCIM. Ses utilisateurs sont conservés",
     },
     subject: "people",
     who: "operator",

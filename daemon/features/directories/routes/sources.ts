@@ -212,8 +212,8 @@ const clientKey = z
 export const sourceRoutes = defineRoutes({
   "GET /api/v1/sources": {
     summary: {
-      en: "Directories and lists that people come from, with their last run",
-      fr: "Les annuaires et listes d'où viennent les personnes, avec leur dernière lecture",
+      en: "The user sources (directories and lists), with their last synchronisation",
+      fr: "Les sources d'utilisateurs (annuaires et listes), avec leur dernière synchronisation",
     },
     subject: "people",
     who: "operator",
@@ -247,8 +247,8 @@ export const sourceRoutes = defineRoutes({
   },
   "GET /api/v1/sources/{source}": {
     summary: {
-      en: "One source, with those whom its last run could not take as they are",
-      fr: "Une source, avec les fiches que sa dernière lecture n'a pas pu prendre telles quelles",
+      en: "One user source, with the records that its last synchronisation could not import unchanged",
+      fr: "Une source d'utilisateurs, avec les fiches que sa dernière synchronisation n'a pas pu importer telles quelles",
     },
     subject: "people",
     who: "operator",
@@ -261,8 +261,8 @@ export const sourceRoutes = defineRoutes({
   },
   "PUT /api/v1/sources/{source}": {
     summary: {
-      en: "Add or change a source. What is not given stays as it is; a new one needs `directory`, `cloud`, `list` or `scim`",
-      fr: "Ajouter ou modifier une source. Ce qui n'est pas donné reste tel quel ; une nouvelle a besoin de `directory`, de `cloud`, de `list` ou de `scim`",
+      en: "Add or change a user source. Omitted fields are kept; a new source needs `directory`, `cloud`, `list` or `scim`",
+      fr: "Ajouter ou modifier une source d'utilisateurs. Les champs omis sont conservés ; une nouvelle source exige `directory`, `cloud`, `list` ou `scim`",
     },
     subject: "people",
     who: "operator",
@@ -297,8 +297,8 @@ export const sourceRoutes = defineRoutes({
   },
   "DELETE /api/v1/sources/{source}": {
     summary: {
-      en: "Remove a source. Its people stay, and every field of theirs can be changed",
-      fr: "Retirer une source. Ses personnes restent, et tous leurs champs se modifient",
+      en: "Remove a user source. Its users are kept, and their fields become editable",
+      fr: "Retirer une source. Ses utilisateurs sont conservés, et leurs champs deviennent modifiables",
     },
     subject: "people",
     who: "operator",
@@ -311,8 +311,8 @@ export const sourceRoutes = defineRoutes({
   },
   "POST /api/v1/sources/trial": {
     summary: {
-      en: "Read ten people of a directory or a cloud with these options, and the attributes they have. Saves and changes nothing",
-      fr: "Lire dix personnes d'un annuaire ou d'un cloud avec ces réglages, et les attributs qu'elles ont. N'enregistre et ne change rien",
+      en: "Test directory or cloud settings by reading ten users and their attributes. Saves nothing",
+      fr: "Tester les réglages d'un annuaire ou d'un cloud en lisant dix utilisateurs et leurs attributs. N'enregistre rien",
     },
     subject: "people",
     who: "operator",
@@ -351,8 +351,8 @@ export const sourceRoutes = defineRoutes({
   },
   "POST /api/v1/sources/{source}/preview": {
     summary: {
-      en: "Read everybody and say what a run would do, with names. Changes nothing",
-      fr: "Lire tout le monde et dire ce qu'une lecture ferait, avec les noms. Ne change rien",
+      en: "Preview a source's synchronisation, with the names of the users affected",
+      fr: "Prévisualiser la synchronisation d'une source, avec les noms des personnes concernées",
     },
     subject: "people",
     who: "operator",
@@ -365,8 +365,8 @@ export const sourceRoutes = defineRoutes({
   },
   "POST /api/v1/sources/{source}/runs": {
     summary: {
-      en: "Read a source now. Answers when it has begun",
-      fr: "Lire une source maintenant. Répond quand la lecture a commencé",
+      en: "Start synchronising a source. Responds once it has started",
+      fr: "Lancer la synchronisation d'une source. Répond dès qu'elle a commencé",
     },
     subject: "people",
     who: "operator",
@@ -392,8 +392,8 @@ export const sourceRoutes = defineRoutes({
   },
   "POST /api/v1/sources/{source}/file": {
     summary: {
-      en: "Bring the list of a source (CSV or XLSX; the body is the file itself) and read it. A new source is made where there is none",
-      fr: "Apporter la liste d'une source (CSV ou XLSX ; le corps est le fichier même) et la lire. Crée la source s'il n'y en a pas",
+      en: "Upload a source's user list as a CSV or XLSX body and synchronise it. Creates the source if needed",
+      fr: "Importer la liste d'une source (corps CSV ou XLSX) et la synchroniser. Crée la source si besoin",
     },
     subject: "people",
     who: "operator",

@@ -31,7 +31,7 @@ export type SchoolView = z.output<typeof schoolView>;
 
 export const firstRunRoutes = defineRoutes({
   "GET /api/v1/first-run": {
-    summary: { en: "How far the first run has come", fr: "Jusqu'où la mise en service est arrivée" },
+    summary: { en: "The progress of the setup assistant", fr: "L'avancement de la mise en service" },
     subject: "setup",
     who: "operator",
     permission: "settings.change",
@@ -42,8 +42,8 @@ export const firstRunRoutes = defineRoutes({
   },
   "PUT /api/v1/first-run": {
     summary: {
-      en: "A step is reached, or all is done. Reaching an earlier one again changes nothing",
-      fr: "Une étape est atteinte, ou tout est fait. En atteindre de nouveau une précédente ne change rien",
+      en: "Record a step of the setup assistant, or its completion. An earlier step is ignored",
+      fr: "Enregistrer une étape de la mise en service, ou sa fin. Une étape antérieure est ignorée",
     },
     subject: "setup",
     who: "operator",
@@ -60,7 +60,7 @@ export const firstRunRoutes = defineRoutes({
   },
   "GET /api/v1/first-run/steps": {
     summary: {
-      en: "Which first steps are done, waiting or declined, judged from the site's records",
+      en: "The setup checklist: which steps are done, pending or dismissed",
       fr: "Les premiers pas faits, en attente ou écartés, d'après les données du site",
     },
     subject: "setup",
@@ -73,7 +73,7 @@ export const firstRunRoutes = defineRoutes({
   },
   "PUT /api/v1/first-run/steps/{step}": {
     summary: {
-      en: "Take a first step off the checklist, or put it back",
+      en: "Dismiss a step of the setup checklist, or restore it",
       fr: "Écarter un des premiers pas de la liste, ou l'y remettre",
     },
     subject: "setup",
@@ -114,8 +114,8 @@ export const firstRunRoutes = defineRoutes({
   },
   "POST /api/v1/first-run/terminal": {
     summary: {
-      en: "Let a card reader that is plugged in serve this printer. `restarts`: the box starts again for it",
-      fr: "Faire servir cette imprimante par un lecteur de cartes branché. `restarts` : le boîtier redémarre pour cela",
+      en: "Assign a plugged-in card reader to a printer. `restarts`: the box restarts to apply this",
+      fr: "Associer un lecteur de cartes branché à une imprimante. `restarts` : le boîtier redémarre pour l'appliquer",
     },
     subject: "setup",
     who: "operator",
@@ -128,8 +128,8 @@ export const firstRunRoutes = defineRoutes({
   },
   "POST /api/v1/first-run/test-print": {
     summary: {
-      en: "A test page in three sides, as a job of this person: it waits like any other until it is released",
-      fr: "Une page d'essai en trois faces, comme impression de cette personne : elle attend comme toute autre d'être libérée",
+      en: "Create a three-page test job for a user, held until it is released",
+      fr: "Créer pour une personne une impression d'essai de trois pages, en attente de libération",
     },
     subject: "setup",
     who: "operator",
@@ -142,8 +142,8 @@ export const firstRunRoutes = defineRoutes({
   },
   "POST /api/v1/terminals/{terminal}/card-readings": {
     summary: {
-      en: "Wait for the next card at a terminal's reader, and take it from its session. `number` is absent where none came in half a minute",
-      fr: "Attendre la prochaine carte au lecteur d'un terminal, et la prendre à sa session. `number` manque si aucune n'est venue en une demi-minute",
+      en: "Read the next card at a terminal without signing it in. `number` is absent if none is read within 30 seconds",
+      fr: "Lire la prochaine carte à un terminal sans ouvrir de session. `number` est absent si aucune n'est lue en 30 secondes",
     },
     subject: "terminals",
     who: "operator",

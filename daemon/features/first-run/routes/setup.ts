@@ -6,7 +6,10 @@ import { sessionView } from "../../sign-in/routes.ts";
 
 export const setupRoutes = defineRoutes({
   "GET /api/v1/setup": {
-    summary: { en: "Whether nobody runs this box yet", fr: "Si personne ne s'occupe encore de ce boîtier" },
+    summary: {
+      en: "Whether the box still needs its first administrator",
+      fr: "Indiquer si le boîtier attend encore son premier administrateur",
+    },
     subject: "setup",
     who: "anyone",
     permission: "none",
@@ -23,7 +26,7 @@ export const setupRoutes = defineRoutes({
   },
   "GET /api/v1/setup/notice": {
     summary: {
-      en: "Content of the box's own screen: its addresses, and until it has an administrator the code, as `text` and in a `link`",
+      en: "The content of the box's monitor: its addresses and, until it has an administrator, the setup code in `text` and `link`",
       fr: "Le contenu de l'écran du boîtier : ses adresses et, tant qu'il n'a pas d'administrateur, le code, dans `text` et dans `link`",
     },
     subject: "setup",
@@ -40,8 +43,8 @@ export const setupRoutes = defineRoutes({
   },
   "POST /api/v1/setup": {
     summary: {
-      en: "Become the first administrator, with the code the box shows at its console. Signs in; refused ever after",
-      fr: "Devenir le premier administrateur, avec le code que le boîtier montre à sa console. Connecte ; refusé pour toujours ensuite",
+      en: "Create the first administrator with the box's setup code, and sign in. Works only once",
+      fr: "Créer le premier administrateur avec le code affiché par le boîtier, et se connecter. Ne fonctionne qu'une fois",
     },
     subject: "setup",
     who: "anyone",

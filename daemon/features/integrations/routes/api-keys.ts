@@ -41,8 +41,8 @@ export const apiKeyRoutes = defineRoutes({
   },
   "POST /api/v1/api-keys": {
     summary: {
-      en: "Make an API key. Its token is in this answer only",
-      fr: "Créer une clé d'API. Son jeton n'est que dans cette réponse",
+      en: "Create an API key. Its token is returned only here",
+      fr: "Créer une clé d'API. Son jeton n'est renvoyé qu'ici",
     },
     subject: "settings",
     who: "operator",
@@ -55,7 +55,7 @@ export const apiKeyRoutes = defineRoutes({
   },
   "POST /api/v1/api-keys/{key}/takeover": {
     summary: {
-      en: "Take an API key over, so that it ends with my rights instead of its maker's",
+      en: "Take ownership of an API key, so that it depends on my rights instead of its creator's",
       fr: "Reprendre une clé d'API, pour qu'elle dépende de mes droits et non de ceux de son auteur",
     },
     subject: "settings",
@@ -68,7 +68,7 @@ export const apiKeyRoutes = defineRoutes({
     answer: apiKey,
   },
   "DELETE /api/v1/api-keys/{key}": {
-    summary: { en: "Take an API key back, at once", fr: "Retirer une clé d'API, tout de suite" },
+    summary: { en: "Revoke an API key immediately", fr: "Révoquer immédiatement une clé d'API" },
     subject: "settings",
     who: "operator",
     permission: "settings.change",

@@ -35,8 +35,8 @@ export type LargeActView = z.output<typeof largeAct>;
 export const approvalRoutes = defineRoutes({
   "GET /api/v1/approvals": {
     summary: {
-      en: "Acts that need a second administrator, newest first, and the limits above which they do; 0: none",
-      fr: "Ce qui demande un second administrateur, le plus récent d'abord, et les limites à partir desquelles ; 0 : aucune",
+      en: "Requests that need a second administrator's approval, newest first, and the thresholds (0: none)",
+      fr: "Les demandes soumises à un second administrateur, les plus récentes d'abord, et les seuils (0 : aucun)",
     },
     subject: "people",
     who: "operator",
@@ -48,8 +48,8 @@ export const approvalRoutes = defineRoutes({
   },
   "PUT /api/v1/approvals": {
     summary: {
-      en: "Set the limits: money given in one act, and people in one act. Higher ones wait for approval themselves",
-      fr: "Fixer les limites : argent donné en une fois, et personnes touchées en une fois. Les relever demande aussi un accord",
+      en: "Set the approval thresholds for money and for people in one action. Raising them needs approval",
+      fr: "Définir les seuils d'approbation, en montant et en personnes par action. Les relever demande un accord",
     },
     subject: "people",
     who: "operator",
@@ -62,7 +62,7 @@ export const approvalRoutes = defineRoutes({
   },
   "POST /api/v1/approvals/{act}": {
     summary: {
-      en: "Approve the act of another administrator, which is then carried out; or refuse it, as its author may, too",
+      en: "Approve and execute another administrator's request, or reject it. Its author may also reject it",
       fr: "Approuver la demande d'un autre administrateur, qui est alors exécutée ; ou la refuser, ce que peut aussi son auteur",
     },
     subject: "people",

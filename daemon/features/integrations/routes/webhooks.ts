@@ -50,8 +50,8 @@ export const webhookRoutes = defineRoutes({
   },
   "POST /api/v1/webhooks": {
     summary: {
-      en: "Send each event from now on to this address, in order and signed. The secret is in this answer only",
-      fr: "Envoyer désormais chaque événement à cette adresse, dans l'ordre et signé. Le secret n'est que dans cette réponse",
+      en: "Add a webhook, which receives all future events signed and in order. Its secret is returned only here",
+      fr: "Ajouter un webhook, qui reçoit tous les événements à venir, signés et dans l'ordre. Son secret n'est renvoyé qu'ici",
     },
     subject: "settings",
     who: "operator",
@@ -63,7 +63,7 @@ export const webhookRoutes = defineRoutes({
     answer: webhook.extend({ secret: z.string() }),
   },
   "DELETE /api/v1/webhooks/{hook}": {
-    summary: { en: "Send no more events there", fr: "N'y envoyer plus rien" },
+    summary: { en: "Delete a webhook", fr: "Supprimer un webhook" },
     subject: "settings",
     who: "operator",
     permission: "settings.change",
@@ -75,8 +75,8 @@ export const webhookRoutes = defineRoutes({
   },
   "POST /api/v1/webhooks/{hook}/send": {
     summary: {
-      en: "Send one of the last events again, or without one a test",
-      fr: "Renvoyer un des derniers événements ou, sans en nommer, un essai",
+      en: "Resend a recent event to a webhook, or send a test event if none is given",
+      fr: "Renvoyer un événement récent à un webhook, ou à défaut un événement de test",
     },
     subject: "settings",
     who: "operator",

@@ -29,8 +29,8 @@ const body = z.strictObject({ until: z.iso.date() });
 export const delegationRoutes = defineRoutes({
   "GET /api/v1/users/{login}/delegations": {
     summary: {
-      en: "Who may release a person's documents, and whose they may release",
-      fr: "Qui peut libérer les documents d'une personne, et ceux de qui elle peut libérer",
+      en: "The delegations that a user has given and received for releasing jobs",
+      fr: "Les délégations de libération données et reçues par une personne",
     },
     subject: "people",
     who: "operator",
@@ -43,8 +43,8 @@ export const delegationRoutes = defineRoutes({
   },
   "PUT /api/v1/users/{login}/delegations/{to}": {
     summary: {
-      en: "Let somebody release a person's documents, up to and with a day. The owner pays",
-      fr: "Laisser quelqu'un libérer les documents d'une personne, jusqu'à un jour compris. Le propriétaire paie",
+      en: "Let a delegate release a user's jobs until a date, inclusive. The owner pays",
+      fr: "Autoriser un délégué à libérer les documents d'une personne, jusqu'à une date incluse. Le propriétaire paie",
     },
     subject: "people",
     who: "operator",
@@ -58,8 +58,8 @@ export const delegationRoutes = defineRoutes({
   },
   "DELETE /api/v1/users/{login}/delegations/{to}": {
     summary: {
-      en: "Let somebody release a person's documents no more",
-      fr: "Ne plus laisser quelqu'un libérer les documents d'une personne",
+      en: "Revoke a user's delegation",
+      fr: "Révoquer la délégation d'une personne",
     },
     subject: "people",
     who: "operator",
@@ -72,8 +72,8 @@ export const delegationRoutes = defineRoutes({
   },
   "GET /api/v1/me/delegations": {
     summary: {
-      en: "Who may release my documents, and whose I may release",
-      fr: "Qui peut libérer mes documents, et ceux de qui je peux libérer",
+      en: "The delegations that I have given and received for releasing jobs",
+      fr: "Les délégations de libération que j'ai données et reçues",
     },
     subject: "me",
     who: "person",
@@ -85,8 +85,8 @@ export const delegationRoutes = defineRoutes({
   },
   "PUT /api/v1/me/delegations/{to}": {
     summary: {
-      en: "Let somebody release my documents, up to and with a day. I pay for them",
-      fr: "Laisser quelqu'un libérer mes documents, jusqu'à un jour compris. Je les paie",
+      en: "Let a delegate release my jobs until a date, inclusive. I pay for them",
+      fr: "Autoriser un délégué à libérer mes documents, jusqu'à une date incluse. Je les paie",
     },
     subject: "me",
     who: "person",
@@ -100,8 +100,8 @@ export const delegationRoutes = defineRoutes({
   },
   "DELETE /api/v1/me/delegations/{to}": {
     summary: {
-      en: "Let somebody release my documents no more",
-      fr: "Ne plus laisser quelqu'un libérer mes documents",
+      en: "Revoke one of my delegations",
+      fr: "Révoquer une de mes délégations",
     },
     subject: "me",
     who: "person",

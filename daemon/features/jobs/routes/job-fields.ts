@@ -31,8 +31,8 @@ const fields = z.object({ fields: z.array(jobField).max(maxJobFields) });
 export const jobFieldRoutes = defineRoutes({
   "GET /api/v1/job-fields": {
     summary: {
-      en: "Extra fields that people fill in before they print",
-      fr: "Les champs en plus que les gens remplissent avant d'imprimer",
+      en: "The custom job fields that users fill in before printing",
+      fr: "Les champs personnalisés à remplir avant d'imprimer",
     },
     subject: "jobs",
     who: "operator",
@@ -44,8 +44,8 @@ export const jobFieldRoutes = defineRoutes({
   },
   "PUT /api/v1/job-fields": {
     summary: {
-      en: "Set all extra fields, in their order",
-      fr: "Fixer tous les champs en plus, dans leur ordre",
+      en: "Replace the ordered list of custom job fields",
+      fr: "Remplacer la liste ordonnée des champs personnalisés",
     },
     subject: "jobs",
     who: "operator",

@@ -190,8 +190,8 @@ const params = z.object({ job: jobRef });
 export const jobRoutes = defineRoutes({
   "GET /api/v1/jobs": {
     summary: {
-      en: "Jobs that wait or print, oldest first; or those that ended, or of these the ones to be looked at, newest first",
-      fr: "Les impressions qui attendent ou s'impriment, les plus anciennes d'abord ; ou celles qui sont terminées, ou parmi elles celles à vérifier, les plus récentes d'abord",
+      en: "Held and printing jobs, oldest first; or finished jobs or those to review, newest first",
+      fr: "Les impressions en attente ou en cours, les plus anciennes d'abord ; ou celles terminées ou à vérifier, les plus récentes d'abord",
     },
     subject: "jobs",
     who: "operator",
@@ -232,8 +232,8 @@ export const jobRoutes = defineRoutes({
   },
   "GET /api/v1/jobs/{job}": {
     summary: {
-      en: "One job, also after it ended. `printer`: what it would cost there, instead of where it is cheapest",
-      fr: "Une impression, même terminée. `printer` : ce qu'elle coûterait là, au lieu de l'endroit le moins cher",
+      en: "One job, even a finished one. `printer`: price it for that printer instead of the cheapest",
+      fr: "Une impression, même terminée. `printer` : calculer son prix sur cette imprimante plutôt que sur la moins chère",
     },
     subject: "jobs",
     who: "operator",
@@ -247,8 +247,8 @@ export const jobRoutes = defineRoutes({
   },
   "PUT /api/v1/jobs/{job}/refund": {
     summary: {
-      en: "Give back what was charged for a job that ended, or a part of it, with its VAT. Once: the same asked again gives nothing more",
-      fr: "Rembourser ce qui a été débité pour une impression finie, ou une partie, avec sa TVA. Une fois : la même demande répétée ne rend rien de plus",
+      en: "Refund a finished job in full or in part, with its VAT. A job is refunded only once",
+      fr: "Rembourser une impression terminée, en tout ou en partie, avec sa TVA. Une seule fois par impression",
     },
     subject: "jobs",
     who: "operator",
@@ -274,7 +274,7 @@ export const jobRoutes = defineRoutes({
   },
   "PUT /api/v1/jobs/{job}/payer": {
     summary: {
-      en: "Move the charge of a job that ended to another payer: one refund and one charge. The same asked again moves nothing more",
+      en: "Move a finished job's charge to another payer, as a refund and a new charge. Repeating the request has no effect",
       fr: "Réimputer le débit d'une impression finie à un autre payeur : un remboursement et un débit. La même demande répétée ne réimpute rien de plus",
     },
     subject: "jobs",
@@ -295,8 +295,8 @@ export const jobRoutes = defineRoutes({
   },
   "PUT /api/v1/jobs/{job}/approval": {
     summary: {
-      en: "Say that what was charged without proof is right: the job is to be looked at no more",
-      fr: "Dire que ce qui a été débité sans preuve est juste : l'impression n'est plus à vérifier",
+      en: "Confirm a job's unverified charge, which removes it from the review list",
+      fr: "Confirmer le débit non vérifié d'une impression, qui quitte la liste à vérifier",
     },
     subject: "jobs",
     who: "operator",
@@ -309,8 +309,8 @@ export const jobRoutes = defineRoutes({
   },
   "POST /api/v1/jobs/{job}/release": {
     summary: {
-      en: "Release a waiting job to a printer. Answers once it is reserved; the job tells the rest. A key of which nothing came is refused: use a new one",
-      fr: "Libérer une impression en attente sur une imprimante. Répond dès que l'argent est réservé ; l'impression dit la suite. Une clé dont rien n'est sorti est refusée : prenez-en une nouvelle",
+      en: "Release a held job to a printer. Responds once its price is reserved; read the job for the outcome. After a failed release, use a new idempotency key",
+      fr: "Libérer une impression sur une imprimante. Répond dès que le prix est réservé ; consulter l'impression pour le résultat. Après un échec, utiliser une nouvelle clé d'idempotence",
     },
     subject: "jobs",
     who: "operator",
@@ -332,8 +332,8 @@ export const jobRoutes = defineRoutes({
   },
   "DELETE /api/v1/jobs/{job}": {
     summary: {
-      en: "Delete a job, `undo` seconds later. One that is being printed is stopped at once: what came out is charged, the rest refunded",
-      fr: "Supprimer une impression. En cours, elle est arrêtée : ce qui est sorti est débité, le reste remboursé",
+      en: "Delete a job after `undo` seconds. A printing job is stopped at once, and only its printed pages are charged",
+      fr: "Supprimer une impression après `undo` secondes. En cours, elle est arrêtée aussitôt, et seules les pages sorties sont débitées",
     },
     subject: "jobs",
     who: "operator",
@@ -347,8 +347,8 @@ export const jobRoutes = defineRoutes({
   },
   "POST /api/v1/jobs/{job}/keep": {
     summary: {
-      en: "Take back the deletion of a job, within the seconds that were given for it",
-      fr: "Revenir sur la suppression d'une impression, pendant les secondes prévues pour cela",
+      en: "Undo a job's deletion within its undo delay",
+      fr: "Annuler la suppression d'une impression pendant le délai prévu",
     },
     subject: "jobs",
     who: "operator",
@@ -361,7 +361,7 @@ export const jobRoutes = defineRoutes({
   },
   "POST /api/v1/jobs/{job}/stop": {
     summary: {
-      en: "Stop a job that is being printed, at any box: what came out is charged, the rest refunded. It waits again if nothing came out",
+      en: "Stop a printing job on any box. Only printed pages are charged; if there are none, the job is held again",
       fr: "Arrêter une impression en cours, sur n'importe quel boîtier : ce qui est sorti est débité, le reste remboursé. Si rien n'est sorti, elle reste en attente",
     },
     subject: "jobs",
@@ -375,8 +375,8 @@ export const jobRoutes = defineRoutes({
   },
   "POST /api/v1/jobs/{job}/assignment": {
     summary: {
-      en: "Say whose waiting job it is: nobody's until now, or somebody else's, who is no longer charged for it",
-      fr: "Dire à qui est une impression en attente : à personne jusqu'ici, ou à quelqu'un d'autre, qui ne la paie plus",
+      en: "Assign an unclaimed job, or reassign a held one, to a user who then pays for it",
+      fr: "Attribuer une impression non réclamée, ou réattribuer une impression en attente, à la personne qui la paiera",
     },
     subject: "jobs",
     who: "operator",
@@ -390,8 +390,8 @@ export const jobRoutes = defineRoutes({
   },
   "POST /api/v1/jobs/{job}/queue": {
     summary: {
-      en: "Move a waiting job to another queue, or to a printer and its queue: its printers and prices hold from now on",
-      fr: "Déplacer une impression en attente vers une autre file : ses imprimantes et ses prix valent désormais",
+      en: "Move a held job to another queue, or to a printer's queue, whose printers and prices then apply",
+      fr: "Déplacer une impression en attente vers une autre file, ou celle d'une imprimante, dont les imprimantes et les prix s'appliquent alors",
     },
     subject: "jobs",
     who: "operator",

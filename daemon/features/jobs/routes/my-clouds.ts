@@ -40,7 +40,7 @@ export const myCloudRoutes = defineRoutes({
   },
   "POST /api/v1/me/clouds/{cloud}/sign-in": {
     summary: {
-      en: "Begin to sign in at the cloud's own page. No password is typed here",
+      en: "Start signing in to a cloud on its own page. The box never asks for the password",
       fr: "Commencer la connexion sur la page du cloud. Aucun mot de passe n'est tapé ici",
     },
     subject: "me",
@@ -54,8 +54,8 @@ export const myCloudRoutes = defineRoutes({
   },
   "POST /api/v1/me/clouds/{cloud}/permission": {
     summary: {
-      en: "Ask whether the sign-in that gave this ticket is done",
-      fr: "Demander si la connexion qui a donné ce ticket est faite",
+      en: "Check whether the cloud sign-in for a ticket is complete",
+      fr: "Vérifier si la connexion au cloud liée à un ticket est terminée",
     },
     subject: "me",
     who: "person",
@@ -69,8 +69,8 @@ export const myCloudRoutes = defineRoutes({
   },
   "DELETE /api/v1/me/clouds/{cloud}/permission": {
     summary: {
-      en: "Take the permission back, here and at the cloud",
-      fr: "Retirer l'autorisation, ici et dans le cloud",
+      en: "Revoke the box's access to my cloud, on both sides",
+      fr: "Révoquer l'accès du boîtier à mon cloud, des deux côtés",
     },
     subject: "me",
     who: "person",
@@ -83,8 +83,8 @@ export const myCloudRoutes = defineRoutes({
   },
   "POST /api/v1/me/clouds/{cloud}/folder": {
     summary: {
-      en: "Files of a folder of mine, folders first. Changes nothing",
-      fr: "Les fichiers d'un dossier à moi, les dossiers d'abord. Ne modifie rien",
+      en: "List one of my cloud folders, subfolders first",
+      fr: "Lister un de mes dossiers cloud, les sous-dossiers d'abord",
     },
     subject: "me",
     who: "person",
@@ -100,8 +100,8 @@ export const myCloudRoutes = defineRoutes({
   },
   "POST /api/v1/me/clouds/{cloud}/documents": {
     summary: {
-      en: "Fetch a file of mine to print it. It waits like any other job",
-      fr: "Aller chercher un fichier à moi pour l'imprimer. Il attend comme tout autre document",
+      en: "Create a held job from one of my cloud files",
+      fr: "Créer une impression en attente à partir d'un de mes fichiers cloud",
     },
     subject: "me",
     who: "person",

@@ -28,8 +28,8 @@ const serviceShare = z.object({ impressions: z.int(), percent: z.int() });
 export const myHistoryRoutes = defineRoutes({
   "GET /api/v1/me/history": {
     summary: {
-      en: "My jobs that ended, newest first. `before`: the last one I have seen",
-      fr: "Mes impressions terminées, les plus récentes d'abord. `before` : la dernière que j'ai vue",
+      en: "My finished jobs, newest first. `before`: the last item of the previous page",
+      fr: "Mes impressions terminées, les plus récentes d'abord. `before` : le dernier élément de la page précédente",
     },
     subject: "me",
     who: "person",
@@ -47,8 +47,8 @@ export const myHistoryRoutes = defineRoutes({
   },
   "GET /api/v1/me/statement": {
     summary: {
-      en: "My account, row by row, newest first. `before`: the last one I have seen",
-      fr: "Mon compte, ligne par ligne, les plus récentes d'abord. `before` : la dernière que j'ai vue",
+      en: "My account statement, newest first. `before`: the last item of the previous page",
+      fr: "Mon relevé de compte, du plus récent au plus ancien. `before` : le dernier élément de la page précédente",
     },
     subject: "me",
     who: "person",
@@ -68,8 +68,8 @@ export const myHistoryRoutes = defineRoutes({
   },
   "GET /api/v1/me/use": {
     summary: {
-      en: "What I printed: this month, in the last 30 days, or in the last year",
-      fr: "Ce que j'ai imprimé : ce mois-ci, en 30 jours, ou en un an",
+      en: "My usage for this month, the last 30 days or the last year",
+      fr: "Ma consommation du mois, des 30 derniers jours ou de la dernière année",
     },
     subject: "me",
     who: "person",

@@ -118,8 +118,8 @@ const maxQuotedJobs = 100;
 export const myJobRoutes = defineRoutes({
   "GET /api/v1/me/jobs": {
     summary: {
-      en: "My jobs that wait or print, newest first, with where each can come out",
-      fr: "Mes impressions qui attendent ou s'impriment, les plus anciennes d'abord, avec où chacune peut sortir",
+      en: "My held and printing jobs, newest first, with the printers available for each",
+      fr: "Mes impressions en attente ou en cours, les plus récentes d'abord, avec les imprimantes possibles",
     },
     subject: "me",
     who: "person",
@@ -132,8 +132,8 @@ export const myJobRoutes = defineRoutes({
   },
   "GET /api/v1/me/unclaimed": {
     summary: {
-      en: "Documents from this very device that are nobody's yet: when they came and how long they are, never their titles",
-      fr: "Les documents venus de cet appareil même qui ne sont encore à personne : quand ils sont arrivés et leur longueur, jamais leur titre",
+      en: "Unclaimed jobs sent from this device, with their time and length but no title",
+      fr: "Les impressions non réclamées envoyées de cet appareil, avec leur heure et leur longueur, sans titre",
     },
     subject: "me",
     who: "person",
@@ -147,8 +147,8 @@ export const myJobRoutes = defineRoutes({
   },
   "POST /api/v1/me/unclaimed/{job}": {
     summary: {
-      en: "Say that a document from this device is mine",
-      fr: "Dire qu'un document venu de cet appareil est à moi",
+      en: "Claim an unclaimed job sent from this device",
+      fr: "Réclamer une impression envoyée de cet appareil",
     },
     subject: "me",
     who: "person",
@@ -161,8 +161,8 @@ export const myJobRoutes = defineRoutes({
   },
   "GET /api/v1/me/quote": {
     summary: {
-      en: "What several waiting jobs of mine cost together, at each printer that takes any of them",
-      fr: "Ce que coûtent ensemble plusieurs de mes impressions en attente, sur chaque imprimante qui en prend une",
+      en: "The total price of several of my held jobs, on each printer that accepts any of them",
+      fr: "Le prix total de plusieurs de mes impressions en attente, sur chaque imprimante qui en accepte au moins une",
     },
     subject: "me",
     who: "person",
@@ -214,7 +214,7 @@ export const myJobRoutes = defineRoutes({
   },
   "GET /api/v1/me/jobs/{job}/ways": {
     summary: {
-      en: "The changes after which a refused job of mine would print at a printer",
+      en: "The changes that would let one of my refused jobs print on a printer",
       fr: "Les changements qui permettraient d'imprimer un de mes documents refusés sur une imprimante",
     },
     subject: "me",
@@ -229,8 +229,8 @@ export const myJobRoutes = defineRoutes({
   },
   "GET /api/v1/me/jobs/{job}/picture": {
     summary: {
-      en: "A page of a waiting job of mine as a small picture (PNG); by default the first",
-      fr: "Une page d'une de mes impressions en attente, en petite image (PNG) ; par défaut la première",
+      en: "A PNG thumbnail of a page of one of my held jobs, by default the first page",
+      fr: "La vignette PNG d'une page d'une de mes impressions en attente, par défaut la première",
     },
     subject: "me",
     who: "person",
@@ -245,8 +245,8 @@ export const myJobRoutes = defineRoutes({
   },
   "PATCH /api/v1/me/jobs/{job}": {
     summary: {
-      en: "Change how a waiting job of mine is printed; the price follows",
-      fr: "Changer comment s'imprime une de mes impressions en attente ; le prix suit",
+      en: "Change the print options of one of my held jobs, which reprices it",
+      fr: "Modifier les options d'une de mes impressions en attente, et recalculer son prix",
     },
     subject: "me",
     who: "person",
@@ -284,8 +284,8 @@ export const myJobRoutes = defineRoutes({
   },
   "POST /api/v1/me/jobs/{job}/release": {
     summary: {
-      en: "Print a waiting job of mine. `shown`: the price I saw; another one is refused. A key of which nothing came is refused: use a new one",
-      fr: "Imprimer une de mes impressions en attente. `shown` : le prix que j'ai vu ; un autre est refusé. Une clé dont rien n'est sorti est refusée : prenez-en une nouvelle",
+      en: "Release one of my held jobs. Refused if the price differs from `shown`. After a failed release, use a new idempotency key",
+      fr: "Libérer une de mes impressions. Refusé si le prix diffère de `shown`. Après un échec, utiliser une nouvelle clé d'idempotence",
     },
     subject: "me",
     who: "person",
@@ -313,8 +313,8 @@ export const myJobRoutes = defineRoutes({
   },
   "POST /api/v1/me/jobs/{job}/unlock": {
     summary: {
-      en: "What opens a locked job of mine. A document's password is kept nowhere: an open copy takes its place, under a number of its own",
-      fr: "Ce qui ouvre une de mes impressions. Le mot de passe d'un document n'est gardé nulle part : une copie ouverte prend sa place, sous un numéro à elle",
+      en: "Unlock one of my jobs with its PIN or password. A password is not stored: an unlocked copy with a new number replaces the job",
+      fr: "Déverrouiller une de mes impressions par son PIN ou son mot de passe. Celui-ci n'est pas conservé : une copie déverrouillée la remplace, sous un nouveau numéro",
     },
     subject: "me",
     who: "person",
@@ -328,8 +328,8 @@ export const myJobRoutes = defineRoutes({
   },
   "DELETE /api/v1/me/jobs/{job}": {
     summary: {
-      en: "Delete a waiting job of mine; `undo`: in that many seconds, unless it is kept meanwhile. One that is being printed is stopped",
-      fr: "Supprimer une de mes impressions en attente",
+      en: "Delete one of my jobs after `undo` seconds, during which it can be undone. A printing job is stopped",
+      fr: "Supprimer une de mes impressions après un délai d'annulation de `undo` secondes. En cours, elle est arrêtée",
     },
     subject: "me",
     who: "person",
@@ -343,8 +343,8 @@ export const myJobRoutes = defineRoutes({
   },
   "POST /api/v1/me/jobs/{job}/stop": {
     summary: {
-      en: "Stop a job of mine that is being printed: I pay for the pages that came out. It waits again if there are none",
-      fr: "Arrêter une impression à moi : je paie les pages sorties. S'il n'y en a aucune, elle reste en attente",
+      en: "Stop one of my printing jobs. Only printed pages are charged; if there are none, the job is held again",
+      fr: "Arrêter une de mes impressions. Seules les pages sorties sont débitées ; s'il n'y en a aucune, elle reste en attente",
     },
     subject: "me",
     who: "person",
@@ -357,8 +357,8 @@ export const myJobRoutes = defineRoutes({
   },
   "POST /api/v1/me/jobs/{job}/keep": {
     summary: {
-      en: "Undo the deletion of a job of mine",
-      fr: "Annuler la suppression d'une impression à moi",
+      en: "Undo the deletion of one of my jobs",
+      fr: "Annuler la suppression d'une de mes impressions",
     },
     subject: "me",
     who: "person",
@@ -371,8 +371,8 @@ export const myJobRoutes = defineRoutes({
   },
   "POST /api/v1/me/documents": {
     summary: {
-      en: "Send a document: the body is the file itself, in any format that `GET /api/v1/me` names. It waits like any other job",
-      fr: "Envoyer un document : le corps est le fichier lui-même (PDF, JPEG, PWG raster, URF). Il attend comme toute autre impression",
+      en: "Upload a document as a held job. The body is the file, in a format listed by `GET /api/v1/me`",
+      fr: "Envoyer un document, qui est mis en attente. Le corps est le fichier, dans un format indiqué par `GET /api/v1/me`",
     },
     subject: "me",
     who: "person",

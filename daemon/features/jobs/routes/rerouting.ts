@@ -56,7 +56,7 @@ export const reroutingRoutes = defineRoutes({
   },
   "POST /api/v1/printers/{printer}/rerouting": {
     summary: {
-      en: "Send jobs that wait for a stopped printer to another one. Each is judged and priced again",
+      en: "Reroute a stopped printer's jobs to another printer. Rights and prices are checked again",
       fr: "Envoyer à une autre imprimante les impressions d'une imprimante arrêtée. Droits et prix sont revus pour chacune",
     },
     subject: "jobs",

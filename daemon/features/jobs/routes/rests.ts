@@ -17,7 +17,7 @@ const resumePoint = {
 export const restRoutes = defineRoutes({
   "POST /api/v1/jobs/{job}/rest": {
     summary: {
-      en: "Get the rest of a stopped job, to release it at another printer. A job that is still at its printer is canceled there first",
+      en: "Get the unprinted remainder of a stopped job, to release it on another printer. Cancels the job at its printer if needed",
       fr: "Obtenir la suite d'une impression arrêtée, pour la libérer sur une autre imprimante. Encore en cours, elle est d'abord annulée",
     },
     subject: "jobs",
@@ -36,7 +36,7 @@ export const restRoutes = defineRoutes({
   },
   "POST /api/v1/me/jobs/{job}/rest": {
     summary: {
-      en: "Get the rest of a stopped job of mine, or choose the page at which it begins",
+      en: "Get the unprinted remainder of one of my stopped jobs, or choose its first page",
       fr: "Obtenir la suite d'une de mes impressions arrêtées, ou choisir la page où elle reprend",
     },
     subject: "me",

@@ -190,8 +190,8 @@ export const listedLogins = z
 export const importRoutes = defineRoutes({
   "POST /api/v1/imports/preview": {
     summary: {
-      en: "Read a list of people (CSV or XLSX; the body is the file itself) and say what it would do. Changes nothing",
-      fr: "Lire une liste de personnes (CSV ou XLSX ; le corps est le fichier même) et dire ce qu'elle ferait. Ne change rien",
+      en: "Preview a user import from a CSV or XLSX body",
+      fr: "Prévisualiser un import d'utilisateurs (corps CSV ou XLSX)",
     },
     subject: "people",
     who: "operator",
@@ -211,8 +211,8 @@ export const importRoutes = defineRoutes({
   },
   "POST /api/v1/imports": {
     summary: {
-      en: "Add and change people by a list. Nobody is removed, and an empty cell takes nothing away",
-      fr: "Ajouter et modifier des personnes par une liste. Personne n'est retiré, et une case vide n'enlève rien",
+      en: "Import a list to add and update users. Nobody is removed, and empty cells clear nothing",
+      fr: "Importer une liste pour ajouter et modifier des utilisateurs. Personne n'est retiré, et une cellule vide n'efface rien",
     },
     subject: "people",
     who: "operator",
@@ -244,8 +244,8 @@ export const importRoutes = defineRoutes({
   },
   "POST /api/v1/imports/accounts/preview": {
     summary: {
-      en: "Read a list of shared accounts, such as PaperCut's, and say what it would do. Changes nothing",
-      fr: "Lire une liste de comptes partagés, comme ceux de PaperCut, et dire ce qu'elle ferait. Ne change rien",
+      en: "Preview an import of shared accounts, such as PaperCut's",
+      fr: "Prévisualiser un import de comptes partagés, comme ceux de PaperCut",
     },
     subject: "people",
     who: "operator",
@@ -259,7 +259,7 @@ export const importRoutes = defineRoutes({
   },
   "POST /api/v1/imports/accounts": {
     summary: {
-      en: "Make a department or an activity of each shared account, with its credit as a budget and its people as members",
+      en: "Import shared accounts as departments or activities, with their balance as a budget and their users as members",
       fr: "Faire de chaque compte partagé un département ou une activité : son solde devient un budget, ses utilisateurs des membres",
     },
     subject: "people",
@@ -274,8 +274,8 @@ export const importRoutes = defineRoutes({
   },
   "POST /api/v1/prices/preview": {
     summary: {
-      en: "Read a list of prices (CSV or XLSX; the body is the file itself), one profile a row. Changes nothing",
-      fr: "Lire une liste de prix (CSV ou XLSX ; le corps est le fichier même), un tarif par ligne. Ne change rien",
+      en: "Preview a price list from a CSV or XLSX body, with one profile in each row",
+      fr: "Prévisualiser une liste de prix (corps CSV ou XLSX), un tarif par ligne",
     },
     subject: "prices",
     who: "operator",
@@ -296,8 +296,8 @@ export const importRoutes = defineRoutes({
   },
   "GET /api/v1/imports": {
     summary: {
-      en: "The last imports, newest first, as long as they can be taken back",
-      fr: "Les derniers imports, le plus récent d'abord, tant qu'on peut les reprendre",
+      en: "Recent imports that can still be undone, newest first",
+      fr: "Les imports récents encore annulables, le plus récent d'abord",
     },
     subject: "people",
     who: "operator",
@@ -336,8 +336,8 @@ export const importRoutes = defineRoutes({
   },
   "DELETE /api/v1/imports/{import}": {
     summary: {
-      en: "Take one of the last five imports back. `kept`: people who printed, have credit or were changed since, and stay as they are",
-      fr: "Reprendre l'un des cinq derniers imports. `kept` : les personnes qui ont imprimé, ont du crédit ou ont changé depuis, et restent telles quelles",
+      en: "Undo one of the last five imports. `kept`: users left unchanged because they have printed, have credit or were edited since",
+      fr: "Annuler l'un des cinq derniers imports. `kept` : les personnes conservées parce qu'elles ont imprimé, ont du crédit ou ont été modifiées depuis",
     },
     subject: "people",
     who: "operator",

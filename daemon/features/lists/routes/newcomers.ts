@@ -36,8 +36,8 @@ export const newcomerRoutes = defineRoutes({
   },
   "GET /api/v1/users/{login}/missing-groups": {
     summary: {
-      en: "The groups of nine in ten of the others in a person's class or department, if the person is in none of them",
-      fr: "Les groupes de neuf autres sur dix dans la classe ou le département d'une personne, si elle n'est dans aucun",
+      en: "Suggested groups for a user: those shared by 90 % of their class or department, if the user is in none of them",
+      fr: "Les groupes suggérés pour une personne : ceux de 90 % de sa classe ou de son département, si elle n'est dans aucun",
     },
     subject: "people",
     who: "operator",

@@ -84,8 +84,8 @@ export type SchoolYearResult = z.output<typeof result>;
 export const schoolYearRoutes = defineRoutes({
   "POST /api/v1/school-year/preview": {
     summary: {
-      en: "Read the list of a new school year and say what it would do, with the sums before and after. Changes nothing",
-      fr: "Lire la liste d'une rentrée et dire ce qu'elle ferait, avec les sommes avant et après. Ne change rien",
+      en: "Preview a new school year from a list, with totals before and after",
+      fr: "Prévisualiser une rentrée à partir d'une liste, avec les totaux avant et après",
     },
     subject: "people",
     who: "operator",
@@ -99,7 +99,7 @@ export const schoolYearRoutes = defineRoutes({
   },
   "POST /api/v1/school-year": {
     summary: {
-      en: "Begin a new school year by a list. `DELETE /api/v1/imports/{import}` takes it back",
+      en: "Start a new school year from a list. `DELETE /api/v1/imports/{import}` undoes it",
       fr: "Faire la rentrée à partir d'une liste. `DELETE /api/v1/imports/{import}` l'annule",
     },
     subject: "people",

@@ -75,8 +75,8 @@ const file = z.base64().min(1).max(60_000);
 export const certificateRoutes = defineRoutes({
   "GET /api/v1/certificate": {
     summary: {
-      en: "Which certificate is in force, and what is under way",
-      fr: "Quel certificat est en vigueur, et ce qui est en cours",
+      en: "The active TLS certificate, and any pending order",
+      fr: "Le certificat TLS actif, et la commande éventuellement en cours",
     },
     subject: "certificate",
     who: "operator",
@@ -88,8 +88,8 @@ export const certificateRoutes = defineRoutes({
   },
   "POST /api/v1/certificate/preview": {
     summary: {
-      en: "Which of these names and addresses the box's authority does not permit, and what setting them means",
-      fr: "Lesquels de ces noms et adresses l'autorité du boîtier ne permet pas, et ce qu'entraîne leur choix",
+      en: "Check which host names and addresses the box's certificate authority cannot sign, and the effect of setting them",
+      fr: "Vérifier quels noms et adresses l'autorité de certification du boîtier ne peut pas signer, et l'effet de leur ajout",
     },
     subject: "certificate",
     who: "operator",
@@ -103,8 +103,8 @@ export const certificateRoutes = defineRoutes({
   },
   "PUT /api/v1/certificate": {
     summary: {
-      en: "Put a certificate of one's own in force: files with it, its chain and its key, in any order, PEM, DER or PFX",
-      fr: "Mettre en vigueur un certificat à soi : les fichiers qui le portent, sa chaîne et sa clé, dans n'importe quel ordre, PEM, DER ou PFX",
+      en: "Install a custom TLS certificate with its chain and key, as PEM, DER or PFX files in any order",
+      fr: "Installer un certificat TLS avec sa chaîne et sa clé, en fichiers PEM, DER ou PFX dans un ordre quelconque",
     },
     subject: "certificate",
     who: "operator",
@@ -118,8 +118,8 @@ export const certificateRoutes = defineRoutes({
   },
   "DELETE /api/v1/certificate": {
     summary: {
-      en: "Back to the box's own certificate; one that was brought is destroyed with its key, one that was ordered is ordered no more",
-      fr: "Revenir au certificat du boîtier ; celui qui a été apporté est détruit avec sa clé, celui qui a été commandé ne l'est plus",
+      en: "Revert to the box's own certificate. Deletes an uploaded certificate and its key, and stops ACME renewals",
+      fr: "Revenir au certificat du boîtier. Supprime le certificat importé et sa clé, et arrête les renouvellements ACME",
     },
     subject: "certificate",
     who: "operator",
@@ -132,8 +132,8 @@ export const certificateRoutes = defineRoutes({
   },
   "PUT /api/v1/certificate/acme": {
     summary: {
-      en: "Order a certificate at an ACME server, and renew it from then on. Answers before it is here",
-      fr: "Commander un certificat à un serveur ACME, et le renouveler dès lors. Répond avant qu'il soit là",
+      en: "Order a certificate from an ACME server and renew it automatically. Responds before it is issued",
+      fr: "Commander un certificat à un serveur ACME et le renouveler automatiquement. Répond avant son émission",
     },
     subject: "certificate",
     who: "operator",
@@ -154,7 +154,10 @@ export const certificateRoutes = defineRoutes({
     answer: certificateView,
   },
   "POST /api/v1/certificate/acme/order": {
-    summary: { en: "Order again now", fr: "Commander de nouveau maintenant" },
+    summary: {
+      en: "Retry the ACME certificate order now",
+      fr: "Relancer maintenant la commande de certificat ACME",
+    },
     subject: "certificate",
     who: "operator",
     permission: "settings.change",
@@ -166,8 +169,8 @@ export const certificateRoutes = defineRoutes({
   },
   "GET /api/v1/trust": {
     summary: {
-      en: "Whether this box vouches for itself, and with which authority",
-      fr: "Si ce boîtier répond de lui-même, et avec quelle autorité",
+      en: "Whether the box uses its own certificate authority, and that authority's details",
+      fr: "Indiquer si le boîtier utilise sa propre autorité de certification, et laquelle",
     },
     subject: "certificate",
     who: "anyone",

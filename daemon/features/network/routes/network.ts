@@ -56,7 +56,10 @@ const host = z.string().trim().min(1).max(255);
 
 export const networkRoutes = defineRoutes({
   "GET /api/v1/network": {
-    summary: { en: "The network and the clock of the box", fr: "Le réseau et l'horloge du boîtier" },
+    summary: {
+      en: "The box's network settings and clock status",
+      fr: "Les réglages réseau et l'état de l'horloge du boîtier",
+    },
     subject: "network",
     who: "operator",
     permission: "settings.change",
@@ -67,7 +70,7 @@ export const networkRoutes = defineRoutes({
   },
   "PUT /api/v1/network": {
     summary: {
-      en: "Change the network of an appliance. A new address goes back by itself unless it is confirmed from there: `confirm` says where and how",
+      en: "Change an appliance's network settings. A new address is rolled back unless it is confirmed as described in `confirm`",
       fr: "Changer le réseau d'un boîtier Quoin. Une nouvelle adresse est annulée si elle n'est pas confirmée : `confirm` dit où et comment",
     },
     subject: "network",
@@ -98,7 +101,7 @@ export const networkRoutes = defineRoutes({
   },
   "POST /api/v1/network/confirmation": {
     summary: {
-      en: "Confirm that the box was found at its new address, with the token of the change",
+      en: "Confirm that the box is reachable at its new address, with the change's token",
       fr: "Confirmer que le boîtier répond à sa nouvelle adresse, avec le jeton du changement",
     },
     subject: "network",
@@ -112,7 +115,7 @@ export const networkRoutes = defineRoutes({
   },
   "POST /api/v1/network/trial": {
     summary: {
-      en: "Try a name server, a time server, a proxy, a syslog server or the name of the boxes. Changes nothing",
+      en: "Test a DNS, time, proxy or syslog server, or the cluster's host name. Changes nothing",
       fr: "Essayer un serveur de noms, de temps ou syslog, un proxy, ou le nom des boîtiers. Ne change rien",
     },
     subject: "network",
@@ -134,8 +137,8 @@ export const networkRoutes = defineRoutes({
   },
   "POST /api/v1/clock/confirmation": {
     summary: {
-      en: "Somebody compared the box's clock with another, which says `now`: it can be trusted from here on",
-      fr: "Quelqu'un a comparé l'horloge du boîtier avec une autre, qui dit `now` : elle est digne de confiance dès maintenant",
+      en: "Confirm that the box's clock is right, by sending the caller's time as `now`",
+      fr: "Confirmer que l'horloge du boîtier est juste, en envoyant l'heure de l'appelant dans `now`",
     },
     subject: "network",
     who: "operator",

@@ -48,8 +48,8 @@ export type OAuthTrialView = z.output<typeof oauthTrialView>;
 export const mailOAuthRoutes = defineRoutes({
   "PUT /api/v1/mail/oauth": {
     summary: {
-      en: "Send mail, read a mailbox, or both, through Microsoft 365 or Google",
-      fr: "Envoyer les e-mails, lire une boîte, ou les deux, par Microsoft 365 ou Google",
+      en: "Set up Microsoft 365 or Google for sending mail, reading a mailbox, or both",
+      fr: "Configurer Microsoft 365 ou Google pour envoyer les e-mails, lire une boîte, ou les deux",
     },
     subject: "settings",
     who: "operator",
@@ -90,8 +90,8 @@ export const mailOAuthRoutes = defineRoutes({
   },
   "POST /api/v1/mail/mailbox/trial": {
     summary: {
-      en: "Open the mailbox for documents now, to try the settings",
-      fr: "Ouvrir maintenant la boîte des documents, pour essayer les réglages",
+      en: "Test the connection to the print-by-mail mailbox",
+      fr: "Tester la connexion à la boîte d'impression par e-mail",
     },
     subject: "settings",
     who: "operator",

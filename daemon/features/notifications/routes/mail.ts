@@ -66,8 +66,8 @@ export const mailRoutes = defineRoutes({
   },
   "POST /api/v1/mail/trial": {
     summary: {
-      en: "Send a mail now, to try the settings",
-      fr: "Envoyer un e-mail maintenant, pour essayer les réglages",
+      en: "Send a test mail",
+      fr: "Envoyer un e-mail de test",
     },
     subject: "settings",
     who: "operator",
@@ -81,7 +81,7 @@ export const mailRoutes = defineRoutes({
   },
   "POST /api/v1/mail/retry": {
     summary: {
-      en: "Try again all mails that were not delivered",
+      en: "Retry all undelivered mails",
       fr: "Réessayer tous les e-mails non remis",
     },
     subject: "settings",

@@ -17,8 +17,8 @@ const notices = z.object({ events, mailTo: z.string().exactOptional() });
 export const myMessageRoutes = defineRoutes({
   "GET /api/v1/me/messages": {
     summary: {
-      en: "What I was told and have not closed or confirmed, oldest first",
-      fr: "Ce qui m'a été dit et que je n'ai ni fermé ni confirmé, le plus ancien d'abord",
+      en: "My messages that are not yet dismissed or confirmed, oldest first",
+      fr: "Mes messages ni fermés ni confirmés, les plus anciens d'abord",
     },
     subject: "me",
     who: "person",
@@ -42,7 +42,7 @@ export const myMessageRoutes = defineRoutes({
     answer: done,
   },
   "GET /api/v1/me/notices": {
-    summary: { en: "Of what I am told, and how", fr: "De quoi je suis averti, et comment" },
+    summary: { en: "My notification preferences", fr: "Mes préférences de notification" },
     subject: "me",
     who: "person",
     permission: "account",
@@ -53,8 +53,8 @@ export const myMessageRoutes = defineRoutes({
   },
   "PUT /api/v1/me/notices": {
     summary: {
-      en: "How I want to be told of an event; `usual`: as the box is set",
-      fr: "Comment je veux être averti d'un événement ; `usual` : comme le boîtier est réglé",
+      en: "Set my notification preference for an event. `usual`: the box's default",
+      fr: "Définir ma préférence de notification pour un événement. `usual` : le réglage du boîtier",
     },
     subject: "me",
     who: "person",

@@ -13,8 +13,8 @@ const secret = (maxLength: number) =>
 export const pushRoutes = defineRoutes({
   "GET /api/v1/me/push": {
     summary: {
-      en: "The key that a browser asks for, and the addresses of those that get my messages",
-      fr: "La clé que demande un navigateur, et les adresses de ceux qui reçoivent mes messages",
+      en: "The public key for Web Push, and the endpoints of my subscribed browsers",
+      fr: "La clé publique Web Push, et les adresses de mes navigateurs abonnés",
     },
     subject: "me",
     who: "person",
@@ -26,8 +26,8 @@ export const pushRoutes = defineRoutes({
   },
   "PUT /api/v1/me/push": {
     summary: {
-      en: "Show my messages in this browser, too, while no page is open",
-      fr: "Afficher aussi mes messages dans ce navigateur, sans page ouverte",
+      en: "Subscribe this browser to my push notifications",
+      fr: "Abonner ce navigateur à mes notifications push",
     },
     subject: "me",
     who: "person",
@@ -39,7 +39,10 @@ export const pushRoutes = defineRoutes({
     answer: done,
   },
   "DELETE /api/v1/me/push": {
-    summary: { en: "Show them there no more", fr: "Ne plus les y afficher" },
+    summary: {
+      en: "Unsubscribe a browser from my push notifications",
+      fr: "Désabonner un navigateur de mes notifications push",
+    },
     subject: "me",
     who: "person",
     permission: "account",

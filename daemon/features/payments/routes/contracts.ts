@@ -71,7 +71,7 @@ const maxAmounts = 8;
 export const contractRoutes = defineRoutes({
   "GET /api/v1/payment-contracts": {
     summary: {
-      en: "Contracts with providers of payments, and the providers there are",
+      en: "The payment contracts, and the supported payment providers",
       fr: "Les contrats avec des prestataires de paiement, et les prestataires connus",
     },
     subject: "books",
@@ -84,8 +84,8 @@ export const contractRoutes = defineRoutes({
   },
   "PUT /api/v1/payment-contracts/{contract}": {
     summary: {
-      en: "Add or change a contract. A field that is not given stays as it is",
-      fr: "Ajouter ou modifier un contrat. Un champ absent reste tel quel",
+      en: "Add or change a payment contract. Omitted fields are kept",
+      fr: "Ajouter ou modifier un contrat de paiement. Les champs omis sont conservés",
     },
     subject: "books",
     who: "operator",
@@ -107,7 +107,7 @@ export const contractRoutes = defineRoutes({
     answer: contractView,
   },
   "DELETE /api/v1/payment-contracts/{contract}": {
-    summary: { en: "Remove a contract", fr: "Supprimer un contrat" },
+    summary: { en: "Remove a payment contract", fr: "Supprimer un contrat de paiement" },
     subject: "books",
     who: "operator",
     permission: "settings.change",
@@ -119,7 +119,7 @@ export const contractRoutes = defineRoutes({
   },
   "POST /api/v1/payment-contracts/{contract}/trial": {
     summary: {
-      en: "Try a contract without paying: order a page, read it back, end it, and say what stays unproven",
+      en: "Test a payment contract by creating, reading and closing a checkout, and list what could not be tested",
       fr: "Essayer un contrat sans payer : créer une page, la relire, la fermer, et dire ce qui reste à vérifier",
     },
     subject: "books",

@@ -33,7 +33,7 @@ export type PaymentFindingView = z.output<typeof findingView>;
 export const paymentFindingRoutes = defineRoutes({
   "GET /api/v1/payment-findings": {
     summary: {
-      en: "Reports of providers that could not be booked, oldest first",
+      en: "Payment notifications that could not be booked, oldest first",
       fr: "Les avis des prestataires qui n'ont pas pu être comptabilisés, les plus anciens d'abord",
     },
     subject: "books",
@@ -47,7 +47,7 @@ export const paymentFindingRoutes = defineRoutes({
   },
   "POST /api/v1/payment-findings/{finding}/settlement": {
     summary: {
-      en: "Settle a finding: credit its payment to `login`, or without one mark it as dealt with",
+      en: "Resolve an unbooked payment: credit it to `login`, or without `login` mark it as handled",
       fr: "Traiter un paiement à vérifier : le créditer à `login`, ou sans `login` le marquer comme traité",
     },
     subject: "books",

@@ -72,7 +72,7 @@ export type StatementComparison = z.output<typeof comparison>;
 export const paymentRoutes = defineRoutes({
   "GET /api/v1/payments": {
     summary: {
-      en: "Payments on the web, newest first: credited ones for as long as the ledger is kept, others for some weeks",
+      en: "Online payments, newest first. Credited ones are kept as long as the ledger, others for some weeks",
       fr: "Les paiements en ligne, les plus récents d'abord : ceux qui sont crédités sans limite de durée, les autres quelques semaines",
     },
     subject: "books",
@@ -107,8 +107,8 @@ export const paymentRoutes = defineRoutes({
   },
   "POST /api/v1/payments/{payment}/question": {
     summary: {
-      en: "Ask the provider again what became of a payment",
-      fr: "Redemander au prestataire ce qu'est devenu un paiement",
+      en: "Refresh a payment's status from its provider",
+      fr: "Actualiser l'état d'un paiement auprès du prestataire",
     },
     subject: "books",
     who: "operator",
@@ -121,8 +121,8 @@ export const paymentRoutes = defineRoutes({
   },
   "POST /api/v1/payments/{payment}/reversal": {
     summary: {
-      en: "Take back credit that the provider took back: what is spent already is owed. `total`: of this payment in all",
-      fr: "Reprendre le crédit que le prestataire a repris : ce qui est déjà dépensé reste dû. `total` : de ce paiement, en tout",
+      en: "Record a provider's refund or chargeback. Credit already spent becomes a debt. `total`: the cumulative amount reversed",
+      fr: "Enregistrer un remboursement ou un rejet du prestataire. Le crédit déjà dépensé devient une dette. `total` : le montant annulé cumulé",
     },
     subject: "books",
     who: "operator",
@@ -136,8 +136,8 @@ export const paymentRoutes = defineRoutes({
   },
   "POST /api/v1/payment-contracts/{contract}/statement": {
     summary: {
-      en: "Compare a provider's statement with the payments here. The body is the file, CSV or XLSX",
-      fr: "Comparer le relevé d'un prestataire aux paiements d'ici. Le corps est le fichier, CSV ou XLSX",
+      en: "Reconcile a provider's statement, sent as a CSV or XLSX body, with the recorded payments",
+      fr: "Rapprocher le relevé d'un prestataire (corps CSV ou XLSX) des paiements enregistrés",
     },
     subject: "books",
     who: "operator",
@@ -151,8 +151,8 @@ export const paymentRoutes = defineRoutes({
   },
   "GET /api/v1/me/payments": {
     summary: {
-      en: "How I can pay on the web, and what I paid lately",
-      fr: "Comment je peux payer en ligne, et ce que j'ai payé récemment",
+      en: "My online payment methods and recent payments",
+      fr: "Mes moyens de paiement en ligne et mes paiements récents",
     },
     subject: "me",
     who: "person",
@@ -180,7 +180,7 @@ export const paymentRoutes = defineRoutes({
   },
   "POST /api/v1/me/payments": {
     summary: {
-      en: "Begin a payment on the web: `page` is where I pay",
+      en: "Start an online payment. `page`: the checkout URL",
       fr: "Commencer un paiement en ligne : `page` est l'adresse où payer",
     },
     subject: "me",
@@ -194,8 +194,8 @@ export const paymentRoutes = defineRoutes({
   },
   "POST /api/v1/me/payments/return": {
     summary: {
-      en: "I am back from the provider's page: it is asked at once, and every three seconds for a minute",
-      fr: "Je reviens de la page du prestataire : il est interrogé aussitôt, puis toutes les trois secondes pendant une minute",
+      en: "Report my return from the checkout. The box polls the provider at once, then every three seconds for a minute",
+      fr: "Signaler mon retour de la page de paiement. Le prestataire est interrogé aussitôt, puis toutes les trois secondes pendant une minute",
     },
     subject: "me",
     who: "person",

@@ -22,8 +22,8 @@ export type GuestView = z.output<typeof guestView>;
 export const guestRoutes = defineRoutes({
   "POST /api/v1/guests": {
     summary: {
-      en: "Make an account for a guest, with an end and a drawn code that is told this once",
-      fr: "Faire le compte d'un invité, avec une fin et un code tiré par le boîtier, dit cette seule fois",
+      en: "Create a guest account with an expiry date and a generated code, which is returned only here",
+      fr: "Créer un compte invité avec une date d'expiration et un code généré, renvoyé ici seulement",
     },
     subject: "people",
     who: "operator",

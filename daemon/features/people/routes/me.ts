@@ -96,7 +96,7 @@ export const myRoutes = defineRoutes({
     answer: meView,
   },
   "PATCH /api/v1/me": {
-    summary: { en: "Change what is mine to change", fr: "Changer ce qui m'appartient de changer" },
+    summary: { en: "Change my profile and preferences", fr: "Modifier mon profil et mes préférences" },
     subject: "me",
     who: "person",
     permission: "account",
@@ -130,8 +130,8 @@ export const myRoutes = defineRoutes({
   },
   "POST /api/v1/me/code": {
     summary: {
-      en: "A new code to type instead of a card, drawn by the box and told this once; the one before ends",
-      fr: "Un nouveau code à taper à la place d'une carte, tiré par le boîtier et dit cette seule fois ; l'ancien prend fin",
+      en: "Generate a new sign-in code to use instead of a card. It replaces the old one and is returned only here",
+      fr: "Générer un nouveau code à taper à la place d'une carte. Il remplace l'ancien et n'est renvoyé qu'ici",
     },
     subject: "me",
     who: "person",
@@ -169,7 +169,7 @@ export const myRoutes = defineRoutes({
     answer: meView,
   },
   "GET /api/v1/me/browsers": {
-    summary: { en: "Where I am signed in", fr: "Où je suis connecté" },
+    summary: { en: "My browser sessions", fr: "Mes sessions de navigateur" },
     subject: "me",
     who: "person",
     permission: "account",
@@ -179,7 +179,7 @@ export const myRoutes = defineRoutes({
     answer: z.object({ browsers: z.array(browserView) }),
   },
   "DELETE /api/v1/me/browsers/{browser}": {
-    summary: { en: "Sign out a browser of mine", fr: "Déconnecter un navigateur à moi" },
+    summary: { en: "End one of my browser sessions", fr: "Fermer une de mes sessions de navigateur" },
     subject: "me",
     who: "person",
     permission: "account",
@@ -191,8 +191,8 @@ export const myRoutes = defineRoutes({
   },
   "GET /api/v1/me/printers": {
     summary: {
-      en: "Printers my jobs can come out of",
-      fr: "Les imprimantes d'où mes impressions peuvent sortir",
+      en: "The printers available to me",
+      fr: "Les imprimantes à ma disposition",
     },
     subject: "me",
     who: "person",

@@ -6,8 +6,8 @@ import { cardNumber, cardView, done, terminalName } from "../../../http/schemas/
 export const myCardRoutes = defineRoutes({
   "GET /api/v1/me/cards": {
     summary: {
-      en: "My cards, and where the box waits for another to be shown",
-      fr: "Mes cartes, et où le boîtier attend qu'on en présente une autre",
+      en: "My cards, and any card enrolment in progress",
+      fr: "Mes cartes, et l'ajout de carte éventuellement en cours",
     },
     subject: "me",
     who: "person",
@@ -27,8 +27,8 @@ export const myCardRoutes = defineRoutes({
   },
   "POST /api/v1/me/cards": {
     summary: {
-      en: "Add a card by its number; without one: the card that was just read",
-      fr: "Ajouter une carte par son numéro ; sans lui : la carte qui vient d'être lue",
+      en: "Add a card by its number, or without a number the card that was just read",
+      fr: "Ajouter une carte par son numéro ou, à défaut, la carte qui vient d'être lue",
     },
     subject: "me",
     who: "person",
@@ -41,8 +41,8 @@ export const myCardRoutes = defineRoutes({
   },
   "DELETE /api/v1/me/cards/{card}": {
     summary: {
-      en: "Remove a card of mine: from now on it opens nothing",
-      fr: "Retirer une carte à moi : elle n'ouvre plus rien",
+      en: "Remove one of my cards",
+      fr: "Retirer une de mes cartes",
     },
     subject: "me",
     who: "person",
@@ -54,7 +54,10 @@ export const myCardRoutes = defineRoutes({
     answer: done,
   },
   "POST /api/v1/me/cards/reading": {
-    summary: { en: "Wait for my new card at a reader", fr: "Attendre ma nouvelle carte à un lecteur" },
+    summary: {
+      en: "Start enrolling my new card at a reader",
+      fr: "Commencer l'ajout de ma nouvelle carte à un lecteur",
+    },
     subject: "me",
     who: "person",
     permission: "account",
@@ -66,8 +69,8 @@ export const myCardRoutes = defineRoutes({
   },
   "DELETE /api/v1/me/cards/reading": {
     summary: {
-      en: "Wait no longer; what was read is forgotten",
-      fr: "Ne plus attendre ; ce qui a été lu est oublié",
+      en: "Cancel my card enrolment and discard any card read",
+      fr: "Annuler l'ajout de carte et oublier la carte lue",
     },
     subject: "me",
     who: "person",

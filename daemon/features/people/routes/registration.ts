@@ -7,8 +7,8 @@ import { sessionView } from "../../sign-in/routes.ts";
 export const registrationRoutes = defineRoutes({
   "GET /api/v1/registration": {
     summary: {
-      en: "Whether people may make their own account, and the mail domains that are accepted",
-      fr: "Si chacun peut créer son compte, et les domaines e-mail acceptés",
+      en: "Whether self-registration is enabled, and the accepted mail domains",
+      fr: "L'état d'activation de l'inscription libre, et les domaines e-mail acceptés",
     },
     subject: "session",
     who: "anyone",
@@ -35,8 +35,8 @@ export const registrationRoutes = defineRoutes({
   },
   "POST /api/v1/registration/confirmation": {
     summary: {
-      en: "Make the account with the code from the mail, and sign in. Sets a cookie no script can read",
-      fr: "Créer le compte avec le code reçu, et se connecter. Pose un cookie qu'aucun script ne peut lire",
+      en: "Create an account with the mailed code, and sign in. Sets an HttpOnly cookie",
+      fr: "Créer un compte avec le code reçu, et se connecter. Dépose un cookie HttpOnly",
     },
     subject: "session",
     who: "anyone",

@@ -82,8 +82,8 @@ export type SlipResult = z.output<typeof result>;
 export const slipRoutes = defineRoutes({
   "POST /api/v1/slips/preview": {
     summary: {
-      en: "Who would get a slip or a link, and why the others would not. Nothing is changed",
-      fr: "Qui recevrait une fiche ou un lien, et pourquoi pas les autres. Rien n'est modifié",
+      en: "Preview who would get a password slip or a sign-in link, and why others would not",
+      fr: "Prévisualiser qui recevrait une fiche de connexion ou un lien, et pourquoi pas les autres",
     },
     subject: "people",
     who: "operator",
@@ -97,7 +97,7 @@ export const slipRoutes = defineRoutes({
   },
   "POST /api/v1/slips": {
     summary: {
-      en: "Give first passwords on slips, or mail links, valid for 30 days. The slips are returned this once",
+      en: "Issue initial passwords on printable slips, or mail sign-in links, valid for 30 days. The slips are returned only here",
       fr: "Donner des premiers mots de passe sur des fiches, ou envoyer des liens, valables 30 jours. Les fiches ne sont rendues que cette fois",
     },
     subject: "people",

@@ -178,8 +178,8 @@ export const unitRoutes = defineRoutes({
   },
   "POST /api/v1/departments/{name}/group": {
     summary: {
-      en: "The group of a department's people, such as a class. It is added if there is none",
-      fr: "Le groupe des personnes d'un département, une classe par exemple. Il est créé s'il manque",
+      en: "Get or create the group of a department's people, such as a class",
+      fr: "Obtenir ou créer le groupe des personnes d'un département, une classe par exemple",
     },
     subject: "people",
     who: "operator",
@@ -202,8 +202,8 @@ export const unitRoutes = defineRoutes({
 
   "GET /api/v1/activities": {
     summary: {
-      en: "Activities, with the number of people who print for them",
-      fr: "Les activités, avec le nombre de personnes qui impriment pour elles",
+      en: "Activities (billing codes), with their number of members",
+      fr: "Les activités (codes d'imputation), avec leur nombre de membres",
     },
     subject: "people",
     who: "operator",
@@ -236,8 +236,8 @@ export const unitRoutes = defineRoutes({
   },
   "DELETE /api/v1/activities/{name}": {
     summary: {
-      en: "Delete an activity for which nobody prints",
-      fr: "Supprimer une activité pour laquelle personne n'imprime",
+      en: "Delete an activity that has no members",
+      fr: "Supprimer une activité sans membre",
     },
     subject: "people",
     who: "operator",

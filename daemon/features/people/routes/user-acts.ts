@@ -37,8 +37,8 @@ export type ActPreview = z.output<typeof actPreview>;
 export const userActRoutes = defineRoutes({
   "POST /api/v1/users/acts": {
     summary: {
-      en: "Close several people, set their units or limit, or move credit of each",
-      fr: "Fermer plusieurs comptes, en fixer les groupes ou la limite, ou en déplacer le crédit",
+      en: "Apply a bulk action to users: close accounts, set memberships or limits, or change credit",
+      fr: "Appliquer une action à plusieurs personnes : fermer leurs comptes, changer leurs groupes, leur limite ou leur crédit",
     },
     subject: "people",
     who: "operator",
@@ -51,8 +51,8 @@ export const userActRoutes = defineRoutes({
   },
   "POST /api/v1/users/acts/preview": {
     summary: {
-      en: "What an act on several people would change for each of them. Nothing is changed",
-      fr: "Ce qu'une action sur plusieurs personnes changerait pour chacune. Rien n'est modifié",
+      en: "Preview the effect of a bulk action on each user",
+      fr: "Prévisualiser l'effet d'une action groupée sur chaque personne",
     },
     subject: "people",
     who: "operator",

@@ -135,8 +135,8 @@ export const userRoutes = defineRoutes({
   },
   "GET /api/v1/users": {
     summary: {
-      en: "People, a page at a time; closed: those who left and whose money is still here",
-      fr: "Les personnes, page par page ; closed : celles qui sont parties et dont l'argent est encore ici",
+      en: "The users, paginated. `closed`: former users who still have a balance",
+      fr: "Les utilisateurs, par page. `closed` : les personnes parties qui ont encore un solde",
     },
     subject: "people",
     who: "operator",
@@ -204,7 +204,7 @@ export const userRoutes = defineRoutes({
   },
   "DELETE /api/v1/users/{login}": {
     summary: {
-      en: "Close a person: cards off, waiting jobs deleted, money kept and listed",
+      en: "Close a user's account. Disables their cards, deletes their held jobs and keeps their balance",
       fr: "Fermer le compte d'une personne : cartes retirées, impressions en attente supprimées, argent gardé et listé",
     },
     subject: "people",
@@ -218,7 +218,7 @@ export const userRoutes = defineRoutes({
     answer: userView,
   },
   "POST /api/v1/users/{login}/cards": {
-    summary: { en: "Give a card", fr: "Donner une carte" },
+    summary: { en: "Assign a card to a user", fr: "Attribuer une carte à une personne" },
     subject: "people",
     who: "operator",
     permission: "cards.change",
@@ -245,7 +245,10 @@ export const userRoutes = defineRoutes({
     answer: z.object({ cards: z.array(cardView) }),
   },
   "DELETE /api/v1/users/{login}/cards/{card}": {
-    summary: { en: "Take one of these cards away", fr: "Retirer l'une de ces cartes" },
+    summary: {
+      en: "Remove a user's card by its id",
+      fr: "Retirer la carte d'une personne par son identifiant",
+    },
     subject: "people",
     who: "operator",
     permission: "cards.change",
@@ -256,7 +259,10 @@ export const userRoutes = defineRoutes({
     answer: userView,
   },
   "POST /api/v1/users/{login}/cards/remove": {
-    summary: { en: "Take a card away", fr: "Retirer une carte" },
+    summary: {
+      en: "Remove a user's card by its number",
+      fr: "Retirer la carte d'une personne par son numéro",
+    },
     subject: "people",
     who: "operator",
     permission: "cards.change",
@@ -283,8 +289,8 @@ export const userRoutes = defineRoutes({
   },
   "PUT /api/v1/users/{login}/code": {
     summary: {
-      en: "Set the code typed instead of a card",
-      fr: "Choisir le code qui se tape à la place d'une carte",
+      en: "Set a user's sign-in code, typed instead of a card",
+      fr: "Définir le code qu'une personne tape à la place d'une carte",
     },
     subject: "people",
     who: "operator",
@@ -298,8 +304,8 @@ export const userRoutes = defineRoutes({
   },
   "PUT /api/v1/users/{login}/pin": {
     summary: {
-      en: "Set the PIN asked after a card or code",
-      fr: "Choisir le PIN demandé après une carte ou un code",
+      en: "Set a user's PIN, asked for after a card or code",
+      fr: "Définir le PIN d'une personne, demandé après sa carte ou son code",
     },
     subject: "people",
     who: "operator",
@@ -312,7 +318,7 @@ export const userRoutes = defineRoutes({
     answer: userView,
   },
   "PUT /api/v1/users/{login}/password": {
-    summary: { en: "Set the password", fr: "Choisir le mot de passe" },
+    summary: { en: "Set a user's password", fr: "Définir le mot de passe d'une personne" },
     subject: "people",
     who: "operator",
     permission: "people.change",
@@ -325,8 +331,8 @@ export const userRoutes = defineRoutes({
   },
   "POST /api/v1/users/{login}/queue-tokens": {
     summary: {
-      en: "Make a personal address of a queue: whoever prints to it is this person",
-      fr: "Faire une adresse personnelle d'une file : qui y imprime est cette personne",
+      en: "Create a personal queue URL. Jobs sent to it belong to this user",
+      fr: "Créer une adresse de file personnelle. Les impressions qui y sont envoyées appartiennent à cette personne",
     },
     subject: "people",
     who: "operator",
@@ -339,7 +345,7 @@ export const userRoutes = defineRoutes({
     answer: z.object({ uri: z.string(), token: z.string() }),
   },
   "DELETE /api/v1/queue-tokens/{token}": {
-    summary: { en: "End a personal address", fr: "Mettre fin à une adresse personnelle" },
+    summary: { en: "Revoke a personal queue URL", fr: "Révoquer une adresse de file personnelle" },
     subject: "people",
     who: "operator",
     permission: "people.change",

@@ -7,8 +7,8 @@ import { sessionView } from "../../sign-in/routes.ts";
 export const visitRoutes = defineRoutes({
   "GET /api/v1/visits": {
     summary: {
-      en: "Whether people print without an account here, and the formats of documents, as media types",
-      fr: "Si on imprime ici sans compte, et les formats de documents",
+      en: "Whether printing without an account is enabled, and the accepted media types",
+      fr: "L'état d'activation de l'impression sans compte, et les formats acceptés",
     },
     subject: "session",
     who: "anyone",
@@ -20,8 +20,8 @@ export const visitRoutes = defineRoutes({
   },
   "POST /api/v1/visits": {
     summary: {
-      en: "Begin a visit without an account. It lasts an hour. Sets a cookie no script can read",
-      fr: "Commencer une visite sans compte. Elle dure une heure. Dépose un cookie qu'aucun script ne lit",
+      en: "Start a one-hour visitor session without an account. Sets an HttpOnly cookie",
+      fr: "Commencer une visite d'une heure sans compte. Dépose un cookie HttpOnly",
     },
     subject: "session",
     who: "anyone",
@@ -33,8 +33,8 @@ export const visitRoutes = defineRoutes({
   },
   "GET /api/v1/me/visit": {
     summary: {
-      en: "My visit: its end, and the code with which I print at any terminal",
-      fr: "Ma visite : sa fin, et le code avec lequel j'imprime à chaque terminal",
+      en: "My visitor session's expiry, and its code for printing at any terminal",
+      fr: "L'expiration de ma visite, et son code pour imprimer à tout terminal",
     },
     subject: "me",
     who: "person",
@@ -46,8 +46,8 @@ export const visitRoutes = defineRoutes({
   },
   "POST /api/v1/me/visit/voucher": {
     summary: {
-      en: "Turn what is left of my visit's money into a voucher",
-      fr: "Changer en bon ce qui reste de l'argent de ma visite",
+      en: "Convert my remaining visitor credit into a voucher",
+      fr: "Convertir en bon le crédit restant de ma visite",
     },
     subject: "me",
     who: "person",

@@ -19,8 +19,8 @@ const state = z.object({
 export const printOfferRoutes = defineRoutes({
   "POST /api/v1/print-offers": {
     summary: {
-      en: "Offer the owner of a document (the body) a cheaper printer than the counted one: another of a queue that waits for cards. Without `job` there is no offer",
-      fr: "Proposer au propriétaire d'un document (le corps) une imprimante moins chère que celle qui est comptée : une autre d'une file qui attend les cartes. Sans `job`, il n'y a pas d'offre",
+      en: "Offer a user a cheaper card-release printer for a document (the body) meant for a desk printer. `job` is absent if there is no offer",
+      fr: "Proposer une imprimante à carte moins chère pour un document (le corps) destiné à une imprimante de bureau. `job` est absent s'il n'y a pas d'offre",
     },
     subject: "queues",
     who: "operator",
@@ -55,7 +55,10 @@ export const printOfferRoutes = defineRoutes({
     document: ["application/octet-stream"],
   },
   "GET /api/v1/print-offers/{job}": {
-    summary: { en: "What became of an offer", fr: "Ce qu'est devenue une offre" },
+    summary: {
+      en: "The status of an offer of a cheaper printer",
+      fr: "L'état d'une offre d'imprimante moins chère",
+    },
     subject: "queues",
     who: "operator",
     permission: "prints.count",
@@ -67,7 +70,7 @@ export const printOfferRoutes = defineRoutes({
   },
   "DELETE /api/v1/print-offers/{job}": {
     summary: {
-      en: "Take an offer back, unless it is taken: the computer prints the document itself",
+      en: "Withdraw an offer that was not accepted, so that the computer prints the document itself",
       fr: "Retirer une offre, sauf si elle est acceptée : l'ordinateur imprime le document lui-même",
     },
     subject: "queues",

@@ -59,8 +59,8 @@ const windowsName = z.string().min(1).max(256);
 export const printServerRoutes = defineRoutes({
   "POST /api/v1/print-servers/windows/preview": {
     summary: {
-      en: "Read the queues of a Windows print server out of what Get-Printer and Get-PrinterPort say (CSV or JSON). Changes nothing",
-      fr: "Lire les files d'un serveur d'impression Windows dans ce que disent Get-Printer et Get-PrinterPort (CSV ou JSON). Ne change rien",
+      en: "Preview a Windows print server's queues from the output of Get-Printer and Get-PrinterPort (CSV or JSON)",
+      fr: "Prévisualiser les files d'un serveur d'impression Windows à partir de la sortie de Get-Printer et Get-PrinterPort (CSV ou JSON)",
     },
     subject: "queues",
     who: "operator",
@@ -84,8 +84,8 @@ export const printServerRoutes = defineRoutes({
   },
   "POST /api/v1/print-servers/windows/scripts": {
     summary: {
-      en: "PowerShell scripts that point printers of a Windows print server at this box, and back. Changes nothing",
-      fr: "Scripts PowerShell qui font passer par ce boîtier des imprimantes d'un serveur Windows, et qui les rendent. Ne change rien",
+      en: "Generate PowerShell scripts that redirect a Windows print server's printers to this box, and undo that",
+      fr: "Générer les scripts PowerShell qui redirigent les imprimantes d'un serveur Windows vers ce boîtier, et annulent la redirection",
     },
     subject: "queues",
     who: "operator",
@@ -107,8 +107,8 @@ export const printServerRoutes = defineRoutes({
   },
   "POST /api/v1/print-logs/script": {
     summary: {
-      en: "Scripts by which computers tell this box what they print by themselves: PowerShell, and a shell script for Linux. Changes nothing",
-      fr: "Scripts avec lesquels des ordinateurs disent à ce boîtier ce qu'ils impriment seuls : PowerShell, et un script shell pour Linux. Ne change rien",
+      en: "Generate PowerShell and Linux shell scripts with which computers report their direct prints to this box",
+      fr: "Générer les scripts PowerShell et shell Linux par lesquels des ordinateurs déclarent leurs impressions directes à ce boîtier",
     },
     subject: "queues",
     who: "operator",
@@ -121,8 +121,8 @@ export const printServerRoutes = defineRoutes({
   },
   "POST /api/v1/print-logs": {
     summary: {
-      en: "Count what a print server or a computer printed by itself: its log with event 307 (XML), or the page_log of CUPS. Nothing is charged, and a log that comes twice counts once",
-      fr: "Compter ce qu'un serveur ou un ordinateur a imprimé seul : son journal avec l'événement 307 (XML), ou le page_log de CUPS. Rien n'est débité, et un journal envoyé deux fois compte une fois",
+      en: "Import a print log: Windows event 307 (XML) or the CUPS page_log. Each print is counted once and not charged",
+      fr: "Importer un journal d'impression : événement Windows 307 (XML) ou page_log de CUPS. Chaque impression est comptée une fois, sans débit",
     },
     subject: "queues",
     who: "operator",

@@ -25,8 +25,8 @@ export type FoundPrinter = z.output<typeof foundPrinter>;
 export const discoveryRoutes = defineRoutes({
   "GET /api/v1/discovery/printers": {
     summary: {
-      en: "Searches the network for printers: plugged into this box, announced (DNS-SD) or, unless only `announced` ones are wanted, answering SNMP. `pluggedIn`: only those on a cable, and nothing leaves this machine. Takes some seconds",
-      fr: "Cherche des imprimantes : branchées à ce boîtier, annoncées sur le réseau (DNS-SD) ou, sauf si `announced` les exclut, répondant par SNMP. `pluggedIn` : seulement celles d'un câble, et rien ne quitte cette machine. Prend quelques secondes",
+      en: "Discover printers by USB, DNS-SD and SNMP, which takes a few seconds. `announced`: skip SNMP. `pluggedIn`: USB only, with no network traffic",
+      fr: "Rechercher des imprimantes par USB, DNS-SD et SNMP, en quelques secondes. `announced` : sans SNMP. `pluggedIn` : USB seulement, sans trafic réseau",
     },
     subject: "printers",
     who: "operator",
@@ -42,8 +42,8 @@ export const discoveryRoutes = defineRoutes({
   },
   "POST /api/v1/discovery/printers": {
     summary: {
-      en: "What answers at an address: a host, an IP or a printer's URI. Changes nothing. `sentence`: what was heard instead of a printer",
-      fr: "Ce qui répond à une adresse : un nom, une IP ou l'URI d'une imprimante. Ne change rien. `sentence` : ce qui a été entendu à la place d'une imprimante",
+      en: "Probe a host name, IP address or URI for a printer. `sentence`: what answered, if not a printer",
+      fr: "Chercher une imprimante à un nom d'hôte, une adresse IP ou une URI. `sentence` : ce qui a répondu, si ce n'est pas une imprimante",
     },
     subject: "printers",
     who: "operator",

@@ -99,8 +99,8 @@ export const driverRoutes = defineRoutes({
   },
   "GET /api/v1/overruns": {
     summary: {
-      en: "Originals of which a printer counted more pages than were reserved. The files of these users are converted",
-      fr: "Originaux dont une imprimante a compté plus de pages qu'il n'en était réservé. Les fichiers de ces personnes sont convertis",
+      en: "Pass-through driver jobs that printed more pages than were reserved. Their users' files are now converted",
+      fr: "Les fichiers de pilote qui ont imprimé plus de pages que prévu. Les fichiers de leurs auteurs sont désormais convertis",
     },
     subject: "queues",
     who: "operator",
@@ -112,7 +112,7 @@ export const driverRoutes = defineRoutes({
   },
   "DELETE /api/v1/overruns/{job}": {
     summary: {
-      en: "Clear an overrun: the files of its user pass as originals again",
+      en: "Clear a page overrun, so that its user's driver files pass through unconverted again",
       fr: "Classer un dépassement : les fichiers de cette personne passent de nouveau sans conversion",
     },
     subject: "queues",

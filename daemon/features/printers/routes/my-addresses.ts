@@ -17,7 +17,7 @@ const address = z
 export const myAddressRoutes = defineRoutes({
   "GET /api/v1/me/addresses": {
     summary: {
-      en: "My addresses of queues, one for each device, oldest first",
+      en: "My personal queue URLs, one for each device, oldest first",
       fr: "Mes adresses de files, une par appareil, la plus ancienne d'abord",
     },
     subject: "me",
@@ -30,8 +30,8 @@ export const myAddressRoutes = defineRoutes({
   },
   "POST /api/v1/me/addresses": {
     summary: {
-      en: "Make an address for a device of mine: what it prints is mine. It is shown once",
-      fr: "Faire une adresse pour un appareil à moi : ce qu'il imprime est à moi. Elle n'est montrée qu'une fois",
+      en: "Create a personal queue URL that identifies one of my devices' jobs as mine. It is returned only here",
+      fr: "Créer une adresse de file personnelle qui m'attribue les impressions d'un appareil. Elle n'est renvoyée qu'ici",
     },
     subject: "me",
     who: "person",
@@ -53,8 +53,8 @@ export const myAddressRoutes = defineRoutes({
   },
   "DELETE /api/v1/me/addresses/{address}": {
     summary: {
-      en: "End an address of mine: what is sent to it is refused from now on",
-      fr: "Mettre fin à une adresse à moi : ce qui y est envoyé est désormais refusé",
+      en: "Revoke one of my personal queue URLs",
+      fr: "Révoquer une de mes adresses de file personnelles",
     },
     subject: "me",
     who: "person",

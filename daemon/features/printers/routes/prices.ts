@@ -71,8 +71,8 @@ export const priceRoutes = defineRoutes({
   },
   "PUT /api/v1/prices/{price}": {
     summary: {
-      en: "Set a price profile. What is not given stays as it is, only a new one needs mono and color; 1000 makes a size cost what A4 costs",
-      fr: "Fixer un profil de prix. Ce qui n'est pas donné reste, seul un nouveau profil demande mono et color ; 1000 fait coûter un format autant que l'A4",
+      en: "Set a price profile. Omitted fields are kept; a new profile needs `mono` and `color`. A size factor of 1000 equals the A4 price",
+      fr: "Définir un profil de prix. Les champs omis sont conservés ; un nouveau profil exige `mono` et `color`. Un facteur de format de 1000 vaut le prix de l'A4",
     },
     subject: "prices",
     who: "operator",
@@ -118,8 +118,8 @@ export const priceRoutes = defineRoutes({
   },
   "DELETE /api/v1/prices/{price}": {
     summary: {
-      en: "Remove a price profile no printer follows",
-      fr: "Retirer un profil de prix qu'aucune imprimante ne suit",
+      en: "Remove a price profile that no printer uses",
+      fr: "Retirer un profil de prix qu'aucune imprimante n'utilise",
     },
     subject: "prices",
     who: "operator",

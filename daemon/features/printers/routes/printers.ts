@@ -153,7 +153,7 @@ const removalResponse = done.extend({ kept: z.string() });
 
 export const printerRoutes = defineRoutes({
   "GET /api/v1/printers": {
-    summary: { en: "Every printer, and how it is", fr: "Toutes les imprimantes, et comment elles vont" },
+    summary: { en: "All printers, with their status", fr: "Toutes les imprimantes, avec leur état" },
     subject: "printers",
     who: "operator",
     permission: "printers.see",
@@ -175,8 +175,8 @@ export const printerRoutes = defineRoutes({
   },
   "PUT /api/v1/printers/{printer}": {
     summary: {
-      en: "Add or change a printer, and ask it what it can do",
-      fr: "Ajouter ou modifier une imprimante, et lui demander ce qu'elle sait faire",
+      en: "Add or change a printer, and query its capabilities",
+      fr: "Ajouter ou modifier une imprimante, et lire ses capacités",
     },
     subject: "printers",
     who: "operator",
@@ -265,7 +265,7 @@ export const printerRoutes = defineRoutes({
   },
   "GET /api/v1/printer-states": {
     summary: {
-      en: "The printers that most need a visit, and how many printers work",
+      en: "The printers that most need attention, and the number of working printers",
       fr: "Les imprimantes à voir en premier, et le nombre de celles en service",
     },
     subject: "printers",
@@ -305,8 +305,8 @@ export const printerRoutes = defineRoutes({
   },
   "GET /api/v1/printers/{printer}/unexplained": {
     summary: {
-      en: "Pages of the last week that came out of a printer and that no job explains, by day; `counted`: whether the printer tells its count",
-      fr: "Les pages de la dernière semaine sorties d'une imprimante et qu'aucune impression n'explique, par jour ; counted : si elle donne son compteur",
+      en: "A printer's pages of the last week that match no job, by day. `counted`: whether the printer reports a counter",
+      fr: "Les pages de la dernière semaine qui ne correspondent à aucune impression, par jour. `counted` : si l'imprimante fournit son compteur",
     },
     subject: "printers",
     who: "operator",
@@ -326,8 +326,8 @@ export const printerRoutes = defineRoutes({
   },
   "GET /api/v1/printers/{printer}/ways-in": {
     summary: {
-      en: "Ports at which a printer takes documents beside the one this box uses: whoever reaches them prints past it",
-      fr: "Les ports où une imprimante prend des documents, à part celui de ce boîtier : qui les atteint imprime sans passer par lui",
+      en: "A printer's other open print ports, through which users could bypass the box",
+      fr: "Les autres ports d'impression ouverts d'une imprimante, qui permettent de contourner le boîtier",
     },
     subject: "printers",
     who: "operator",
@@ -354,8 +354,8 @@ export const printerRoutes = defineRoutes({
   },
   "POST /api/v1/printers/{printer}/test-page": {
     summary: {
-      en: "Print one page, charged to nobody; answers when it came out",
-      fr: "Imprimer une page, débitée à personne ; répond quand elle est sortie",
+      en: "Print a free test page. Responds once it is printed",
+      fr: "Imprimer une page de test gratuite. Répond une fois la page sortie",
     },
     subject: "printers",
     who: "operator",

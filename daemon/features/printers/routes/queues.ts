@@ -90,8 +90,8 @@ export const queueRoutes = defineRoutes({
   },
   "PUT /api/v1/queues/{queue}": {
     summary: {
-      en: "Add or change a queue. What is optional stays as it is where it is not given; a new queue has named and auto",
-      fr: "Ajouter ou modifier une file. `least` et `tell` restent ce qu'ils sont s'ils ne sont pas donnés ; une nouvelle file a named et auto",
+      en: "Add or change a queue. Omitted optional fields are kept; for a new queue `least` is `named` and `tell` is `auto`",
+      fr: "Ajouter ou modifier une file. Les champs facultatifs omis sont conservés ; pour une nouvelle file, `least` vaut `named` et `tell` vaut `auto`",
     },
     subject: "queues",
     who: "operator",
@@ -161,8 +161,8 @@ export const queueRoutes = defineRoutes({
   },
   "GET /api/v1/queues/zone": {
     summary: {
-      en: "Lines for the zone file of a name server: by them devices find the queues from networks that multicast does not reach",
-      fr: "Des lignes pour le fichier de zone d'un serveur de noms : par elles, les appareils trouvent les files depuis des réseaux que la diffusion n'atteint pas",
+      en: "DNS zone records that advertise the queues to networks without multicast",
+      fr: "Les enregistrements de zone DNS qui annoncent les files aux réseaux sans multicast",
     },
     subject: "queues",
     who: "operator",
@@ -174,8 +174,8 @@ export const queueRoutes = defineRoutes({
   },
   "POST /api/v1/queues/zone/check": {
     summary: {
-      en: "Ask this network's name server for those lines, in the domain that devices search. Changes nothing",
-      fr: "Demander ces lignes au serveur de noms de ce réseau, dans le domaine où cherchent les appareils. Ne modifie rien",
+      en: "Check that the network's DNS server has the queues' records in the devices' search domain",
+      fr: "Vérifier que le serveur DNS du réseau publie les enregistrements des files dans le domaine de recherche des appareils",
     },
     subject: "queues",
     who: "operator",
@@ -191,7 +191,7 @@ export const queueRoutes = defineRoutes({
   },
   "GET /api/v1/queues/addresses": {
     summary: {
-      en: "Addresses to print to, for the page that adds a printer",
+      en: "The queues' print URLs, for the page that adds a printer",
       fr: "Les adresses où imprimer, pour la page qui ajoute une imprimante",
     },
     subject: "queues",

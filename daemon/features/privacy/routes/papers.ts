@@ -6,7 +6,7 @@ import { defineRoutes } from "../../../http/route.ts";
 export const paperRoutes = defineRoutes({
   "GET /api/v1/papers/{paper}": {
     summary: {
-      en: "The accessibility statement, or the entry of the register of processing with the impact template: a French page to fill in and print, or a PDF",
+      en: "The accessibility statement, or the data processing record with an impact assessment template, in French, as a page to fill in or a PDF",
       fr: "La déclaration d'accessibilité, ou la fiche du registre des traitements avec le modèle d'analyse d'impact : une page à remplir et à imprimer, ou un PDF",
     },
     subject: "settings",

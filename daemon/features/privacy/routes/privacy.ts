@@ -91,7 +91,7 @@ export const privacyRoutes = defineRoutes({
   },
   "DELETE /api/v1/users/{login}/data": {
     summary: {
-      en: "Erase a person for good; pages and amounts stay without a name. `backupsEnd`: until then a backup may still hold them",
+      en: "Erase a person permanently, keeping anonymous page counts and amounts. `backupsEnd`: until when backups may still hold their data",
       fr: "Effacer définitivement une personne ; pages et montants restent sans nom. `backupsEnd` : jusque-là, une sauvegarde peut encore la contenir",
     },
     subject: "people",

@@ -99,8 +99,8 @@ export const auditRoutes = defineRoutes({
   },
   "GET /api/v1/audit/changes/file": {
     summary: {
-      en: "All these changes as a file: CSV or XLSX",
-      fr: "Toutes ces modifications en fichier : CSV ou XLSX",
+      en: "The audit log of changes, as CSV or XLSX",
+      fr: "Le journal des modifications, en CSV ou XLSX",
     },
     ...access,
     query: z.strictObject({ ...changeFilter, as }),
@@ -109,7 +109,7 @@ export const auditRoutes = defineRoutes({
   },
   "GET /api/v1/audit/sign-ins": {
     summary: {
-      en: "Sign-ins, wrong tries, locks and refusals of right at this box, newest first",
+      en: "Sign-ins, failed attempts, lockouts and denied requests on this box, newest first",
       fr: "Connexions, essais erronés, blocages et refus de droit sur ce boîtier, le plus récent d'abord",
     },
     ...access,
@@ -118,8 +118,8 @@ export const auditRoutes = defineRoutes({
   },
   "GET /api/v1/audit/sign-ins/file": {
     summary: {
-      en: "All these sign-ins and tries as a file: CSV or XLSX",
-      fr: "Ces connexions et essais en fichier : CSV ou XLSX",
+      en: "The audit log of sign-ins, as CSV or XLSX",
+      fr: "Le journal des connexions, en CSV ou XLSX",
     },
     ...access,
     query: z.strictObject({ ...signInFilter, as }),

@@ -61,7 +61,7 @@ const file = {
 export const budgetStatementRoutes = defineRoutes({
   "PUT /api/v1/closed-months/{month}": {
     summary: {
-      en: "Close a month that has ended, for good: every budget gets a numbered statement. Asked again, it changes nothing",
+      en: "Close a past month permanently, giving every budget a numbered statement. Repeating the request has no effect",
       fr: "Clôturer un mois écoulé, définitivement : chaque budget reçoit un relevé numéroté. La même demande répétée ne change rien",
     },
     subject: "books",
@@ -111,7 +111,7 @@ export const budgetStatementRoutes = defineRoutes({
   },
   "GET /api/v1/me/budget-statements": {
     summary: {
-      en: "The statements of the budgets that I head, for a closed month",
+      en: "The statements of the budgets that I manage, for a closed month",
       fr: "Les relevés des budgets dont je suis responsable, pour un mois clôturé",
     },
     subject: "me",
@@ -122,7 +122,7 @@ export const budgetStatementRoutes = defineRoutes({
   },
   "GET /api/v1/me/budget-statements/{number}/file": {
     summary: {
-      en: "A statement of a budget that I head: PDF, CSV or XLSX",
+      en: "A statement of a budget that I manage: PDF, CSV or XLSX",
       fr: "Un relevé d'un budget dont je suis responsable : PDF, CSV ou XLSX",
     },
     subject: "me",

@@ -35,8 +35,8 @@ export type MonthView = z.output<typeof month>;
 export const overviewRoutes = defineRoutes({
   "GET /api/v1/overview": {
     summary: {
-      en: "What the last days came to, oldest first, today last; days are the place's own",
-      fr: "Ce que les derniers jours ont donné, le plus ancien d'abord, aujourd'hui en dernier ; les jours sont ceux du lieu",
+      en: "Daily totals for recent days up to today, oldest first, in the site's time zone",
+      fr: "Les totaux des derniers jours jusqu'à aujourd'hui, le plus ancien d'abord, dans le fuseau horaire du site",
     },
     subject: "books",
     who: "operator",

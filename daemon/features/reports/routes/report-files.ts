@@ -39,7 +39,7 @@ export const reportFileRoutes = defineRoutes({
   },
   "POST /api/v1/report-files": {
     summary: {
-      en: "Make the file of a report in the background",
+      en: "Generate a report file in the background",
       fr: "Préparer le fichier d'un rapport en arrière-plan",
     },
     subject: "books",
@@ -56,7 +56,7 @@ export const reportFileRoutes = defineRoutes({
     answer: reportFileView,
   },
   "GET /api/v1/report-files/{file}": {
-    summary: { en: "One of these files", fr: "Un de ces fichiers" },
+    summary: { en: "A generated report file", fr: "Un fichier de rapport généré" },
     subject: "books",
     who: "operator",
     permission: "reports.see",

@@ -34,8 +34,8 @@ export type ReportMailView = z.output<typeof reportMail>;
 export const reportMailRoutes = defineRoutes({
   "GET /api/v1/report-mails": {
     summary: {
-      en: "Reports that go out by mail. `ready`: a mail server is set up",
-      fr: "Les rapports qui partent par e-mail",
+      en: "The scheduled report mails. `ready`: whether a mail server is set up",
+      fr: "Les envois de rapports planifiés. `ready` : si un serveur de messagerie est configuré",
     },
     subject: "books",
     who: "operator",
@@ -47,8 +47,8 @@ export const reportMailRoutes = defineRoutes({
   },
   "POST /api/v1/report-mails": {
     summary: {
-      en: "Mail a report each day, week or month from now on",
-      fr: "Envoyer désormais un rapport chaque jour, semaine ou mois",
+      en: "Schedule a daily, weekly or monthly report mail",
+      fr: "Planifier l'envoi quotidien, hebdomadaire ou mensuel d'un rapport",
     },
     subject: "books",
     who: "operator",
@@ -60,7 +60,7 @@ export const reportMailRoutes = defineRoutes({
     answer: reportMail,
   },
   "DELETE /api/v1/report-mails/{mail}": {
-    summary: { en: "Mail this report no more", fr: "Ne plus envoyer ce rapport" },
+    summary: { en: "Cancel a scheduled report mail", fr: "Annuler l'envoi planifié d'un rapport" },
     subject: "books",
     who: "operator",
     permission: "settings.change",

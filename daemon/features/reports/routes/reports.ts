@@ -138,7 +138,7 @@ export const reportRoutes = defineRoutes({
     answer: reportView,
   },
   "GET /api/v1/reports/{report}/file": {
-    summary: { en: "The same as a file: CSV, XLSX or PDF", fr: "Le même en fichier : CSV, XLSX ou PDF" },
+    summary: { en: "A report as a file: CSV, XLSX or PDF", fr: "Un rapport en fichier : CSV, XLSX ou PDF" },
     subject: "books",
     who: "operator",
     permission: permissionOfReport,

@@ -9,8 +9,8 @@ const nonNegativeInt = z.coerce.number().int().min(0);
 export const timelineRoutes = defineRoutes({
   "GET /api/v1/users/{login}/timeline": {
     summary: {
-      en: "What happened to a person's documents and credit, newest first, each with its reason and what mends it",
-      fr: "Ce qui est arrivé aux documents et au crédit d'une personne, le plus récent d'abord, avec la raison et ce qui y remédie",
+      en: "A user's timeline of job and credit events, newest first, with reasons and remedies",
+      fr: "L'historique des impressions et du crédit d'une personne, le plus récent d'abord, avec les causes et les solutions",
     },
     subject: "people",
     who: "operator",

@@ -16,8 +16,8 @@ export type LocaleView = z.output<typeof placeView>;
 export const placeRoutes = defineRoutes({
   "GET /api/v1/place": {
     summary: {
-      en: "Language, currency and time zone of the place",
-      fr: "La langue, la monnaie et le fuseau horaire du lieu",
+      en: "The site's language, currency and time zone",
+      fr: "La langue, la monnaie et le fuseau horaire du site",
     },
     subject: "settings",
     who: "operator",
@@ -29,8 +29,8 @@ export const placeRoutes = defineRoutes({
   },
   "PUT /api/v1/place": {
     summary: {
-      en: "Change them. `restarts`: the box starts again with it. The currency is fixed once money has moved",
-      fr: "Les changer. `restarts` : le boîtier redémarre avec cela. La monnaie est fixée dès que de l'argent a bougé",
+      en: "Change the site's language, currency or time zone. The currency is fixed after the first transaction. `restarts`: the box restarts to apply this",
+      fr: "Changer la langue, la monnaie ou le fuseau horaire du site. La monnaie est figée dès la première transaction. `restarts` : le boîtier redémarre pour l'appliquer",
     },
     subject: "settings",
     who: "operator",

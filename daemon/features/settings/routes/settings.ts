@@ -63,8 +63,8 @@ export type SettingsView = z.output<typeof settingsView>;
 export const settingsRoutes = defineRoutes({
   "GET /api/v1/settings": {
     summary: {
-      en: "Every setting: what it does, must be and is, and where that comes from",
-      fr: "Tous les réglages : ce que fait chacun, ce qu'il doit être, ce qu'il est, et d'où cela vient",
+      en: "All settings, each with its description, constraints, value and origin",
+      fr: "Tous les réglages, avec leur description, leurs contraintes, leur valeur et son origine",
     },
     subject: "settings",
     who: "operator",
@@ -76,8 +76,8 @@ export const settingsRoutes = defineRoutes({
   },
   "PATCH /api/v1/settings": {
     summary: {
-      en: "Change settings, all of them or none; null is the default. What a file or the command line fixes is refused",
-      fr: "Changer des réglages, tous ou aucun ; null rend la valeur d'origine. Ce qu'un fichier ou la ligne de commande fixe est refusé",
+      en: "Change settings atomically; null restores a default. Settings fixed by a file or the command line are refused",
+      fr: "Modifier des réglages, tous ou aucun ; null rétablit la valeur par défaut. Ceux que fixe un fichier ou la ligne de commande sont refusés",
     },
     subject: "settings",
     who: "operator",
@@ -98,8 +98,8 @@ export const settingsRoutes = defineRoutes({
   },
   "POST /api/v1/box/restart": {
     summary: {
-      en: "Stop the box and start it again, a moment after this answer",
-      fr: "Arrêter le boîtier et le redémarrer, un instant après cette réponse",
+      en: "Restart the box shortly after responding",
+      fr: "Redémarrer le boîtier juste après la réponse",
     },
     subject: "box",
     who: "operator",

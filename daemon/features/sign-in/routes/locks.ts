@@ -32,8 +32,8 @@ export type LockView = z.output<typeof lockView>;
 export const lockRoutes = defineRoutes({
   "GET /api/v1/locks": {
     summary: {
-      en: "What wrong tries have locked at the moment",
-      fr: "Ce qui est bloqué en ce moment après trop d'erreurs",
+      en: "The current lockouts caused by failed attempts",
+      fr: "Les blocages en cours dus à des tentatives erronées",
     },
     subject: "people",
     who: "operator",
@@ -45,8 +45,8 @@ export const lockRoutes = defineRoutes({
   },
   "DELETE /api/v1/users/{login}/locks": {
     summary: {
-      en: "Lift a user's locks, and forget their wrong tries",
-      fr: "Débloquer une personne et oublier ses erreurs",
+      en: "Lift a user's lockouts and reset their failed attempts",
+      fr: "Débloquer une personne et remettre à zéro ses tentatives erronées",
     },
     subject: "people",
     who: "operator",

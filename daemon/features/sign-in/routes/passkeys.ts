@@ -29,8 +29,8 @@ export const passkeyRoutes = defineRoutes({
   },
   "POST /api/v1/me/passkeys/challenge": {
     summary: {
-      en: "Get the options with which my browser makes a passkey",
-      fr: "Obtenir les options avec lesquelles mon navigateur crée une clé d'accès",
+      en: "Get the WebAuthn options for creating a passkey",
+      fr: "Obtenir les options WebAuthn pour créer une clé d'accès",
     },
     subject: "me",
     ...own,
@@ -39,7 +39,7 @@ export const passkeyRoutes = defineRoutes({
   },
   "POST /api/v1/me/passkeys": {
     summary: {
-      en: "Add a passkey. Tells recovery codes if I have none; every other browser is signed out",
+      en: "Add a passkey. Returns recovery codes if I have none, and signs out my other browsers",
       fr: "Ajouter une clé d'accès. Donne des codes de secours si je n'en ai pas ; les autres navigateurs sont déconnectés",
     },
     subject: "me",
@@ -67,8 +67,8 @@ export const passkeyRoutes = defineRoutes({
   },
   "POST /api/v1/session/proof/passkey/challenge": {
     summary: {
-      en: "Get the options with which my browser asks a passkey for a proof",
-      fr: "Obtenir les options avec lesquelles mon navigateur demande une preuve à une clé d'accès",
+      en: "Get the WebAuthn options for re-authenticating with a passkey",
+      fr: "Obtenir les options WebAuthn pour se réauthentifier par clé d'accès",
     },
     subject: "session",
     ...own,
@@ -77,8 +77,8 @@ export const passkeyRoutes = defineRoutes({
   },
   "POST /api/v1/session/proof/passkey": {
     summary: {
-      en: "Prove again that it is me, by a passkey",
-      fr: "Prouver encore que c'est moi, par une clé d'accès",
+      en: "Re-authenticate with a passkey",
+      fr: "Se réauthentifier par une clé d'accès",
     },
     subject: "session",
     ...own,

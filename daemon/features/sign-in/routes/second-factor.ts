@@ -26,8 +26,8 @@ export const secondFactorRoutes = defineRoutes({
   },
   "POST /api/v1/me/second-factor": {
     summary: {
-      en: "Draw a secret for my app. It counts once a code has proven that the app has it",
-      fr: "Tirer un secret pour mon application. Il compte dès qu'un code a prouvé qu'elle l'a",
+      en: "Generate a secret for my authenticator app. It takes effect once confirmed with a code",
+      fr: "Générer un secret pour mon application d'authentification. Il prend effet une fois confirmé par un code",
     },
     subject: "me",
     who: "person",
@@ -39,7 +39,7 @@ export const secondFactorRoutes = defineRoutes({
   },
   "PUT /api/v1/me/second-factor": {
     summary: {
-      en: "Switch my second factor on. Tells recovery codes, this once; every other browser is signed out",
+      en: "Turn on my second factor. Returns recovery codes only here, and signs out my other browsers",
       fr: "Activer ma connexion en deux étapes. Donne des codes de secours, cette seule fois ; les autres navigateurs sont déconnectés",
     },
     subject: "me",

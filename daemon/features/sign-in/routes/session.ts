@@ -38,8 +38,8 @@ export const factorCode = z.string().trim().max(40);
 export const sessionRoutes = defineRoutes({
   "POST /api/v1/session": {
     summary: {
-      en: "Sign in. Sets a cookie no script can read",
-      fr: "Se connecter. Pose un cookie qu'aucun script ne peut lire",
+      en: "Sign in. Sets an HttpOnly cookie",
+      fr: "Se connecter. Dépose un cookie HttpOnly",
     },
     subject: "session",
     who: "anyone",
@@ -58,8 +58,8 @@ export const sessionRoutes = defineRoutes({
   },
   "POST /api/v1/session/entry": {
     summary: {
-      en: "Sign in after a sign-in service has sent the browser back",
-      fr: "Se connecter après le retour d'un service de connexion",
+      en: "Complete a single sign-on after the redirect from the provider",
+      fr: "Terminer une authentification unique après la redirection du fournisseur",
     },
     subject: "session",
     who: "anyone",
@@ -77,7 +77,7 @@ export const sessionRoutes = defineRoutes({
   },
   "POST /api/v1/session/link": {
     summary: {
-      en: "Sign in once with the link of a slip or a mail, in order to choose a password",
+      en: "Sign in with the single-use link from a password slip or a mail, to choose a password",
       fr: "Se connecter une fois avec le lien d'une fiche ou d'un e-mail, pour choisir un mot de passe",
     },
     subject: "session",
@@ -96,8 +96,8 @@ export const sessionRoutes = defineRoutes({
   },
   "POST /api/v1/session/proof": {
     summary: {
-      en: "Prove again that it is me, by my password or a code of my app: large amounts and changes of access ask for it",
-      fr: "Prouver encore que c'est moi, par mon mot de passe ou un code de mon application : les gros montants et les changements d'accès le demandent",
+      en: "Re-authenticate with my password or an authenticator code, as large amounts and access changes require",
+      fr: "Se réauthentifier par mot de passe ou par code d'application, comme l'exigent les gros montants et les changements d'accès",
     },
     subject: "session",
     who: "person",
@@ -110,8 +110,8 @@ export const sessionRoutes = defineRoutes({
   },
   "POST /api/v1/session/proof/entry": {
     summary: {
-      en: "Prove again that it is me, after a sign-in service has sent the browser back",
-      fr: "Prouver encore que c'est moi, après le retour d'un service de connexion",
+      en: "Complete a re-authentication after the redirect from the single sign-on provider",
+      fr: "Terminer une réauthentification après la redirection du fournisseur d'authentification unique",
     },
     subject: "session",
     who: "person",
@@ -123,7 +123,10 @@ export const sessionRoutes = defineRoutes({
     answer: done,
   },
   "GET /api/v1/session/services": {
-    summary: { en: "Services at which people can sign in", fr: "Les services où l'on peut se connecter" },
+    summary: {
+      en: "The single sign-on services offered on the sign-in page",
+      fr: "Les services d'authentification unique proposés sur la page de connexion",
+    },
     subject: "session",
     who: "anyone",
     permission: "none",
@@ -133,7 +136,7 @@ export const sessionRoutes = defineRoutes({
     answer: z.object({ services: z.array(z.object({ name: z.string(), title: z.string() })) }),
   },
   "GET /api/v1/session": {
-    summary: { en: "Who is signed in", fr: "Qui est connecté" },
+    summary: { en: "The current session and its user", fr: "La session en cours et son utilisateur" },
     subject: "session",
     who: "person",
     permission: "account-or-visit",

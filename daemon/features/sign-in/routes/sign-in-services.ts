@@ -109,7 +109,10 @@ export type SignInTrialView = z.output<typeof signInTrialView>;
 
 export const signInServiceRoutes = defineRoutes({
   "GET /api/v1/sign-in-services": {
-    summary: { en: "Services where people sign in", fr: "Les services où l'on se connecte" },
+    summary: {
+      en: "The configured single sign-on services",
+      fr: "Les services d'authentification unique configurés",
+    },
     subject: "people",
     who: "operator",
     permission: "settings.change",
@@ -120,8 +123,8 @@ export const signInServiceRoutes = defineRoutes({
   },
   "PUT /api/v1/sign-in-services/{service}": {
     summary: {
-      en: "Add or change a sign-in service. A field that is not given stays as it is",
-      fr: "Ajouter ou modifier un service de connexion. Un champ qui n'est pas donné reste comme il est",
+      en: "Add or change a sign-in service. Omitted fields are kept",
+      fr: "Ajouter ou modifier un service de connexion. Les champs omis sont conservés",
     },
     subject: "people",
     who: "operator",
@@ -168,8 +171,8 @@ export const signInServiceRoutes = defineRoutes({
   },
   "GET /api/v1/sign-in-services/{service}/trial": {
     summary: {
-      en: "Answer of the service to the trial that this browser has just made",
-      fr: "La réponse du service à l'essai que ce navigateur vient de faire",
+      en: "The result of this browser's last test of a sign-in service",
+      fr: "Le résultat du dernier test d'un service de connexion par ce navigateur",
     },
     subject: "people",
     who: "operator",

@@ -20,7 +20,7 @@ export const userSessionRoutes = defineRoutes({
   },
   "DELETE /api/v1/users/{login}/sign-in-services": {
     summary: {
-      en: "Let a user sign in with another account at their sign-in services, and sign them out",
+      en: "Unlink a user's single sign-on accounts so that they can use others, and sign them out",
       fr: "Permettre à une personne d'utiliser un autre compte de ses services de connexion, et la déconnecter",
     },
     subject: "people",

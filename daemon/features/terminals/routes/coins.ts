@@ -37,7 +37,7 @@ export const coinRoutes = defineRoutes({
   },
   "POST /api/v1/kiosk/coins/return": {
     summary: {
-      en: "Give back the coins of this visit, as far as the device has change; the rest stays credit",
+      en: "Return the coins inserted in this session, as far as there is change. The rest stays as credit",
       fr: "Rendre les pièces de cette visite, selon la monnaie disponible ; le reste est du crédit",
     },
     subject: "screen",

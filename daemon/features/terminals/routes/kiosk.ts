@@ -55,7 +55,7 @@ export type KioskScreen = Screen;
 
 export const kioskRoutes = defineRoutes({
   "GET /api/v1/terminals/{terminal}/screens": {
-    summary: { en: "Screens that stand for a terminal", fr: "Les écrans qui tiennent lieu d'un terminal" },
+    summary: { en: "The screens paired with a terminal", fr: "Les écrans associés à un terminal" },
     subject: "terminals",
     who: "operator",
     permission: "queues.change",
@@ -67,8 +67,8 @@ export const kioskRoutes = defineRoutes({
   },
   "POST /api/v1/terminals/{terminal}/screens": {
     summary: {
-      en: "Bind a screen to a terminal: whoever opens the address is that terminal. Shown once",
-      fr: "Lier un écran à un terminal : qui ouvre l'adresse est ce terminal. Montrée une seule fois",
+      en: "Create a URL that pairs any browser that opens it with a terminal. It is returned only here",
+      fr: "Créer une adresse qui associe à un terminal tout navigateur qui l'ouvre. Elle n'est renvoyée qu'ici",
     },
     subject: "terminals",
     who: "operator",
@@ -80,7 +80,7 @@ export const kioskRoutes = defineRoutes({
     answer: z.object({ address: z.string(), token: z.string() }),
   },
   "DELETE /api/v1/terminals/{terminal}/screens/{screen}": {
-    summary: { en: "Unbind a screen", fr: "Délier un écran" },
+    summary: { en: "Unpair a screen from its terminal", fr: "Dissocier un écran de son terminal" },
     subject: "terminals",
     who: "operator",
     permission: "queues.change",
@@ -92,8 +92,8 @@ export const kioskRoutes = defineRoutes({
   },
   "POST /api/v1/kiosk": {
     summary: {
-      en: "Become the terminal a token stands for. Sets a cookie no script can read",
-      fr: "Devenir le terminal dont un jeton tient lieu. Pose un cookie qu'aucun script ne peut lire",
+      en: "Pair this browser with a terminal, using a token. Sets an HttpOnly cookie",
+      fr: "Associer ce navigateur à un terminal, avec un jeton. Dépose un cookie HttpOnly",
     },
     subject: "screen",
     who: "anyone",
@@ -105,7 +105,7 @@ export const kioskRoutes = defineRoutes({
     answer: kioskView,
   },
   "GET /api/v1/kiosk": {
-    summary: { en: "Which terminal this screen is", fr: "Quel terminal est cet écran" },
+    summary: { en: "The terminal that this screen is paired with", fr: "Le terminal associé à cet écran" },
     subject: "screen",
     who: "kiosk",
     permission: "none",
@@ -116,8 +116,8 @@ export const kioskRoutes = defineRoutes({
   },
   "GET /api/v1/kiosk/live": {
     summary: {
-      en: "What the terminal shows and how the printers beside it are, each time it changes",
-      fr: "Ce que montre le terminal et comment vont les imprimantes à côté, à chaque changement",
+      en: "A live stream of this terminal's screen and its printers' status",
+      fr: "Le flux en direct de l'écran de ce terminal et de l'état de ses imprimantes",
     },
     subject: "screen",
     who: "kiosk",
@@ -152,8 +152,8 @@ export const kioskRoutes = defineRoutes({
   },
   "POST /api/v1/kiosk/sign-in": {
     summary: {
-      en: "Type a login, and a password or PIN; the screen says what comes of it",
-      fr: "Taper un identifiant, et un mot de passe ou un PIN ; l'écran dit ce qu'il en est",
+      en: "Sign in at the terminal with a login and a password or PIN. The result appears on the screen",
+      fr: "Se connecter au terminal par identifiant et mot de passe ou PIN. Le résultat s'affiche à l'écran",
     },
     subject: "screen",
     who: "kiosk",
@@ -166,8 +166,8 @@ export const kioskRoutes = defineRoutes({
   },
   "POST /api/v1/kiosk/unlock": {
     summary: {
-      en: "Type the secret that the screen asks for, of a job or after a card; the screen says what comes of it",
-      fr: "Taper le secret que demande l'écran, pour une impression ou après une carte ; l'écran dit ce qu'il en est",
+      en: "Enter the PIN or password requested for a job or a card. The result appears on the screen",
+      fr: "Saisir le PIN ou le mot de passe demandé pour une impression ou une carte. Le résultat s'affiche à l'écran",
     },
     subject: "screen",
     who: "kiosk",
@@ -180,8 +180,8 @@ export const kioskRoutes = defineRoutes({
   },
   "POST /api/v1/kiosk/activity": {
     summary: {
-      en: "Search the activity that the screen asks for; the screen shows what is found",
-      fr: "Chercher l'activité que demande l'écran ; l'écran montre ce qui est trouvé",
+      en: "Search for an activity to charge. The results appear on the screen",
+      fr: "Chercher une activité à imputer. Les résultats s'affichent à l'écran",
     },
     subject: "screen",
     who: "kiosk",
@@ -194,8 +194,8 @@ export const kioskRoutes = defineRoutes({
   },
   "POST /api/v1/kiosk/read": {
     summary: {
-      en: "Say that the message on the screen was read; the next one follows, or the list",
-      fr: "Dire que le message affiché a été lu ; le suivant s'affiche, ou la liste",
+      en: "Mark the message on the screen as read, and show the next one or the job list",
+      fr: "Marquer le message affiché comme lu, et passer au suivant ou à la liste des impressions",
     },
     subject: "screen",
     who: "kiosk",

@@ -64,8 +64,8 @@ const pluggedInDevice = z
 export const readerRoutes = defineRoutes({
   "GET /api/v1/discovery/devices": {
     summary: {
-      en: "Readers and keypads that are plugged in, and that no setting names",
-      fr: "Les lecteurs et claviers branchés qu'aucun réglage ne nomme",
+      en: "Plugged-in readers and keypads that are not configured yet",
+      fr: "Les lecteurs et claviers branchés qui ne sont pas encore configurés",
     },
     subject: "printers",
     who: "operator",
@@ -77,8 +77,8 @@ export const readerRoutes = defineRoutes({
   },
   "GET /api/v1/reader-profiles": {
     summary: {
-      en: "How the makes of readers here write cards",
-      fr: "Comment les marques de lecteurs d'ici écrivent les cartes",
+      en: "The reader profiles, which describe card number formats",
+      fr: "Les profils lecteur, qui décrivent les formats de numéro de carte",
     },
     subject: "terminals",
     who: "operator",
@@ -90,8 +90,8 @@ export const readerRoutes = defineRoutes({
   },
   "PUT /api/v1/reader-profiles/{profile}": {
     summary: {
-      en: "Add or change a reader profile. Readers that follow it do so at once",
-      fr: "Ajouter ou modifier un profil lecteur. Les lecteurs qui le suivent le font aussitôt",
+      en: "Add or change a reader profile. It applies to its readers immediately",
+      fr: "Ajouter ou modifier un profil lecteur. Il s'applique aussitôt à ses lecteurs",
     },
     subject: "terminals",
     who: "operator",
@@ -116,8 +116,8 @@ export const readerRoutes = defineRoutes({
   },
   "POST /api/v1/terminals/{terminal}/forms": {
     summary: {
-      en: "Wait until a known card was read twice at a terminal, and say which usual forms make its number of what the reader writes. `number`: of a card that nobody uses yet. `read`: how often it was read within a minute",
-      fr: "Attendre qu'une carte connue soit lue deux fois à un terminal, et dire quelles formes usuelles font son numéro de ce que le lecteur écrit. `number` : d'une carte que personne n'utilise encore. `read` : combien de fois elle a été lue en une minute",
+      en: "Detect a reader's number format from two taps of a known card. `number`: the card's number, if it is unassigned. `read`: the taps within a minute",
+      fr: "Détecter le format de numéro d'un lecteur par deux lectures d'une carte connue. `number` : son numéro, si elle n'est pas attribuée. `read` : le nombre de lectures en une minute",
     },
     subject: "terminals",
     who: "operator",
@@ -131,8 +131,8 @@ export const readerRoutes = defineRoutes({
   },
   "POST /api/v1/terminals/{terminal}/devices": {
     summary: {
-      en: "Let a terminal use a device that is plugged in, or a reader on the network: a line of its settings, in effect at once",
-      fr: "Confier à un terminal un appareil branché, ou un lecteur sur le réseau : une ligne de ses réglages, en vigueur aussitôt",
+      en: "Add a plugged-in device or a network reader to a terminal's settings, with immediate effect",
+      fr: "Ajouter un appareil branché ou un lecteur réseau aux réglages d'un terminal, avec effet immédiat",
     },
     subject: "terminals",
     who: "operator",
@@ -158,7 +158,7 @@ export const readerRoutes = defineRoutes({
   },
   "PATCH /api/v1/terminals/{terminal}/devices/{device}": {
     summary: {
-      en: "Let a device follow a reader profile; null: none",
+      en: "Set a device's reader profile; null removes it",
       fr: "Donner un profil lecteur à un appareil ; null : aucun",
     },
     subject: "terminals",
@@ -172,7 +172,7 @@ export const readerRoutes = defineRoutes({
     answer: done,
   },
   "DELETE /api/v1/terminals/{terminal}/devices/{device}": {
-    summary: { en: "Take a device from a terminal", fr: "Retirer un appareil d'un terminal" },
+    summary: { en: "Remove a device from a terminal", fr: "Retirer un appareil d'un terminal" },
     subject: "terminals",
     who: "operator",
     permission: "queues.change",

@@ -41,8 +41,8 @@ export const simulationRoutes = defineRoutes({
   },
   "PUT /api/v1/kiosk/simulation/printers/{printer}": {
     summary: {
-      en: "Jam a simulated printer, take its paper, switch it off; or mend it, where no trouble is named",
-      fr: "Bourrer une imprimante simulée, lui prendre son papier, l'éteindre ; ou la remettre en marche, si aucune panne n'est nommée",
+      en: "Simulate a jam, an empty tray or a power-off on a printer. Without `trouble`, clear the fault",
+      fr: "Simuler un bourrage, un bac vide ou l'arrêt d'une imprimante. Sans `trouble`, lever la panne",
     },
     subject: "screen",
     who: "kiosk",

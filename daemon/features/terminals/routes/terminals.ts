@@ -51,8 +51,8 @@ export type ScreenView = z.output<typeof screenView>;
 export const terminalRoutes = defineRoutes({
   "GET /api/v1/terminals": {
     summary: {
-      en: "Every terminal, with what is plugged in",
-      fr: "Tous les terminaux, avec ce qui y est branché",
+      en: "All terminals, with their devices",
+      fr: "Tous les terminaux, avec leurs appareils",
     },
     subject: "terminals",
     who: "operator",
@@ -79,8 +79,8 @@ export const terminalRoutes = defineRoutes({
   },
   "DELETE /api/v1/terminals/{terminal}": {
     summary: {
-      en: "Remove a terminal, with the screens that stand for it",
-      fr: "Retirer un terminal, avec les écrans qui en tiennent lieu",
+      en: "Remove a terminal and its paired screens",
+      fr: "Retirer un terminal et ses écrans associés",
     },
     subject: "terminals",
     who: "operator",
@@ -92,7 +92,7 @@ export const terminalRoutes = defineRoutes({
     answer: done,
   },
   "GET /api/v1/terminals/{terminal}/screen": {
-    summary: { en: "What the terminal shows", fr: "Ce que montre le terminal" },
+    summary: { en: "A terminal's current screen", fr: "L'écran actuel d'un terminal" },
     subject: "terminals",
     who: "operator",
     permission: "queues.change",
@@ -104,8 +104,8 @@ export const terminalRoutes = defineRoutes({
   },
   "GET /api/v1/terminals/{terminal}/live": {
     summary: {
-      en: "What the terminal shows, each time it changes",
-      fr: "Ce que montre le terminal, à chaque changement",
+      en: "A live stream of a terminal's screen",
+      fr: "Le flux en direct de l'écran d'un terminal",
     },
     subject: "terminals",
     who: "operator",

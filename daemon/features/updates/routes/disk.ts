@@ -21,7 +21,7 @@ const diskView = z
 export const diskRoutes = defineRoutes({
   "GET /api/v1/box/disk": {
     summary: {
-      en: "Where an appliance keeps the key of its disk, and the recovery key until it is written down",
+      en: "Where an appliance stores its disk encryption key, and the recovery key until it is deleted",
       fr: "Où un boîtier garde la clé de son disque, et la clé de secours tant qu'elle n'est pas notée",
     },
     subject: "box",
@@ -34,8 +34,8 @@ export const diskRoutes = defineRoutes({
   },
   "DELETE /api/v1/box/disk/recovery-key": {
     summary: {
-      en: "Delete the recovery key from the box: it is written down",
-      fr: "Supprimer la clé de secours du boîtier : elle est notée",
+      en: "Delete the disk's recovery key from the box, after it has been written down",
+      fr: "Supprimer du boîtier la clé de secours du disque, une fois qu'elle est notée",
     },
     subject: "box",
     who: "operator",

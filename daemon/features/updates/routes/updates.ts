@@ -25,7 +25,7 @@ export type UpdateView = z.output<typeof updateView>;
 export const updateRoutes = defineRoutes({
   "GET /api/v1/update": {
     summary: {
-      en: "The release of an appliance, and what came of its last update",
+      en: "An appliance's version, and the result of its last update",
       fr: "La version d'un boîtier, et le résultat de sa dernière mise à jour",
     },
     subject: "box",
@@ -38,7 +38,7 @@ export const updateRoutes = defineRoutes({
   },
   "POST /api/v1/update": {
     summary: {
-      en: "Update an appliance: the body is the signed file. The box restarts within minutes, and goes back by itself where the new release does not work",
+      en: "Update an appliance with the signed file in the body. It restarts within minutes, and rolls back if the new version fails",
       fr: "Mettre un boîtier à jour : le corps est le fichier signé. Le boîtier redémarre en quelques minutes, et revient de lui-même à l'ancienne version si la nouvelle ne marche pas",
     },
     subject: "box",

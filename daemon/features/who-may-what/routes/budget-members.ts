@@ -53,7 +53,7 @@ export const budgetMemberRoutes = defineRoutes({
     answer: budgetUse,
   },
   "PUT /api/v1/budgets/{kind}/{name}/members/{login}": {
-    summary: { en: "Let a person charge a budget", fr: "Ajouter un membre à un budget" },
+    summary: { en: "Add a member who may charge a budget", fr: "Ajouter un membre à un budget" },
     subject: "books",
     who: "operator",
     permission: "prices.change",
@@ -78,7 +78,7 @@ export const budgetMemberRoutes = defineRoutes({
     answer: changedMember,
   },
   "GET /api/v1/me/budgets": {
-    summary: { en: "The budgets of which I am the head", fr: "Les budgets dont je suis responsable" },
+    summary: { en: "The budgets that I manage", fr: "Les budgets dont je suis responsable" },
     subject: "me",
     who: "person",
     permission: "account",
@@ -103,7 +103,7 @@ export const budgetMemberRoutes = defineRoutes({
     answer: budgetUse,
   },
   "PUT /api/v1/me/budgets/{kind}/{name}/members/{login}": {
-    summary: { en: "Let a person charge my budget", fr: "Ajouter un membre à mon budget" },
+    summary: { en: "Add a member who may charge my budget", fr: "Ajouter un membre à mon budget" },
     subject: "me",
     who: "person",
     permission: "account",

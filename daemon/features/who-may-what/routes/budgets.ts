@@ -64,7 +64,7 @@ export type ConvertibleQuotaView = z.output<typeof convertibleQuota>;
 export const budgetRoutes = defineRoutes({
   "GET /api/v1/budgets": {
     summary: {
-      en: "Every budget, and the quotas of departments and activities that are nearest to their end",
+      en: "All budgets, and the department and activity quotas that are closest to running out",
       fr: "Tous les budgets, et les quotas les plus entamés des départements et des activités",
     },
     subject: "books",
@@ -95,7 +95,7 @@ export const budgetRoutes = defineRoutes({
   },
   "PATCH /api/v1/budgets/{kind}/{name}": {
     summary: {
-      en: "Open a budget, or change its terms. What is left out stays",
+      en: "Create a budget or change its terms. Omitted fields are kept",
       fr: "Ouvrir un budget, ou changer ses réglages. Ce qui est omis reste tel quel",
     },
     subject: "books",
@@ -134,7 +134,7 @@ export const budgetRoutes = defineRoutes({
   },
   "POST /api/v1/budgets/{kind}/{name}/from-quota": {
     summary: {
-      en: "Replace a quota of money by a budget that pays, with what is left of it",
+      en: "Convert a money quota into a budget that holds its remaining amount",
       fr: "Remplacer un quota en argent par un budget qui paie, avec ce qu'il en reste",
     },
     subject: "books",

@@ -44,7 +44,7 @@ export type PursesView = z.output<typeof pursesView>;
 export const payerRoutes = defineRoutes({
   "GET /api/v1/payers": {
     summary: {
-      en: "Who is set to pay, for groups and for people",
+      en: "The payers configured for groups and users",
       fr: "Les payeurs choisis pour des groupes et des personnes",
     },
     subject: "people",
@@ -86,8 +86,8 @@ export const payerRoutes = defineRoutes({
   },
   "GET /api/v1/users/{login}/purses": {
     summary: {
-      en: "Who pays for a person, and who else may",
-      fr: "Qui paie pour une personne, et qui d'autre le peut",
+      en: "A user's default payer and other available payers",
+      fr: "Le payeur par défaut d'une personne, et ses autres payeurs possibles",
     },
     subject: "people",
     who: "operator",
@@ -100,7 +100,10 @@ export const payerRoutes = defineRoutes({
     answer: pursesView,
   },
   "GET /api/v1/me/purses": {
-    summary: { en: "Who pays for me, and who else may", fr: "Qui paie pour moi, et qui d'autre le peut" },
+    summary: {
+      en: "My default payer and other available payers",
+      fr: "Mon payeur par défaut, et mes autres payeurs possibles",
+    },
     subject: "me",
     who: "person",
     permission: "account",

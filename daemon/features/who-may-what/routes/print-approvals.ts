@@ -51,7 +51,7 @@ const decision = z.strictObject({
 export const printApprovalRoutes = defineRoutes({
   "POST /api/v1/me/jobs/{job}/approval": {
     summary: {
-      en: "Ask for the approval that a rule demands for a job of mine",
+      en: "Request the approval that a print rule requires for one of my jobs",
       fr: "Demander l'accord qu'une règle exige pour une de mes impressions",
     },
     subject: "me",

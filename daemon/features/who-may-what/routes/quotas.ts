@@ -72,7 +72,7 @@ export const quotaRoutes = defineRoutes({
   },
   "GET /api/v1/quotas/{kind}/{name}": {
     summary: {
-      en: "What is left of the quotas of one owner",
+      en: "The remaining quotas of a user, department or activity",
       fr: "Ce qu'il reste des quotas d'une personne, d'un département ou d'une activité",
     },
     subject: "people",
@@ -86,7 +86,7 @@ export const quotaRoutes = defineRoutes({
   },
   "PUT /api/v1/quotas/{kind}/{name}": {
     summary: {
-      en: "Set a quota. That of a group holds for each of its people",
+      en: "Set a quota. A group's quota applies to each member separately",
       fr: "Fixer un quota. Celui d'un groupe vaut pour chacun de ses membres",
     },
     subject: "people",
@@ -122,7 +122,7 @@ export const quotaRoutes = defineRoutes({
     answer: done,
   },
   "POST /api/v1/quotas/{kind}/{name}/reset": {
-    summary: { en: "Count from 0 again", fr: "Remettre le compteur à zéro" },
+    summary: { en: "Reset a quota's usage to zero", fr: "Remettre à zéro la consommation d'un quota" },
     subject: "people",
     who: "operator",
     permission: "prices.change",
@@ -145,7 +145,7 @@ export const quotaRoutes = defineRoutes({
   },
   "GET /api/v1/me/activities": {
     summary: {
-      en: "What I may print for: the one chosen last comes first",
+      en: "The activities that I may charge, most recently used first",
       fr: "Les activités que je peux imputer : la dernière choisie d'abord",
     },
     subject: "me",

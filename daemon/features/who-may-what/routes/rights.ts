@@ -93,8 +93,8 @@ export const rightRoutes = defineRoutes({
   },
   "PUT /api/v1/rights/{group}": {
     summary: {
-      en: "Tick functions for a group, at every printer, a group of them, or one. null takes a tick away, never wins over every yes",
-      fr: "Cocher des fonctions pour un groupe, sur toutes les imprimantes, un groupe d'imprimantes ou une. null retire la coche, never l'emporte sur tout oui",
+      en: "Set a group's rights on all printers, a printer group or one printer. null clears a right; `never` overrides every permission",
+      fr: "Définir les droits d'un groupe sur toutes les imprimantes, un groupe d'imprimantes ou une seule. null efface un droit ; `never` l'emporte sur toute autorisation",
     },
     subject: "people",
     who: "operator",

@@ -116,8 +116,8 @@ export type RulesView = z.output<typeof rulesView>;
 export const ruleRoutes = defineRoutes({
   "POST /api/v1/rules/trial": {
     summary: {
-      en: "Which of the last prints a rule would have touched",
-      fr: "Les dernières impressions qu'une règle aurait touchées",
+      en: "Simulate a print rule on recent prints",
+      fr: "Simuler une règle d'impression sur les impressions récentes",
     },
     subject: "prices",
     who: "operator",
@@ -160,8 +160,8 @@ export const ruleRoutes = defineRoutes({
   },
   "PUT /api/v1/rules": {
     summary: {
-      en: "Set all print rules, in their order",
-      fr: "Fixer toutes les règles d'impression, dans leur ordre",
+      en: "Replace the ordered list of print rules",
+      fr: "Remplacer la liste ordonnée des règles d'impression",
     },
     subject: "prices",
     who: "operator",

@@ -69,8 +69,8 @@ export type TrialView = z.output<typeof trialView>;
 export const trialRoutes = defineRoutes({
   "POST /api/v1/limits/trial": {
     summary: {
-      en: "What a terminal would answer to a person with a document, step by step",
-      fr: "Ce qu'un terminal répondrait à une personne pour un document, étape par étape",
+      en: "Simulate the release of a document by a user, and explain each step",
+      fr: "Simuler la libération d'un document par une personne, et expliquer chaque étape",
     },
     subject: "people",
     who: "operator",
