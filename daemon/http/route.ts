@@ -29,14 +29,10 @@ type RouteAccess =
 export type RouteAudience = RouteAccess["who"];
 export type PathParams = Readonly<Record<string, string | undefined>>;
 
-/**
- * The declaration of an API route. All fields that control access are required, so that a new route cannot
- * leave one out.
- */
-export type Route = RouteAccess & {
-  readonly summary: Readonly<Record<Language, string>>;
-  /** The heading under which the description of the API lists the route. */
-  readonly subject: Subject;
+/** An API route, as `defineRoutes` completes it. */
+export type Route = RouteAccess & RouteSafeguards & RouteDescription & { readonly subject: Subject };
+
+interface RouteSafeguards {
   /**
    * When the route asks a browser for a fresh proof before its handler runs. Each command is also judged by
    * its effect (`daemon/state/decide/access/effect-table.ts`), so a route that sends one command needs nothing here.
@@ -61,6 +57,15 @@ export type Route = RouteAccess & {
    * the handler runs each time.
    */
   readonly repeat: "by-key" | "runs-again";
+}
+
+/** Nothing is asked before the handler runs. Its commands are still judged by their effects. */
+export const usualSafeguards = { freshProof: "never", approval: "never", repeat: "runs-again" } as const;
+
+interface RouteDescription {
+  readonly summary: Readonly<Record<Language, string>>;
+  /** The heading under which the description of the API lists the route, if not that of its table. */
+  readonly subject?: Subject;
   /**
    * For a route whose work is no command, such as a new certificate or an export: the act to record in the
    * ledger, with the path's first parameter as its subject. It is recorded `after` the handler has succeeded,
@@ -91,7 +96,7 @@ export type Route = RouteAccess & {
    * which no log records.
    */
   readonly sealed?: true;
-};
+}
 
 /** Returns the permission that an operator needs for a route. Routes for other callers have none. */
 export function requiredPermission(route: Route, params: PathParams): Permission | undefined {
@@ -99,11 +104,30 @@ export function requiredPermission(route: Route, params: PathParams): Permission
   return typeof route.permission === "function" ? route.permission(params) : route.permission;
 }
 
-/** The name of a route: `METHOD /path/{param}`. */
-export type RouteKey = `${"GET" | "POST" | "PUT" | "PATCH" | "DELETE"} /${string}`;
+/**
+ * Routes by their names, `METHOD /path/{param}`. Every route must say who may call it. All but a GET must
+ * also state their safeguards, so that a new route cannot leave one out.
+ */
+interface RouteTable {
+  readonly [name: `GET /${string}`]: RouteAccess & RouteDescription & Partial<RouteSafeguards>;
+  readonly [name: `${"POST" | "PUT" | "PATCH" | "DELETE"} /${string}`]: RouteAccess &
+    RouteDescription &
+    RouteSafeguards;
+}
 
-/** Declares routes: returns them unchanged, with their literal types. */
-export const defineRoutes = <const R extends Record<RouteKey, Route>>(routes: R): R => routes;
+type CompletedRoutes<R, S> = {
+  readonly [Name in keyof R]: R[Name] & Omit<typeof usualSafeguards & { readonly subject: S }, keyof R[Name]>;
+};
+
+/** Declares routes with their literal types. Fills in `subject`, and the safeguards that a GET leaves out. */
+export function defineRoutes<S extends Subject, const R extends RouteTable>(
+  subject: S,
+  routes: R,
+): CompletedRoutes<R, S> {
+  return Object.fromEntries(
+    Object.entries(routes).map(([name, route]) => [name, { subject, ...usualSafeguards, ...route }]),
+  ) as CompletedRoutes<R, S>;
+}
 
 /** Describes a field in both languages, for a schema's `meta`. */
 export const note = (en: string, fr: string): { description: string; frenchDescription: string } => ({

@@ -1,14 +1,127 @@
-// All handlers of cluster.
-
+// The API handlers of the cluster feature.
+import type { Core } from "../../core.ts";
+import { mayTakeOver } from "../../domain/boxes/cluster-view.ts";
+import { defined } from "../../domain/defined.ts";
+import type { HeldPayment } from "../../domain/money/held-payment.ts";
+import { isRefusal, refuse } from "../../domain/refusal.ts";
 import type { Handlers } from "../../http/handler.ts";
-import { clusterHandlers } from "./handlers/cluster.ts";
-import { heldPaymentHandlers } from "./handlers/held-payments.ts";
-import { invitationHandlers } from "./handlers/invitations.ts";
+import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";
+import { say } from "../../words/index.ts";
+import { listInvitations, parseInvitedBoxes } from "./invitation-list.ts";
 import type { routes } from "./routes.ts";
+import { type HeldPaymentView, maxListedPayments } from "./routes/held-payments.ts";
 import type { ClusterContext } from "./service.ts";
 
 export const handlers: Handlers<typeof routes, ClusterContext> = {
-  ...clusterHandlers,
-  ...invitationHandlers,
-  ...heldPaymentHandlers,
+  // The cluster: list its boxes and start the operations in `daemon/boxes/`, which log who requested
+  // them.
+
+  "GET /api/v1/outage": ({ cutOff }) => defined({ since: cutOff.since(), shutOut: cutOff.shutOut() }),
+
+  "GET /api/v1/cluster": ({ cluster }, { language }) => cluster.view(language),
+
+  "POST /api/v1/cluster": (context, { by }) => runWithRestart(context, () => context.cluster.found(by)),
+
+  "POST /api/v1/cluster/tokens": ({ cluster }, { body, by }) => cluster.token(by, body.replaces),
+
+  "POST /api/v1/cluster/membership": (context, { body, by }) =>
+    runWithRestart(context, () => context.cluster.join(body.token, by)),
+
+  "DELETE /api/v1/cluster/membership": (context, { query, by }) =>
+    runWithRestart(context, () => context.cluster.leave(by, query.forget)),
+
+  "POST /api/v1/cluster/boxes/{box}/vote": async ({ cluster }, { params, by }) =>
+    (await cluster.setRole(params.box, "voter", by)) ?? { done: true },
+
+  "DELETE /api/v1/cluster/boxes/{box}/vote": async ({ cluster }, { params, by }) =>
+    (await cluster.setRole(params.box, "observer", by)) ?? { done: true },
+
+  "DELETE /api/v1/cluster/boxes/{box}": async ({ cluster }, { params, query, by }) =>
+    (await cluster.remove(params.box, query.reason, by)) ?? { done: true },
+
+  "POST /api/v1/cluster/boxes/{box}/passed-over": async ({ cluster }, { params, by }) =>
+    (await cluster.passOver(params.box, by)) ?? { done: true },
+
+  "DELETE /api/v1/cluster/boxes/{box}/holdings": ({ cluster }, { params, query, by }) =>
+    cluster.free(params.box, query.reason, by),
+
+  "POST /api/v1/cluster/recovery": (context, { body, by }) =>
+    runWithRestart(context, () => context.cluster.recover(body.name, by)),
+
+  "POST /api/v1/cluster/takeover": async (context, { body, by, language }) => {
+    if (!mayTakeOver(await context.cluster.view(language))) return refuse("cluster-answers");
+    return runWithRestart(context, () => context.cluster.recover(body.name, by));
+  },
+
+  "POST /api/v1/cluster/resumption": async ({ cutOff }, { body, by }) =>
+    (await cutOff.resume(by, body.reason)) ?? { done: true },
+
+  // Invite boxes to the cluster from a list of names and places.
+
+  "GET /api/v1/cluster/invitations": ({ cluster }) => ({
+    boxes: listInvitations(cluster),
+  }),
+
+  "POST /api/v1/cluster/invitations": async ({ cluster, clock }, { document, by }) => {
+    const rows = await readSheetInWorker(document, clock);
+    if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
+    const boxes = parseInvitedBoxes(rows.map(({ cells }) => cells));
+    if (boxes.length === 0) return refuse("bad-input", { field: "file", detail: "list-empty" });
+    const invitation = await cluster.invite(boxes, by);
+    if (isRefusal(invitation)) return invitation;
+    return {
+      until: invitation.until,
+      boxes: boxes.map((box, at) => ({ ...box, token: invitation.tokens[at] ?? "" })),
+    };
+  },
+
+  "DELETE /api/v1/cluster/invitations/{name}": async ({ cluster }, { params, by }) =>
+    (await cluster.uninvite(params.name, by)) ?? { done: true },
+
+  // The payments that wait for an administrator since a token brought their box back.
+
+  "GET /api/v1/cluster/payments": (core) => {
+    const held = core.accounting.query({ name: "held-payments" });
+    return {
+      payments: held.slice(0, maxListedPayments).map((each) => toView(core, each)),
+      count: held.length,
+    };
+  },
+
+  "POST /api/v1/cluster/payments/{payment}/booking": (
+    { accounting, config },
+    { params: { payment }, by, id },
+  ) =>
+    accounting.execute({
+      name: "book-held-payment",
+      by,
+      id,
+      payment,
+      reason: say(config.language, "held.reason"),
+    }),
+
+  "POST /api/v1/cluster/payments/{payment}/dismissal": (
+    { accounting },
+    { params: { payment }, body, by, id },
+  ) => accounting.execute({ name: "dismiss-held-payment", by, id, payment, reason: body.reason }),
 };
+
+/**
+ * Runs an operation that restarts the box, and returns the box's start time from before the restart. The
+ * client polls until the box reports a different start time.
+ */
+async function runWithRestart(
+  context: ClusterContext,
+  act: () => ReturnType<ClusterContext["cluster"]["leave"]>,
+) {
+  const { startedAt } = context; // read before the operation, because the box stops right after it
+  const refused = await act();
+  return isRefusal(refused) ? refused : { startedAt };
+}
+
+function toView({ accounting }: Core, { id, box, user, at, amount, receipt }: HeldPayment): HeldPaymentView {
+  const found = accounting.query({ name: "user", id: user });
+  const payer = found && found.erasedAt === undefined ? { login: found.login, name: found.name } : undefined;
+  const name = accounting.query({ name: "box", id: box })?.name ?? box;
+  return { id, box: name, at, amount, ...defined({ payer, receipt }) };
+}

@@ -11,7 +11,7 @@ import {
   trialPrices,
 } from "../../domain/printers/copier.ts";
 import { type BoxId, type CopierName, namePattern } from "../../domain/ids.ts";
-import { defineRoutes, note } from "../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../http/route.ts";
 import { done, priceName, printerName, terminalName, time, version } from "../../http/schemas/shapes.ts";
 import { panelRoutes } from "./routes/panel.ts";
 
@@ -117,19 +117,15 @@ const address = z
   .max(253)
   .meta(note("name or address at which it answers SNMP", "nom ou adresse où il répond en SNMP"));
 
-export const routes = defineRoutes({
+export const routes = defineRoutes("printers", {
   ...panelRoutes,
   "GET /api/v1/copiers": {
     summary: {
       en: "All copiers, with their level of control",
       fr: "Tous les copieurs, avec leur niveau de contrôle",
     },
-    subject: "printers",
     who: "operator",
     permission: "printers.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({
       copiers: z.array(copierView),
       /** Profiles to choose from, by interface. */
@@ -151,12 +147,9 @@ export const routes = defineRoutes({
       en: "Add or change a copier. Omitted fields are kept; an empty string clears a field",
       fr: "Ajouter ou modifier un copieur. Les champs omis sont conservés ; une chaîne vide efface un champ",
     },
-    subject: "printers",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     body: z.strictObject({
       title: z.string().trim().max(64).exactOptional(),
@@ -186,12 +179,9 @@ export const routes = defineRoutes({
   },
   "DELETE /api/v1/copiers/{copier}": {
     summary: { en: "Remove a copier", fr: "Retirer un copieur" },
-    subject: "printers",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     answer: done,
   },
@@ -200,12 +190,9 @@ export const routes = defineRoutes({
       en: "Detect a copier's make and suggest a counter profile",
       fr: "Détecter la marque d'un copieur et proposer un profil de compteurs",
     },
-    subject: "printers",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({ address }),
     answer: z.object({ profile: z.string(), title: z.string() }),
   },
@@ -214,12 +201,9 @@ export const routes = defineRoutes({
       en: "Test a copier's counters against copies made now. Responds once they are counted. `stopped`: lock it at the first copy, to test the lock",
       fr: "Tester les compteurs d'un copieur avec des copies faites maintenant. Répond une fois qu'elles sont comptées. `stopped` : le verrouiller dès la première, pour tester le verrou",
     },
-    subject: "printers",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     body: z.strictObject({
       part: z
@@ -240,12 +224,8 @@ export const routes = defineRoutes({
       en: "The user codes to load into a copier, as CSV",
       fr: "Les codes utilisateur à charger dans un copieur, en CSV",
     },
-    subject: "printers",
     who: "operator",
     permission: "cards.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     audit: { act: "copier codes downloaded", when: "after" },
     params,
     answer: z.any(),
@@ -256,12 +236,9 @@ export const routes = defineRoutes({
       en: "Import a copier's counters by user code, and charge the pages since the last file",
       fr: "Importer les compteurs par code d'un copieur, et débiter les pages depuis le dernier fichier",
     },
-    subject: "printers",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     query: z.strictObject({
       reset: z
@@ -297,9 +274,6 @@ export const routes = defineRoutes({
     subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({
       code: z.string().exactOptional(),
       /** The user's department number and PIN, for copiers that ask for both instead of a single code. */
@@ -314,9 +288,7 @@ export const routes = defineRoutes({
     subject: "screen",
     who: "kiosk",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({ function: z.enum(copierFunctions), pages: z.int().min(1).max(100) }),
     answer: done,
   },

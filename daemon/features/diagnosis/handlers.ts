@@ -1,15 +1,66 @@
-// All handlers of the diagnosis.
+// The API handlers of the diagnosis feature.
+import own from "../../../package.json" with { type: "json" };
 import type { Handlers } from "../../http/handler.ts";
-import { aboutHandlers } from "./handlers/about.ts";
-import { logHandlers } from "./handlers/log.ts";
-import { serviceHandlers } from "./handlers/services.ts";
-import { boxHandlers } from "./handlers/status.ts";
+import { printAddress } from "../../runtime/addresses.ts";
+import { nodeVersion } from "../../runtime/machine.ts";
+import { readDiskSpace } from "./disk-space.ts";
+import { listFindings } from "./findings.ts";
+import { findLogLines, readLogPage } from "./log-search.ts";
+import { listInstalledPackages } from "./packages.ts";
 import type { routes } from "./routes.ts";
 import type { DiagnosisContext } from "./service.ts";
+import { listServices, listUnusedServices, testService } from "./services/service-list.ts";
+import { buildStatusView } from "./status-view.ts";
+import { packDiagnostics } from "./support-bundle.ts";
 
 export const handlers: Handlers<typeof routes, DiagnosisContext> = {
-  ...aboutHandlers,
-  ...logHandlers,
-  ...serviceHandlers,
-  ...boxHandlers,
+  // What runs on this box, and which packages it is made of.
+
+  "GET /api/v1/about": async (context) => {
+    const [{ ipp, ipps, ...status }, disk] = await Promise.all([
+      context.status(),
+      readDiskSpace(context.data),
+    ]);
+    return {
+      ...status,
+      ipp: printAddress(ipp),
+      ...(ipps === undefined ? {} : { ipps: printAddress(ipps) }),
+      license: own.license,
+      node: nodeVersion,
+      now: context.clock.now(),
+      data: context.data,
+      disk,
+    };
+  },
+
+  "GET /api/v1/about/packages": async () => ({ packages: await listInstalledPackages() }),
+
+  // Searches the log, and hands out the bundle for support.
+
+  "GET /api/v1/log": (context, { query }) => readLogPage(context, query),
+
+  "GET /api/v1/log/lines": async function* (context, { query }) {
+    for await (const line of findLogLines(context, query)) yield JSON.stringify(line);
+  },
+
+  "GET /api/v1/diagnostics": (context, { language }) => packDiagnostics(context, language),
+
+  // List the services and test them.
+
+  "GET /api/v1/services": async (context, { language }) => ({
+    services: await listServices(context, language),
+  }),
+
+  "GET /api/v1/unused-services": (context) => ({ names: listUnusedServices(context) }),
+
+  "POST /api/v1/services/{name}/test": (context, { params, by, language }) =>
+    testService(context, params.name, by.name, language),
+
+  // The box's status and the list of its problems.
+
+  "GET /api/v1/status": async (context) => buildStatusView(context, await context.status()),
+
+  "GET /api/v1/findings": async (context, { language }) => ({
+    findings: await listFindings(context, await context.status(), language),
+  }),
 };

@@ -1,8 +1,115 @@
-// All handlers of directories.
+// The API handlers of the directories feature.
+import { directoryPresets } from "../../domain/people/person-fields.ts";
+import { isRefusal, refuse } from "../../domain/refusal.ts";
 import type { Handlers } from "../../http/handler.ts";
-import { scimHandlers } from "./handlers/scim.ts";
-import { sourceHandlers } from "./handlers/sources.ts";
 import type { routes } from "./routes.ts";
+import { scimAttributes } from "./scim/scim-settings.ts";
+import { createScimToken, samplePushed } from "./scim/scim-setup.ts";
 import type { DirectoriesContext } from "./service.ts";
+import { saveSource, tryDirectory } from "./source-setup.ts";
+import {
+  buildSourceView,
+  describeProblems,
+  runPreviewView,
+  toProblemView,
+  toTrialPerson,
+} from "./source-view.ts";
+import { cloudAttributes, cloudPresets } from "./sources/clouds/cloud-settings.ts";
+import { presetValues } from "./sources/ldap-settings.ts";
+import { measureListedCredit, measureUploadedList } from "./sources/listed-credit.ts";
+import { isSourceProblem } from "./sources/source-problem.ts";
+import { runUploadedList } from "./sources/uploaded-list.ts";
 
-export const handlers: Handlers<typeof routes, DirectoriesContext> = { ...scimHandlers, ...sourceHandlers };
+export const handlers: Handlers<typeof routes, DirectoriesContext> = {
+  // The token of a SCIM source, and what it has received.
+
+  "POST /api/v1/sources/{source}/token": (context, { params, by }) =>
+    createScimToken(context, params.source, by),
+
+  "DELETE /api/v1/sources/{source}/token": ({ accounting }, { params, by }) =>
+    accounting.execute({ name: "set-scim-token", by, source: params.source }),
+
+  "POST /api/v1/sources/{source}/sample": async (context, { params, body, language }) => {
+    const sample = await samplePushed(context, params.source, body.scim);
+    if (isRefusal(sample)) return sample;
+    const people = sample.people.map((each) => toTrialPerson(language, each));
+    return { people, attributes: [...sample.attributes], unused: [...sample.unused] };
+  },
+
+  // User sources: the LDAP directories and list files from which users are synchronised.
+
+  "GET /api/v1/sources": (context, { language }) => ({
+    sources: context.accounting
+      .query({ name: "sources" })
+      .map((source) => buildSourceView(context, source, language)),
+    presets: directoryPresets.map((name) => ({ name, ...presetValues[name] })),
+    cloudPresets: cloudPresets.map((name) => ({ name, attributes: cloudAttributes[name] })),
+    scimAttributes,
+  }),
+
+  "GET /api/v1/sources/{source}": (context, { params, language }) => {
+    const source = context.accounting.query({ name: "source", source: params.source });
+    if (!source) return noSuchSource(params.source);
+    return {
+      source: buildSourceView(context, source, language),
+      refused: describeProblems(language, context.sources.problems(source.name)),
+    };
+  },
+
+  "PUT /api/v1/sources/{source}": {
+    measure: (context, { params, body }) =>
+      body.list && measureListedCredit(context, params.source, body.list),
+    handle: async (context, { params, body, by, language }) => {
+      const set = await saveSource(context, params.source, body, by);
+      return isRefusal(set) ? set : buildSourceView(context, set, language);
+    },
+  },
+
+  "DELETE /api/v1/sources/{source}": async (context, { params, by }) => {
+    const source = context.accounting.query({ name: "source", source: params.source });
+    return source
+      ? context.accounting.execute({ name: "remove-source", by, source: source.name })
+      : noSuchSource(params.source);
+  },
+
+  "POST /api/v1/sources/trial": async (context, { body, language }) => {
+    const trial = await tryDirectory(context, body);
+    if (isRefusal(trial)) return trial;
+    if (isSourceProblem(trial))
+      return { problem: toProblemView(language, trial), people: [], attributes: [] };
+    return {
+      ...(trial.failures?.length
+        ? { failures: trial.failures.map((each) => toProblemView(language, each)) }
+        : {}),
+      people: trial.people.map((each) => toTrialPerson(language, each)),
+      attributes: [...trial.attributes].map(([name, example]) => ({ name, example })),
+    };
+  },
+
+  "POST /api/v1/sources/{source}/preview": async (context, { params, language }) => {
+    const source = context.accounting.query({ name: "source", source: params.source });
+    if (!source) return noSuchSource(params.source);
+    return runPreviewView(await context.sources.preview(source), language);
+  },
+
+  "POST /api/v1/sources/{source}/runs": async (context, { params, body, by, language }) => {
+    const started = await context.sources.run(params.source, { by, ...body });
+    const source = context.accounting.query({ name: "source", source: params.source });
+    return isRefusal(started)
+      ? started
+      : source
+        ? buildSourceView(context, source, language)
+        : noSuchSource(params.source);
+  },
+
+  "POST /api/v1/sources/{source}/file": {
+    measure: (context, { params, document, query }) =>
+      measureUploadedList(context, params.source, document, query),
+    handle: async (context, { params, query, by, document, language }) => {
+      const source = await runUploadedList(context, params.source, document, by, query);
+      return isRefusal(source) ? source : buildSourceView(context, source, language);
+    },
+  },
+};
+
+const noSuchSource = (name: string) => refuse("no-such-thing", { kind: "source", name });

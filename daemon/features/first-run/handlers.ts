@@ -1,8 +1,106 @@
-// All handlers of the first run.
+// The API handlers of the first-run feature.
+import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
+import { isRefusal, refuse } from "../../domain/refusal.ts";
 import type { Handlers } from "../../http/handler.ts";
-import { firstRunHandlers } from "./handlers/first-run.ts";
-import { setupHandlers } from "./handlers/setup.ts";
+import { openSession } from "../sign-in/index.ts";
+import { claimBox } from "./box-claim.ts";
+import { describeSchool, listFirstSteps } from "./checklist.ts";
+import { findReaderTerminal, setUpFirstTerminal } from "./first-terminal.ts";
 import type { routes } from "./routes.ts";
+import type { FirstRunView } from "./routes/first-run.ts";
 import type { FirstRunContext } from "./service.ts";
+import { buildSetupNotice } from "./setup-notice.ts";
+import { submitTestPrint } from "./test-print.ts";
 
-export const handlers: Handlers<typeof routes, FirstRunContext> = { ...firstRunHandlers, ...setupHandlers };
+export const handlers: Handlers<typeof routes, FirstRunContext> = {
+  // The first-run wizard after the administrator is created: its progress, a card reader for the first
+  // printer, and a test print.
+
+  "GET /api/v1/first-run": (context) => buildFirstRunView(context),
+
+  "PUT /api/v1/first-run": async (context, { body }) => {
+    const { step, ...made } = body;
+    if (step === "done") await context.firstRun.end();
+    else await context.firstRun.reached({ step, ...made });
+    return buildFirstRunView(context);
+  },
+
+  "GET /api/v1/first-run/steps": async (context) => ({ steps: await listFirstSteps(context) }),
+
+  "PUT /api/v1/first-run/steps/{step}": async (context, { params, body, by }) => {
+    const outcome = await context.accounting.execute({ name: "decline-first-step", by, ...params, ...body });
+    return isRefusal(outcome) ? outcome : { steps: await listFirstSteps(context) };
+  },
+
+  "GET /api/v1/first-run/school": (context, { language }) => describeSchool(context, language),
+
+  "GET /api/v1/school": (context, { language }) => {
+    const { pupils, staff } = describeSchool(context, language);
+    const keepIfExists = (each: typeof pupils) =>
+      context.accounting.query({ name: "unit", kind: "group", unit: each.group }) && each;
+    return defined({ pupils: keepIfExists(pupils), staff: keepIfExists(staff) });
+  },
+
+  "POST /api/v1/first-run/terminal": (context, { body, by, language }) =>
+    setUpFirstTerminal(context, body.printer, { by, language }),
+
+  "POST /api/v1/first-run/test-print": async (context, { body, language, browser }) => {
+    const job = await submitTestPrint(context, body.login, { address: browser.address, language });
+    return isRefusal(job) ? job : { job: job.number };
+  },
+
+  "POST /api/v1/terminals/{terminal}/card-readings": async (context, { params, signal }) => {
+    if (!context.accounting.query({ name: "terminal", terminal: params.terminal }))
+      return refuse("no-such-thing", { kind: "terminal", name: params.terminal });
+    const number = await context.terminals.nextCard(
+      params.terminal,
+      AbortSignal.any([signal, context.clock.timeout(cardWaitMs)]),
+    );
+    if (number === undefined) return {};
+    return isCardOfHiddenUser(context, number) ? refuse("card-taken") : { number };
+  },
+
+  // Creates the first administrator of a new box.
+
+  "GET /api/v1/setup": async (context) => ({
+    open: context.setup.isOpen(),
+    name: (await context.status()).name,
+    currency: context.currency,
+    zone: context.zone,
+    language: context.config.language,
+  }),
+
+  "GET /api/v1/setup/notice": async (context, { language }) =>
+    buildSetupNotice(context, await context.status(), language),
+
+  "POST /api/v1/setup": async (context, { body, browser }) => {
+    const user = await claimBox(context, body, browser.address);
+    return isRefusal(user) ? user : openSession(context, user, browser);
+  },
+};
+
+/**
+ * How long one request waits for a card to be tapped on the reader. The web page repeats the request after
+ * that.
+ */
+const cardWaitMs = 30_000;
+
+async function buildFirstRunView(context: FirstRunContext): Promise<FirstRunView> {
+  const { step, printer, person } = context.firstRun.state() ?? {};
+  const reader = await findReaderTerminal(context);
+  return {
+    open: step !== undefined,
+    ...defined({ step, printer, person, reader }),
+  };
+}
+
+/** Tells whether a card belongs to somebody outside the caller's scope, whose number they must not learn. */
+function isCardOfHiddenUser({ accounting, secrets, scope }: Core, number: string): boolean {
+  const indexes = secrets.cardIndexes(number);
+  return (
+    scope !== undefined &&
+    accounting.query({ name: "card", indexes }) !== undefined &&
+    accounting.query({ name: "user-by-card", indexes }) === undefined
+  );
+}

@@ -85,18 +85,14 @@ const inboxQuery = z.strictObject({
 });
 export type InboxQuery = z.output<typeof inboxQuery>;
 
-export const routes = defineRoutes({
+export const routes = defineRoutes("box", {
   "GET /api/v1/inbox": {
     summary: {
       en: "The signed-in user's tasks, most severe first. Empty for an API key or a token",
       fr: "Les tâches de la personne connectée, les plus graves d'abord. Vide pour une clé d'API ou un jeton",
     },
-    subject: "box",
     who: "operator",
     permission: "console.open",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: inboxQuery,
     answer: inbox,
   },

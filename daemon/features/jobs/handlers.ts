@@ -1,28 +1,384 @@
-// All handlers of jobs.
-
+// The API handlers of the jobs feature.
+import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
+import { type JobId, userAccount, type UserId } from "../../domain/ids.ts";
+import { defaultDeletionReason, type Job } from "../../domain/jobs/job.ts";
+import { money } from "../../domain/money/money.ts";
+import { isRefusal } from "../../domain/refusal.ts";
+import { withUser } from "../../http/find-user.ts";
 import type { Handlers } from "../../http/handler.ts";
-import { actHandlers } from "./handlers/acts.ts";
-import { delegationHandlers } from "./handlers/delegations.ts";
-import { encryptionHandlers } from "./handlers/encryption.ts";
-import { jobFieldHandlers } from "./handlers/job-fields.ts";
-import { jobHandlers } from "./handlers/jobs.ts";
-import { myCloudHandlers } from "./handlers/my-clouds.ts";
-import { myHistoryHandlers } from "./handlers/my-history.ts";
-import { myJobHandlers } from "./handlers/my-jobs.ts";
-import { reroutingHandlers } from "./handlers/rerouting.ts";
-import { restHandlers } from "./handlers/rests.ts";
+import { finishInTurns, mapInTurns } from "../../runtime/event-loop.ts";
+import {
+  jobDetailsOf,
+  measureMove,
+  moveCharge,
+  planRefund,
+  refundJob,
+  toStatementRows,
+} from "../credit/index.ts";
+import { chooseActivity, chooseJobPurse, releaseOwnJob, releaseView } from "./api-release-checks.ts";
+import { actOnJobs } from "./bulk-actions.ts";
+import { sortCloudFiles, uploadCloudFile } from "./cloud-files.ts";
+import { buildDelegationsView, listDelegatedJobs, removeDelegation, setDelegation } from "./delegations.ts";
+import { changeOwnJob, chooseQueue } from "./job-changes.ts";
+import { describeJob } from "./job-details.ts";
+import { listJobs } from "./job-list.ts";
+import { quoteJobs } from "./job-quotes.ts";
+import { resolveEndedJobId, resolveJobId, unknownJob, withJob, withOwnJob } from "./job-refs.ts";
+import { prepareOwnRest, prepareRest } from "./job-rests.ts";
+import { deleteSoon, keepJob, stopJob } from "./job-stop.ts";
+import { buildEndedJobView, buildJobView, toJobFieldView } from "./job-view.ts";
+import { listJobWays } from "./job-ways.ts";
+import { chargeOf, summarizeUse } from "./my-history.ts";
+import { buildMyJobView } from "./my-job-view.ts";
+import { claimJob, listOwnJobs, listUnclaimedJobs, pageOwnJobs, readJobPicture } from "./own-jobs.ts";
+import { buildPlainPrintingView } from "./plain-printing-view.ts";
+import { planRerouting } from "./rerouting/plan.ts";
+import { rerouteJobs } from "./rerouting/send.ts";
 import type { routes } from "./routes.ts";
 import type { JobsContext } from "./service.ts";
+import { uploadDocument } from "./upload-rules.ts";
 
 export const handlers: Handlers<typeof routes, JobsContext> = {
-  ...actHandlers,
-  ...delegationHandlers,
-  ...encryptionHandlers,
-  ...jobFieldHandlers,
-  ...jobHandlers,
-  ...myCloudHandlers,
-  ...myHistoryHandlers,
-  ...myJobHandlers,
-  ...reroutingHandlers,
-  ...restHandlers,
+  // Applies one action to many jobs.
+
+  "POST /api/v1/jobs/acts": (context, { body, ...request }) =>
+    actOnJobs(context, body.jobs as JobId[], body.what, request),
+
+  // Let owners and operators manage delegations, and list the jobs delegated to a user.
+
+  "GET /api/v1/users/{login}/delegations": (context, { params }) =>
+    withUser(context, params.login, (user) => buildDelegationsView(context, user)),
+
+  "PUT /api/v1/users/{login}/delegations/{to}": (context, { params, body, by }) =>
+    withUser(context, params.login, (user) =>
+      setDelegation(context, user, { to: params.to, until: body.until, by }),
+    ),
+
+  "DELETE /api/v1/users/{login}/delegations/{to}": (context, { params, by }) =>
+    withUser(context, params.login, (user) => removeDelegation(context, user, params.to, by)),
+
+  "GET /api/v1/me/delegations": (context, { me }) => buildDelegationsView(context, me),
+
+  "PUT /api/v1/me/delegations/{to}": (context, { me, params, body, by }) =>
+    setDelegation(context, me, { to: params.to, until: body.until, by }),
+
+  "DELETE /api/v1/me/delegations/{to}": (context, { me, params, by }) =>
+    removeDelegation(context, me, params.to, by),
+
+  "GET /api/v1/me/shared-jobs": async (context, { me, query, language, signal }) => {
+    const page = await pageOwnJobs(listDelegatedJobs(context, me), query);
+    if (isRefusal(page)) return page;
+    const { rows, ...rest } = page;
+    const conditions = rows.length === 0 ? [] : context.printers.conditions();
+    const toView = (job: Job) => {
+      // Only the owner may see the preview of the first page.
+      const { picture: _, ...view } = buildMyJobView(context, job, language, conditions);
+      return { ...view, owner: nameOf(context, job.sender.user) };
+    };
+    return { jobs: await mapInTurns(rows, toView, signal), ...rest };
+  },
+
+  // Tells who still prints without TLS.
+
+  "GET /api/v1/plain-printing": buildPlainPrintingView,
+
+  // The custom fields that administrators define for jobs.
+
+  "GET /api/v1/job-fields": ({ accounting }) => ({
+    fields: accounting.query({ name: "job-fields" }).map(toJobFieldView),
+  }),
+
+  "PUT /api/v1/job-fields": async ({ accounting }, { body, by }) => {
+    const set = await accounting.execute({ name: "set-job-fields", by, fields: body.fields });
+    return isRefusal(set) ? set : { fields: set.fields.map(toJobFieldView) };
+  },
+
+  // Lists, releases, deletes and assigns jobs.
+
+  "GET /api/v1/jobs": (context, { query, language }) => listJobs(context, query, language),
+
+  "GET /api/v1/jobs/{job}": (context, { params, query, language }) =>
+    describeJob(context, params.job, language, query.printer),
+
+  "PUT /api/v1/jobs/{job}/refund": {
+    amount: (context, { params, body }) => {
+      const id = resolveEndedJobId(context, params.job);
+      return isRefusal(id) ? 0 : (planRefund(context, id, body)?.amount ?? 0);
+    },
+    handle: async (context, call) => {
+      const ref = call.params.job;
+      const id = resolveEndedJobId(context, ref);
+      return isRefusal(id) ? id : refundJob(context, id, "number" in ref ? ref.number : id, call);
+    },
+  },
+
+  "PUT /api/v1/jobs/{job}/payer": {
+    amount: (context, { params, body }) => {
+      const id = resolveEndedJobId(context, params.job);
+      return isRefusal(id) ? 0 : measureMove(context, id, body);
+    },
+    handle: async (context, call) => {
+      const id = resolveEndedJobId(context, call.params.job);
+      return isRefusal(id) ? id : moveCharge(context, id, call);
+    },
+  },
+
+  "PUT /api/v1/jobs/{job}/approval": async (context, { params, by }) => {
+    const job = resolveEndedJobId(context, params.job);
+    return isRefusal(job) ? job : context.accounting.execute({ name: "approve-charge", by, job });
+  },
+
+  "POST /api/v1/jobs/{job}/release": async (context, { params, body, by, id }) => {
+    const job = resolveJobId(context, params.job);
+    if (job === undefined) return unknownJob(params.job);
+    const shownPrice = body.shown === undefined ? {} : { shown: money(body.shown) };
+    const refusal =
+      (body.activity === undefined ? undefined : await chooseActivity(context, job, body.activity, by)) ??
+      (await chooseJobPurse(context, job, body.purse, by));
+    if (refusal) return refusal;
+    const reservation = await context.release({
+      id,
+      job,
+      printer: body.printer,
+      by,
+      ...shownPrice,
+      ...defined({ effect: body.effect }),
+    });
+    return isRefusal(reservation) ? reservation : releaseView(reservation);
+  },
+
+  "DELETE /api/v1/jobs/{job}": (context, { params, query, by, language }) =>
+    withJob(context, params.job, (job) =>
+      deleteSoon(
+        context,
+        { job: job.id, by, reason: query.reason ?? defaultDeletionReason },
+        query.undo,
+        language,
+      ),
+    ),
+
+  "POST /api/v1/jobs/{job}/keep": (context, { params, by, language }) =>
+    withJob(context, params.job, async ({ id }) => {
+      const restored = await keepJob(context, id, by);
+      return isRefusal(restored) ? restored : buildJobView(context, restored, language);
+    }),
+
+  "POST /api/v1/jobs/{job}/stop": (context, { params, by, language }) =>
+    withJob(context, params.job, (job) => stopJob(context, { job: job.id, by }, language)),
+
+  "POST /api/v1/jobs/{job}/assignment": (context, { params, body, by, language }) =>
+    withJob(context, params.job, (job) =>
+      withUser(context, body.login, async (user) => {
+        const outcome = await context.accounting.execute({
+          name: "assign-job",
+          by,
+          job: job.id,
+          user: user.id,
+          reason: body.reason,
+        });
+        return isRefusal(outcome) ? outcome : buildJobView(context, outcome, language);
+      }),
+    ),
+
+  "POST /api/v1/jobs/{job}/queue": (context, { params, body, by, language }) =>
+    withJob(context, params.job, async (job) => {
+      const queue = body.queue ?? chooseQueue(context, job, body.printer);
+      if (isRefusal(queue)) return queue;
+      const outcome = await context.accounting.execute({ name: "move-job", by, job: job.id, queue });
+      return isRefusal(outcome) ? outcome : buildJobView(context, outcome, language);
+    }),
+
+  // Printing a user's files from the site's cloud storage. The user's cloud password is never entered on the
+  // box.
+
+  "GET /api/v1/me/clouds": ({ clouds }, { me }) => ({
+    clouds: clouds.of(me.id).map(({ kind, address, access }) => ({
+      kind,
+      address,
+      ...defined({ login: access?.login, since: access?.since }),
+    })),
+  }),
+
+  "POST /api/v1/me/clouds/{cloud}/sign-in": ({ clouds }, { me, params }) => clouds.begin(me.id, params.cloud),
+
+  "POST /api/v1/me/clouds/{cloud}/permission": async ({ clouds }, { me, body, by }) => {
+    const isGranted = await clouds.finish(me.id, body.ticket, by);
+    return isRefusal(isGranted) ? isGranted : { given: isGranted };
+  },
+
+  "DELETE /api/v1/me/clouds/{cloud}/permission": async ({ clouds }, { me, params, by }) =>
+    (await clouds.end(me.id, params.cloud, by)) ?? { done: true },
+
+  "POST /api/v1/me/clouds/{cloud}/folder": async ({ clouds }, { me, params, body, language }) => {
+    const files = await clouds.list(me.id, params.cloud, body.path);
+    if (isRefusal(files)) return files;
+    return {
+      files: sortCloudFiles(files, language).map(({ name, isFolder, bytes }) => ({
+        name,
+        folder: isFolder,
+        ...defined({ bytes }),
+      })),
+    };
+  },
+
+  "POST /api/v1/me/clouds/{cloud}/documents": async (context, { me, params, body, browser, language }) => {
+    const job = await uploadCloudFile(context, me, {
+      ...body,
+      cloud: params.cloud,
+      address: browser.address,
+    });
+    return isRefusal(job) ? job : buildMyJobView(context, job, language, context.printers.conditions());
+  },
+
+  // A user's own job history, statement and usage, read from the ledger.
+
+  "GET /api/v1/me/history": async (core, { me, query: { before, ...filter } }) => {
+    const lastSeenJob = before === undefined ? undefined : core.books.endedJob(before);
+    const { jobs, total } = await core.books.endedJobs({
+      user: me.id,
+      ...filter,
+      ...(lastSeenJob ? { before: lastSeenJob.id } : {}),
+    });
+    return {
+      jobs: await mapInTurns(jobs, (job) => ({
+        ...buildEndedJobView(core, job),
+        ...chargeOf(core, job),
+        ...defined({ refunded: job.refunded }),
+      })),
+      total,
+    };
+  },
+
+  "GET /api/v1/me/statement": (core, { me, query, language }) => {
+    const rows = core.books.statement(userAccount(me.id), query);
+    const lines = new Map(rows.map((row) => [row.id as string, row.lines ?? []]));
+    return {
+      rows: toStatementRows(core, language, rows, userAccount(me.id)).map((row) => ({
+        ...row,
+        lines: [...(lines.get(row.id) ?? [])],
+        ...jobDetailsOf(core, row),
+      })),
+    };
+  },
+
+  "GET /api/v1/me/use": (core, { me, query }) => summarizeUse(core, me.id, query.period),
+
+  // Users list, change, release, delete and upload their own jobs in the portal.
+
+  "GET /api/v1/me/jobs": async (context, { me, by, query, language, signal }) => {
+    const page = await pageOwnJobs(listOwnJobs(context, me, by), query);
+    if (isRefusal(page)) return page;
+    const { rows, ...rest } = page;
+    const conditions = context.printers.conditions();
+    return {
+      jobs: await mapInTurns(rows, (job) => buildMyJobView(context, job, language, conditions), signal),
+      ...rest,
+    };
+  },
+
+  "GET /api/v1/me/unclaimed": (context, { me, browser }) => ({
+    jobs: listUnclaimedJobs(context, me, browser.address).map(({ id, createdAt, document }) => ({
+      id,
+      createdAt,
+      ...(document?.facts ? { impressions: document.facts.pages.length } : {}),
+    })),
+  }),
+
+  "POST /api/v1/me/unclaimed/{job}": async (context, { me, params, by, browser, language }) => {
+    const claimed = await claimJob(context, me, params.job, { by, address: browser.address });
+    return isRefusal(claimed)
+      ? claimed
+      : buildMyJobView(context, claimed, language, context.printers.conditions());
+  },
+
+  "GET /api/v1/me/quote": async (context, { me, query, language, signal }) => ({
+    places: await finishInTurns(quoteJobs(context, me.id, query.jobs, language), signal),
+  }),
+
+  "GET /api/v1/me/jobs/{job}/ways": (context, { me, params, query, language }) =>
+    withOwnJob(context, me, params.job, (job) => ({
+      ways: listJobWays(context, job, query.printer, language),
+    })),
+
+  "GET /api/v1/me/jobs/{job}/picture": (context, { me, params, query: { page }, signal }) =>
+    withOwnJob(context, me, params.job, async (job) => {
+      const body = await readJobPicture(context, job, page, signal);
+      const name = page === 1 ? "first-page.png" : `page-${page}.png`;
+      return body ? { name, type: "image/png", body } : unknownJob(params.job);
+    }),
+
+  "PATCH /api/v1/me/jobs/{job}": (context, { me, params, body, by, language }) =>
+    withOwnJob(context, me, params.job, async (job) => {
+      const outcome = await changeOwnJob(context, job, body, by);
+      return isRefusal(outcome)
+        ? outcome
+        : buildMyJobView(context, outcome, language, context.printers.conditions());
+    }),
+
+  "POST /api/v1/me/jobs/{job}/release": async (context, { me, params, body, by, id, browser }) => {
+    const reserved = await releaseOwnJob(context, params.job, body, { me, by, id, address: browser.address });
+    return isRefusal(reserved) ? reserved : releaseView(reserved);
+  },
+
+  "POST /api/v1/me/jobs/{job}/unlock": (context, { me, params, body, by, session }) =>
+    withOwnJob(context, me, params.job, (job) =>
+      context.locks.unlock(
+        job.id,
+        body.secret,
+        by,
+        () => context.accounting.query({ name: "session", id: session.id }) !== undefined,
+      ),
+    ),
+
+  "DELETE /api/v1/me/jobs/{job}": (context, { me, params, query, by, language }) =>
+    withOwnJob(context, me, params.job, ({ id }) =>
+      deleteSoon(context, { job: id, by, reason: "deleted by its owner" }, query.undo, language),
+    ),
+
+  "POST /api/v1/me/jobs/{job}/stop": (context, { me, params, by, language }) =>
+    withOwnJob(context, me, params.job, (job) => stopJob(context, { job: job.id, by }, language)),
+
+  "POST /api/v1/me/jobs/{job}/keep": (context, { me, params, by, language }) =>
+    withOwnJob(context, me, params.job, async ({ id }) => {
+      const restored = await keepJob(context, id, by);
+      return isRefusal(restored)
+        ? restored
+        : buildMyJobView(context, restored, language, context.printers.conditions());
+    }),
+
+  "POST /api/v1/me/documents": async (context, { me, query, document, declared, language, browser }) => {
+    const job = await uploadDocument(context, me, query.queue, {
+      title: query.title,
+      address: browser.address,
+      document,
+      declared,
+    });
+    return isRefusal(job) ? job : buildMyJobView(context, job, language, context.printers.conditions());
+  },
+
+  // Send the jobs of a stopped printer to a working one.
+
+  "GET /api/v1/printers/{printer}/rerouting": (context, { params, query, language }) =>
+    planRerouting(context, params.printer, query.to, language),
+
+  "POST /api/v1/printers/{printer}/rerouting": (context, { params, body, ...request }) =>
+    rerouteJobs(context, body.jobs, { from: params.printer, to: body.to }, request),
+
+  // The rest of a stopped job.
+
+  "POST /api/v1/jobs/{job}/rest": async (context, { params, body, by, language }) => {
+    const job = await prepareRest(context, params.job, body, by);
+    return isRefusal(job) ? job : buildJobView(context, job, language, body.printer);
+  },
+
+  "POST /api/v1/me/jobs/{job}/rest": async (context, { params, body, me, by, language }) => {
+    const job = await prepareOwnRest(context, params.job, body, { me, by });
+    if (isRefusal(job)) return job;
+    const { id, impressions, rest } = buildJobView(context, job, language);
+    return { id, ...defined({ impressions, rest }) };
+  },
 };
+
+const nameOf = ({ accounting }: Core, id: UserId | undefined): string =>
+  (id === undefined ? undefined : accounting.query({ name: "user", id })?.name) ?? "";

@@ -10,7 +10,7 @@ import {
   maxRevisions,
 } from "../../domain/printers/lease.ts";
 import { money } from "../../domain/money/money.ts";
-import { defineRoutes, note } from "../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../http/route.ts";
 import { done, maxTextLength, moneyOut, version } from "../../http/schemas/shapes.ts";
 
 const params = z.object({
@@ -264,16 +264,13 @@ const check = z
 export type InvoiceCheckView = z.output<typeof check>;
 
 const common = {
-  subject: "printers",
   who: "operator",
-  freshProof: "never",
-  approval: "never",
-  repeat: "runs-again",
+  ...usualSafeguards,
 } as const;
 const reading = { ...common, permission: "prices.see" } as const;
 const changing = { ...common, permission: "prices.change" } as const;
 
-export const routes = defineRoutes({
+export const routes = defineRoutes("printers", {
   "GET /api/v1/leases": {
     summary: {
       en: "The leases, each with the true cost of a page",

@@ -40,15 +40,11 @@ const toner = z
   .meta({ id: "TonerForecast" });
 export type TonerView = z.output<typeof toner>;
 
-export const routes = defineRoutes({
+export const routes = defineRoutes("books", {
   "GET /api/v1/meter-readings": {
     summary: { en: "The devices' daily meter readings", fr: "Les relevés quotidiens des compteurs" },
-    subject: "books",
     who: "operator",
     permission: "reports.devices",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.strictObject({
       printer,
       from: day,
@@ -62,12 +58,8 @@ export const routes = defineRoutes({
   },
   "GET /api/v1/toner": {
     summary: { en: "How many days each toner lasts", fr: "Le nombre de jours restant à chaque toner" },
-    subject: "books",
     who: "operator",
     permission: "reports.devices",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.strictObject({ printer }),
     answer: z.object({ supplies: z.array(toner) }),
   },

@@ -1,26 +1,445 @@
-// All API handlers of the people feature.
-
-import type { Handlers } from "../../http/handler.ts";
-import { guestHandlers } from "./handlers/guests.ts";
-import { myHandlers } from "./handlers/me.ts";
-import { myCardHandlers } from "./handlers/my-cards.ts";
-import { registrationHandlers } from "./handlers/registration.ts";
-import { slipHandlers } from "./handlers/slips.ts";
-import { unitHandlers } from "./handlers/units.ts";
-import { userActHandlers } from "./handlers/user-acts.ts";
-import { userHandlers } from "./handlers/users.ts";
-import { visitHandlers } from "./handlers/visits.ts";
+// The API handlers of the people feature.
+import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
+import type { UserId } from "../../domain/ids.ts";
+import { type UnitKind, unitKinds } from "../../domain/people/organisational-unit.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { noSuchUser, withActiveOrClosedUser, withUser } from "../../http/find-user.ts";
+import type { Caller, Handlers } from "../../http/handler.ts";
+import { encodeCursor, type ListQuery, paginateRows, parseListQuery } from "../../http/lists.ts";
+import { pageAddress } from "../../runtime/addresses.ts";
+import { finishInTurns, mapInTurns } from "../../runtime/event-loop.ts";
+import type { Outcome } from "../../state/commands.ts";
+import { buildPersonalUri, listQueueAddresses } from "../printers/index.ts";
+import { buildSessionView, openSession } from "../sign-in/index.ts";
+import { closeUser } from "./account-closing.ts";
+import { previewUserAct } from "./act-preview.ts";
+import { actOnUsers, amountOfUserAct, measureUserAct } from "./bulk-user-actions.ts";
+import { addCard, toStoredCard } from "./cards.ts";
+import { confirmCredentials } from "./credential-confirmation.ts";
+import {
+  addQueueToken,
+  changeOwnPassword,
+  removeQueueToken,
+  setCode,
+  setPassword,
+  setPin,
+} from "./credentials.ts";
+import { addGuest, measureGuest } from "./guests.ts";
+import { buildMeView, listUsablePrinters, ownPrices, toMyPrinterView } from "./me-view.ts";
+import { ensureDepartmentGroup, measureLinks } from "./nested-groups.ts";
+import { addUser } from "./new-user.ts";
+import { addTypedCard } from "./own-card.ts";
+import { endOwnSession } from "./own-sessions.ts";
 import type { routes } from "./routes.ts";
+import type { UnitChange } from "./routes/units.ts";
+import type { UserView } from "./routes/users.ts";
 import type { PeopleContext } from "./service.ts";
+import { assignUserCode } from "./sign-in-code-generator.ts";
+import { giveSlips } from "./slips/giving.ts";
+import { previewSlips } from "./slips/plan.ts";
+import { buildUnitDetails, toUnitView } from "./unit-view.ts";
+import { listUnits, removeUnit, setUnit } from "./units.ts";
+import { buildUserView, buildViewsWithStanding } from "./user-view.ts";
+import { giveRestAsVoucher } from "./visit-voucher.ts";
+
+interface NamedUnit {
+  readonly params: { readonly name: string };
+}
+
+const createUnitHandlers = (kind: UnitKind) => ({
+  list: async (
+    core: Core,
+    { query }: { readonly query: ListQuery<"name" | "members"> & { readonly names?: string } },
+  ) => {
+    const names = query.names === undefined ? undefined : new Set(query.names.split("\n"));
+    const units = listUnits(core, kind).filter(({ unit }) => names?.has(unit.name) ?? true);
+    const page = await finishInTurns(
+      paginateRows(units, query, {
+        id: ({ unit }) => unit.name,
+        text: ({ unit }) => [unit.title, unit.name, unit.comment].join(" "),
+        columns: { name: ({ unit }) => unit.title ?? unit.name, members: ({ members }) => members },
+      }),
+    );
+    if (isRefusal(page)) return page;
+    const { rows, ...rest } = page;
+    return { units: await mapInTurns(rows, (found) => toUnitView(core, found)), ...rest };
+  },
+
+  one: (core: Core, { params }: NamedUnit) => {
+    const found = listUnits(core, kind).find(({ unit }) => unit.name === params.name);
+    return found ? buildUnitDetails(core, found) : refuse("no-such-thing", { kind, name: params.name });
+  },
+
+  set: async (
+    core: Core,
+    { params, body, by }: NamedUnit & { readonly body: UnitChange } & Pick<Caller, "by">,
+  ) => {
+    const found = await setUnit(core, { kind, name: params.name }, body, by);
+    return isRefusal(found) ? found : buildUnitDetails(core, found);
+  },
+
+  remove: (core: Core, { params, by }: NamedUnit & Pick<Caller, "by">) =>
+    removeUnit(core, { kind, name: params.name }, by),
+});
+
+const groups = createUnitHandlers("group");
+
+const departments = createUnitHandlers("department");
+
+const activities = createUnitHandlers("activity");
+
+const sites = createUnitHandlers("site");
+
+/** Users are described in batches of this size, so that prices and rights are read once for each batch. */
+const viewBatchSize = 10;
 
 export const handlers: Handlers<typeof routes, PeopleContext> = {
-  ...guestHandlers,
-  ...myHandlers,
-  ...myCardHandlers,
-  ...registrationHandlers,
-  ...slipHandlers,
-  ...unitHandlers,
-  ...userHandlers,
-  ...userActHandlers,
-  ...visitHandlers,
+  // Makes accounts for guests.
+
+  "POST /api/v1/guests": {
+    measure: (context, { body }) => measureGuest(context, body),
+    handle: async (context, { body, by }) => {
+      const guest = await addGuest(context, body, by);
+      if (isRefusal(guest)) return guest;
+      const { http, https = http } = context.addresses();
+      const page = https === "" ? "" : pageAddress(https, new URL(https).hostname.replace(/[[\]]/g, ""));
+      return { user: buildUserView(context, guest.user), code: guest.code, page };
+    },
+  },
+
+  // A user's account in the portal, and the list of printers.
+
+  "GET /api/v1/me": (context, { me }) => buildMeView(context, me),
+
+  "PATCH /api/v1/me": async (context, { me, body, by }) => {
+    const user = await context.accounting.execute({ name: "change-user", by, user: me.id, change: body });
+    return isRefusal(user) ? user : buildMeView(context, user);
+  },
+
+  "PUT /api/v1/me/password": async (context, { me, session, body, by, browser }) => {
+    const user = await changeOwnPassword(context, me, body, { by, browser, session });
+    return isRefusal(user) ? user : { done: true };
+  },
+
+  "POST /api/v1/me/code": async (context, { me, by }) => {
+    const code = await assignUserCode(context, me.id, by);
+    return isRefusal(code) ? code : { code };
+  },
+
+  "POST /api/v1/me/confirmation": async (context, { me, by }) => {
+    const user = await confirmCredentials(context, me, by);
+    return isRefusal(user) ? user : buildMeView(context, user);
+  },
+
+  "PUT /api/v1/me/pin": async (context, { me, body, by }) => {
+    const user = await setPin(context, me, body.pin, by);
+    return isRefusal(user) ? user : buildMeView(context, user);
+  },
+
+  "GET /api/v1/me/browsers": (context, { me, session }) => ({
+    browsers: context.accounting
+      .query({ name: "sessions", user: me.id })
+      .map(({ user: _user, ...browser }) => ({ ...browser, current: browser.id === session.id })),
+  }),
+
+  "DELETE /api/v1/me/browsers/{browser}": (context, { me, params, by }) =>
+    endOwnSession(context, me, params.browser, by),
+
+  "GET /api/v1/me/printers": async (context, { me }) => {
+    const printers = context.printers.conditions();
+    const queues = context.accounting.query({ name: "queues" });
+
+    return {
+      printers: await mapInTurns(listUsablePrinters(context, queues), (printer) => ({
+        ...toMyPrinterView(printer, queues, printers),
+        ...ownPrices(context, me, printer),
+      })),
+      queues: await listQueueAddresses(context),
+    };
+  },
+
+  // A user's own cards in the portal.
+
+  "GET /api/v1/me/cards": (context, { me }) => {
+    const reading = context.cardReading.of(me.id);
+    const ends = reading?.number === undefined ? {} : { ends: toStoredCard(context, reading.number).ends };
+    return {
+      cards: [...context.accounting.query({ name: "cards", user: me.id })],
+      terminals: context.accounting.query({ name: "terminals" }).map(({ name }) => name),
+      ...(reading ? { reading: { terminal: reading.terminal, ...ends } } : {}),
+    };
+  },
+
+  "POST /api/v1/me/cards": async (context, { me, body, by, browser: { address } }) => {
+    const number = body.number ?? context.cardReading.of(me.id)?.number;
+    if (number === undefined) return refuse("no-such-thing", { kind: "card", name: me.login });
+    const user = await (body.number === undefined
+      ? addCard(context, me, by, { number })
+      : addTypedCard(context, me, number, { by, address }));
+    if (isRefusal(user)) return user;
+    context.cardReading.end(me.id);
+    return { done: true };
+  },
+
+  "DELETE /api/v1/me/cards/{card}": async (context, { me, params, by }) => {
+    const user = await context.accounting.execute({
+      name: "remove-card",
+      by,
+      user: me.id,
+      index: params.card,
+    });
+    return isRefusal(user) ? user : { done: true };
+  },
+
+  "POST /api/v1/me/cards/reading": (context, { me, body }) => {
+    const { terminal } = body;
+    if (!context.accounting.query({ name: "terminal", terminal }))
+      return refuse("no-such-thing", { kind: "terminal", name: terminal });
+    return context.cardReading.begin(me.id, terminal)
+      ? { done: true }
+      : refuse("still-in-use", { kind: "terminal", name: terminal });
+  },
+
+  "DELETE /api/v1/me/cards/reading": (context, { me }) => {
+    context.cardReading.end(me.id);
+    return { done: true };
+  },
+
+  // Self-registration.
+
+  "GET /api/v1/registration": ({ registration }) => ({
+    open: registration.isOpen,
+    domains: [...registration.domains],
+  }),
+
+  "POST /api/v1/registration": ({ registration }, { body, browser, language }) =>
+    registration.begin(body, browser.address, language),
+
+  "POST /api/v1/registration/confirmation": async (context, { body, browser, language }) => {
+    const { token, code, password } = body;
+    const user = await context.registration.finish({ token, code, password }, browser.address, language);
+    return isRefusal(user) ? user : openSession(context, user, browser, { password });
+  },
+
+  // Gives slips and mails links.
+
+  "POST /api/v1/slips/preview": (context, { body, language }) => previewSlips(context, body, language),
+  "POST /api/v1/slips": (context, { body, by, language }) => giveSlips(context, body, by, language),
+
+  // Sites, groups, departments and activities: one set of handlers for the four.
+
+  "GET /api/v1/groups": groups.list,
+  "GET /api/v1/groups/{name}": groups.one,
+  "PUT /api/v1/groups/{name}": {
+    measure: (core, { params, body }) => measureLinks(core, params.name, body),
+    handle: groups.set,
+  },
+  "DELETE /api/v1/groups/{name}": groups.remove,
+  "GET /api/v1/departments": departments.list,
+  "GET /api/v1/departments/{name}": departments.one,
+  "PUT /api/v1/departments/{name}": departments.set,
+  "POST /api/v1/departments/{name}/group": async (core, { params, by }) => {
+    const found = await ensureDepartmentGroup(core, params.name, by);
+    return isRefusal(found) ? found : buildUnitDetails(core, found);
+  },
+  "DELETE /api/v1/departments/{name}": departments.remove,
+  "GET /api/v1/activities": activities.list,
+  "GET /api/v1/activities/{name}": activities.one,
+  "PUT /api/v1/activities/{name}": activities.set,
+  "DELETE /api/v1/activities/{name}": activities.remove,
+  "GET /api/v1/sites": sites.list,
+  "GET /api/v1/sites/{name}": sites.one,
+  "PUT /api/v1/sites/{name}": sites.set,
+  "DELETE /api/v1/sites/{name}": sites.remove,
+
+  // Users: adding, changing, closing; their credentials.
+
+  "POST /api/v1/users": async (context, { body, by, me }) =>
+    toViewOrRefusal(context, await addUser(context, body, by, me)),
+
+  "GET /api/v1/users": async (context, { query, signal }) => {
+    const paging = parseListQuery(query);
+    if (isRefusal(paging)) return paging;
+    const unit = parseUnitFilter(query);
+    if (isRefusal(unit)) return unit;
+    const { cannotPrint, quotaUsedUp, guests } = query;
+    const search = { words: paging.words, guests, ...unit };
+    const among =
+      cannotPrint || quotaUsedUp
+        ? await finishInTurns(
+            context.accounting.query({ name: "hindered-people", cannotPrint, quotaUsedUp, ...search }),
+            signal,
+          )
+        : undefined;
+    const { users, total, next } = context.accounting.query({
+      name: "people",
+      ...paging,
+      ...search,
+      closed: query.closed,
+      ...defined({ among }),
+    });
+    const batches = Map.groupBy(users, (_, n) => Math.floor(n / viewBatchSize)).values();
+    const views = await mapInTurns(batches, (batch) =>
+      query.standing
+        ? buildViewsWithStanding(context, batch)
+        : batch.map((user) => buildUserView(context, user)),
+    );
+    return {
+      users: views.flat(),
+      total,
+      ...(next ? { next: encodeCursor(query.sort, next) } : {}),
+    };
+  },
+
+  "GET /api/v1/users/{login}": (context, { params }) =>
+    withActiveOrClosedUser(
+      context,
+      params.login,
+      (user) => buildViewsWithStanding(context, [user])[0] as UserView,
+    ),
+
+  "PATCH /api/v1/users/{login}": (context, { params, body, by }) =>
+    withUser(context, params.login, async (user) => {
+      const { version, ...fields } = body;
+      const expectedVersion = version === undefined ? {} : { version };
+      const change = { ...fields, ...defined({ enteredEmail: fields.email }) };
+      return toViewOrRefusal(
+        context,
+        await context.accounting.execute({
+          name: "change-user",
+          by,
+          user: user.id,
+          change,
+          ...expectedVersion,
+        }),
+      );
+    }),
+
+  // Require the exact login, because closing an account cannot be undone.
+  "DELETE /api/v1/users/{login}": async (context, { params, query, by }) => {
+    const user = context.accounting.query({ name: "user-by-login", login: params.login });
+    return user
+      ? toViewOrRefusal(context, await closeUser(context.accounting, user, by, query.reason))
+      : noSuchUser(params.login);
+  },
+
+  "POST /api/v1/users/{login}/cards": (context, { params, body, by }) =>
+    withUser(context, params.login, async (user) =>
+      toViewOrRefusal(context, await addCard(context, user, by, body)),
+    ),
+
+  "GET /api/v1/users/{login}/cards": (context, { params }) =>
+    withUser(context, params.login, (user) => ({
+      cards: [...context.accounting.query({ name: "cards", user: user.id })],
+    })),
+
+  "DELETE /api/v1/users/{login}/cards/{card}": (context, { params, by }) =>
+    withUser(context, params.login, async (user) =>
+      toViewOrRefusal(
+        context,
+        await context.accounting.execute({ name: "remove-card", by, user: user.id, index: params.card }),
+      ),
+    ),
+
+  "POST /api/v1/users/{login}/cards/remove": (context, { params, body, by }) =>
+    withUser(context, params.login, async (user) =>
+      toViewOrRefusal(
+        context,
+        await context.accounting.execute({
+          name: "remove-card",
+          by,
+          user: user.id,
+          index: context.secrets.cardIndex(body.number),
+        }),
+      ),
+    ),
+
+  "POST /api/v1/users/{login}/confirmation": (context, { params, by }) =>
+    withUser(context, params.login, async (user) =>
+      toViewOrRefusal(context, await confirmCredentials(context, user, by)),
+    ),
+
+  "PUT /api/v1/users/{login}/code": (context, { params, body, by }) =>
+    withUser(context, params.login, async (user) =>
+      toViewOrRefusal(context, await setCode(context, user, body.code, by)),
+    ),
+
+  "PUT /api/v1/users/{login}/pin": (context, { params, body, by }) =>
+    withUser(context, params.login, async (user) =>
+      toViewOrRefusal(context, await setPin(context, user, body.pin, by)),
+    ),
+
+  "PUT /api/v1/users/{login}/password": (context, { params, body, by }) =>
+    withUser(context, params.login, async (user) =>
+      toViewOrRefusal(context, await setPassword(context, user, body.password, by)),
+    ),
+
+  "POST /api/v1/users/{login}/queue-tokens": (context, { params, body, by }) =>
+    withUser(context, params.login, async (user) => {
+      const token = await addQueueToken(context, user, body.queue, by);
+      return isRefusal(token) ? token : { token, uri: await buildPersonalUri(context, body.queue, token) };
+    }),
+
+  "DELETE /api/v1/queue-tokens/{token}": (context, { params, by }) =>
+    removeQueueToken(context, params.token, by),
+
+  // Applies one action to many users.
+
+  "POST /api/v1/users/acts": {
+    measure: (core, { body }) => measureUserAct(core, body.users, body.what),
+    amount: (_, { body }) => amountOfUserAct(body.users, body.what),
+    handle: (core, { body, ...request }) => actOnUsers(core, body.users as UserId[], body.what, request),
+  },
+  "POST /api/v1/users/acts/preview": (core, { body, language }) =>
+    previewUserAct(core, body.users as UserId[], body.what, language),
+
+  // Visits, in which somebody prints without an account.
+
+  "GET /api/v1/visits": ({ visits, documentFormats }) => ({
+    open: visits.isOpen,
+    documentFormats: [...documentFormats],
+  }),
+
+  "POST /api/v1/visits": async (context, { browser, language }) => {
+    const token = context.secrets.newToken();
+    const hash = context.secrets.tokenHash(token);
+    const user = await context.visits.begin({
+      hash,
+      address: browser.address,
+      agent: browser.agent,
+      language,
+    });
+    if (isRefusal(user)) return user;
+    context.recordSecurityEvent({ kind: "sign-in", way: "web", user, address: browser.address });
+    browser.remember("session", token);
+    context.signedInPeople.arrived(browser.address, { user: user.id, id: hash });
+    return buildSessionView(context, user, hash);
+  },
+
+  "GET /api/v1/me/visit": ({ visits }, { me }) => {
+    const code = me.visit === undefined ? undefined : visits.codeOf(me);
+    if (code === undefined || me.endsAt === undefined)
+      return refuse("no-such-thing", { kind: "visit", name: me.login });
+    return { endsAt: me.endsAt, code };
+  },
+
+  "POST /api/v1/me/visit/voucher": (context, { me, by, id }) => giveRestAsVoucher(context, me.id, by, id),
 };
+
+/**
+ * Returns the site, group, department or activity by which a query filters its results. Refuses a query that
+ * names more than one.
+ */
+function parseUnitFilter(
+  query: Partial<Record<UnitKind, string>>,
+): { readonly unit?: { kind: UnitKind; name: string } } | Refusal {
+  const [unit, another] = unitKinds.flatMap((kind) =>
+    query[kind] === undefined ? [] : [{ kind, name: query[kind] }],
+  );
+  if (another) return refuse("bad-input", { field: another.kind, detail: "one-unit" });
+  return unit ? { unit } : {};
+}
+
+const toViewOrRefusal = (context: PeopleContext, outcome: Outcome<"add-user">): UserView | Refusal =>
+  isRefusal(outcome) ? outcome : buildUserView(context, outcome);

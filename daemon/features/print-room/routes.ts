@@ -3,7 +3,7 @@ import { z } from "zod";
 import type { OrderId } from "../../domain/ids.ts";
 import { orderStates } from "../../domain/jobs/print-room-order.ts";
 import { offeredUse, offerView } from "../../http/schemas/offered-pages.ts";
-import { defineRoutes } from "../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../http/route.ts";
 import { amount, jobRef, moneyOut, text, time, version, purse } from "../../http/schemas/shapes.ts";
 
 const option = z.strictObject({ name: text, price: amount.refine((value) => value >= 0) });
@@ -68,18 +68,14 @@ export type OrderView = z.output<typeof orderView>;
 
 const params = z.object({ order: z.uuid().transform((value) => value as OrderId) });
 
-export const routes = defineRoutes({
+export const routes = defineRoutes("jobs", {
   "GET /api/v1/print-room": {
     summary: {
       en: "What the print room offers, and whether it takes orders",
       fr: "Ce que propose la reprographie, et si elle prend des commandes",
     },
-    subject: "jobs",
     who: "operator",
     permission: "jobs.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: roomView,
   },
   "PUT /api/v1/print-room": {
@@ -87,12 +83,9 @@ export const routes = defineRoutes({
       en: "Set the print room's options: papers priced per sheet, and bindings per copy",
       fr: "Fixer ce que propose la reprographie : papiers à la feuille, reliures à l'exemplaire",
     },
-    subject: "jobs",
     who: "operator",
     permission: "prices.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({ ...room, version: version.exactOptional() }),
     answer: roomView,
   },
@@ -101,12 +94,8 @@ export const routes = defineRoutes({
       en: "Orders of the print room: open ones first, then those that ended lately",
       fr: "Commandes de la reprographie : d'abord celles en cours, puis les récentes",
     },
-    subject: "jobs",
     who: "operator",
     permission: "jobs.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ orders: z.array(orderView) }),
   },
   "PUT /api/v1/orders/{order}/quote": {
@@ -114,12 +103,9 @@ export const routes = defineRoutes({
       en: "Quote a price for an order, or reject it by giving none. `answer`: a message for the customer",
       fr: "Chiffrer une commande, ou la refuser en omettant le prix. `answer` : un message pour le demandeur",
     },
-    subject: "jobs",
     who: "operator",
     permission: "jobs.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     body: z.strictObject({
       price: amount.exactOptional(),
@@ -132,12 +118,9 @@ export const routes = defineRoutes({
       en: "Mark an accepted order as printed, which charges its quote, or a printed one as collected",
       fr: "Marquer une commande acceptée comme imprimée, ce qui débite son prix, ou une imprimée comme retirée",
     },
-    subject: "jobs",
     who: "operator",
     permission: "jobs.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     body: z.strictObject({ state: z.enum(["printed", "collected"]) }),
     answer: myOrderView,
@@ -150,9 +133,6 @@ export const routes = defineRoutes({
     subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({
       orders: z.array(myOrderView),
       room: z.object({ open: z.boolean(), papers: z.array(text), bindings: z.array(text) }),
@@ -166,9 +146,6 @@ export const routes = defineRoutes({
     subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.strictObject({ job: jobRef, copies: z.coerce.number().pipe(orderFields.copies) }),
     answer: z.object({ refusal: z.object({ code: z.string(), sentence: z.string() }).exactOptional() }),
   },
@@ -180,9 +157,7 @@ export const routes = defineRoutes({
     subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({ job: jobRef, ...orderFields }),
     answer: myOrderView,
   },
@@ -194,9 +169,7 @@ export const routes = defineRoutes({
     subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     body: z.strictObject({
       price: amount.exactOptional(),

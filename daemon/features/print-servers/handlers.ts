@@ -1,12 +1,65 @@
-// All API handlers of the print servers feature.
-
+// The API handlers of the print-servers feature.
+import { refuse } from "../../domain/refusal.ts";
 import type { Handlers } from "../../http/handler.ts";
-import { printOfferHandlers } from "./handlers/print-offers.ts";
-import { printServerHandlers } from "./handlers/print-servers.ts";
+import { readUploadBytes } from "../../runtime/sheets/sheet-reader.ts";
+import { findOwnAuthority } from "../printers/index.ts";
+import { isOrdinaryJob, offerCheaperPrinter, offerStateOf, withdrawOffer } from "./cheaper-printer-offers.ts";
+import { buildLinuxCountingScript } from "./linux-script.ts";
+import { countLog } from "./print-log-import.ts";
+import { readPrintLog } from "./print-log-parser.ts";
 import type { routes } from "./routes.ts";
 import type { PrintServersContext } from "./service.ts";
+import { previewWindowsQueues } from "./windows-preview.ts";
+import { buildRedirectScript, buildUndoScript, buildWindowsCountingScript } from "./windows-scripts.ts";
+
+/** The standard LPD port, used in Windows scripts if the box has none configured. */
+const defaultLpdPort = 515;
 
 export const handlers: Handlers<typeof routes, PrintServersContext> = {
-  ...printOfferHandlers,
-  ...printServerHandlers,
+  // A print server creates, polls and withdraws an offer to print at a cheaper printer.
+
+  "POST /api/v1/print-offers": (context, request) => offerCheaperPrinter(context, request),
+
+  "GET /api/v1/print-offers/{job}": (context, { params }) =>
+    isOrdinaryJob(context, params.job)
+      ? refuse("job-not-found")
+      : { state: offerStateOf(context, params.job) },
+
+  "DELETE /api/v1/print-offers/{job}": async (context, { params }) => {
+    if (isOrdinaryJob(context, params.job)) return refuse("job-not-found");
+    await withdrawOffer(context, params.job);
+    return { state: offerStateOf(context, params.job) };
+  },
+
+  // Read the queue lists and print logs of other print servers, and generate scripts for them.
+
+  "POST /api/v1/print-servers/windows/preview": async (context, { document, language }) => {
+    const bytes = await readUploadBytes(document);
+    if (bytes === "too-large") return refuse("bad-input", { field: "file", detail: "list-too-large" });
+    return previewWindowsQueues(context, bytes, language);
+  },
+
+  "POST /api/v1/print-servers/windows/scripts": (context, { body: { host, printers } }) => ({
+    redirect: buildRedirectScript(printers, {
+      host,
+      port: context.settings.config.listen.lpd?.port ?? defaultLpdPort,
+    }),
+    undo: buildUndoScript(printers),
+  }),
+
+  "POST /api/v1/print-logs/script": (context, { body: { address } }) => {
+    const { origin, protocol } = new URL(address);
+    const authority = protocol === "https:" ? findOwnAuthority(context) : undefined;
+    return {
+      windows: buildWindowsCountingScript(origin, authority?.der),
+      linux: buildLinuxCountingScript(origin, authority?.pem),
+    };
+  },
+
+  "POST /api/v1/print-logs": async (context, { document, query, by, language }) => {
+    const bytes = await readUploadBytes(document);
+    const log = bytes === "too-large" ? bytes : await readPrintLog(bytes);
+    if (log === "too-large") return refuse("bad-input", { field: "file", detail: "log-too-large" });
+    return countLog(context, log, { by, language, server: query.server });
+  },
 };

@@ -1,20 +1,164 @@
-// All API handlers of the printers feature.
-
+// The API handlers of the printers feature.
+import { defined } from "../../domain/defined.ts";
+import type { JobId, PrinterName } from "../../domain/ids.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Handlers } from "../../http/handler.ts";
-import { discoveryHandlers } from "./handlers/discovery.ts";
-import { driverHandlers } from "./handlers/drivers.ts";
-import { myAddressHandlers } from "./handlers/my-addresses.ts";
-import { priceHandlers } from "./handlers/prices.ts";
-import { printerHandlers } from "./handlers/printers.ts";
-import { queueHandlers } from "./handlers/queues.ts";
+import { mapInTurns } from "../../runtime/event-loop.ts";
+import { addPersonalAddress, listQueueAddresses } from "./addresses.ts";
+import { probeAddress, searchPrinters, suggestNames } from "./discovery.ts";
+import { inspectTrialPage } from "./driver-trial.ts";
+import { listOverruns } from "./overruns.ts";
+import { removePrice, savePrice } from "./price-setup.ts";
+import { pickWorstPrinters, readPrinterHistory } from "./printer-alerts.ts";
+import { describeSnmpProblem, probePrinter, removePrinter, savePrinter } from "./printer-setup.ts";
+import { removeQueue, saveQueue } from "./queue-setup.ts";
 import type { routes } from "./routes.ts";
+import type { PrinterView } from "./routes/printers.ts";
 import type { PrintersContext } from "./service.ts";
+import { findUnexplainedPages } from "./unexplained-pages-view.ts";
+import { buildPriceView, buildPrinterView, buildQueueView, zoneFindingView } from "./views.ts";
 
 export const handlers: Handlers<typeof routes, PrintersContext> = {
-  ...discoveryHandlers,
-  ...driverHandlers,
-  ...myAddressHandlers,
-  ...priceHandlers,
-  ...printerHandlers,
-  ...queueHandlers,
+  // Discover printers near the box. Each printer is listed with a suggested name, or with its name if it is
+  // already set up.
+
+  "GET /api/v1/discovery/printers": async (context, { query }) => ({
+    printers: suggestNames(context, await searchPrinters(context.discovery, query)),
+  }),
+
+  "POST /api/v1/discovery/printers": (context, { body, language }) =>
+    probeAddress(context, body.address, language),
+
+  // Printer manufacturers' drivers: inspect a test document that a driver produced, and list and clear
+  // overruns (jobs that printed more than was reserved for them).
+
+  "POST /api/v1/print-servers/driver-trials": ({ inspect }, { document }) =>
+    inspectTrialPage(inspect, document),
+
+  "GET /api/v1/overruns": (context) => ({ overruns: listOverruns(context) }),
+
+  "DELETE /api/v1/overruns/{job}": ({ accounting }, { params, by }) =>
+    accounting.execute({ name: "clear-overrun", job: params.job as JobId, by }),
+
+  // A user's personal queue addresses. `daemon/features/printers/installers.ts` serves the files that install
+  // such an address on a device.
+
+  "GET /api/v1/me/addresses": ({ accounting }, { me }) => ({
+    addresses: accounting
+      .query({ name: "queue-tokens", user: me.id })
+      .map(({ user: _user, ...address }) => address),
+  }),
+
+  "POST /api/v1/me/addresses": (context, { me, body, by }) => addPersonalAddress(context, me, body, by),
+
+  "DELETE /api/v1/me/addresses/{address}": ({ accounting }, { me, params, by }) =>
+    accounting.execute({ name: "remove-queue-token", by, user: me.id, hash: params.address }),
+
+  // List, set and remove price profiles.
+
+  "GET /api/v1/prices": (core) => ({
+    prices: core.accounting.query({ name: "prices" }).map((profile) => buildPriceView(core, profile)),
+  }),
+
+  "PUT /api/v1/prices/{price}": async (core, { params, body, by }) => {
+    const outcome = await savePrice(core, params.price, body, by);
+    return isRefusal(outcome) ? outcome : buildPriceView(core, outcome);
+  },
+
+  "DELETE /api/v1/prices/{price}": (core, { params, by }) => removePrice(core, params.price, by),
+
+  // Printers: their settings, capabilities, test pages and page-count calibration.
+
+  "GET /api/v1/printers": async (context) => ({
+    printers: await mapInTurns(context.accounting.query({ name: "printers" }), (printer) =>
+      buildPrinterView(context, printer),
+    ),
+  }),
+
+  "GET /api/v1/printer-states": (context, { query }) => {
+    const { printers, ...counts } = pickWorstPrinters(context, query.limit);
+    return { printers: printers.map((printer) => buildPrinterView(context, printer)), ...counts };
+  },
+
+  "GET /api/v1/printers/{printer}/history": (context, { params, query }) => {
+    const printer = context.accounting.query({ name: "printer", printer: params.printer });
+    return printer
+      ? readPrinterHistory(context, printer, query.limit)
+      : refuse("no-such-thing", { kind: "printer", name: params.printer });
+  },
+
+  "GET /api/v1/printers/{printer}": (context, { params }) => findPrinterView(context, params.printer),
+
+  "GET /api/v1/printers/{printer}/unexplained": async (context, { params }) => {
+    const printer = context.accounting.query({ name: "printer", printer: params.printer });
+    if (!printer) return refuse("no-such-thing", { kind: "printer", name: params.printer });
+    const days = await findUnexplainedPages(context, printer);
+    return { counted: days !== undefined, days: [...(days ?? [])] };
+  },
+
+  "GET /api/v1/printers/{printer}/ways-in": async (context, { params }) => {
+    const printer = context.accounting.query({ name: "printer", printer: params.printer });
+    if (!printer) return refuse("no-such-thing", { kind: "printer", name: params.printer });
+    return { open: [...(await context.printers.openPorts(printer))] };
+  },
+
+  "PUT /api/v1/printers/{printer}": async (context, { params, body, by, language }) => {
+    const saved = await savePrinter(context, params.printer, body, by);
+    if (isRefusal(saved)) return saved;
+    // The printer is saved even if it does not answer, because it may just be switched off.
+    const problem = await probePrinter(context, params.printer, body.uri, language);
+    const view = findPrinterView(context, params.printer);
+    if (isRefusal(view)) return view;
+    const warning = problem ?? describeSnmpProblem(language, context.printers.condition(params.printer));
+    return { printer: view, reached: problem === undefined, ...defined({ sentence: warning }) };
+  },
+
+  "DELETE /api/v1/printers/{printer}": (context, { params, by }) =>
+    removePrinter(context, params.printer, by),
+
+  "POST /api/v1/printers/{printer}/test-page": (context, { params, by }) =>
+    context.accounting.query({ name: "printer", printer: params.printer })
+      ? context.printers.testPage(params.printer, by)
+      : refuse("no-such-thing", { kind: "printer", name: params.printer }),
+
+  "POST /api/v1/printers/{printer}/calibration": async (context, { params }) => {
+    if (!context.accounting.query({ name: "printer", printer: params.printer }))
+      return refuse("no-such-thing", { kind: "printer", name: params.printer });
+    const counting = await context.printers.calibrate(params.printer);
+    return isRefusal(counting) ? counting : findPrinterView(context, params.printer);
+  },
+
+  // Queues, the addresses that users print to.
+
+  "GET /api/v1/queues": async (context) => {
+    const addresses = context.addresses();
+    return {
+      queues: context.accounting
+        .query({ name: "queues" })
+        .map((queue) => buildQueueView(context, queue, addresses)),
+    };
+  },
+
+  "PUT /api/v1/queues/{queue}": async (context, { params, body, by }) => {
+    const queue = await saveQueue(context, params.queue, body, by);
+    return isRefusal(queue) ? queue : buildQueueView(context, queue, context.addresses());
+  },
+
+  "GET /api/v1/queues/zone": (context) => ({ zone: context.zoneOfQueues() }),
+
+  "POST /api/v1/queues/zone/check": async ({ checkZone }, { body: { domain }, language }) => {
+    const findings = await checkZone(domain);
+    const lines = findings.map((finding) => zoneFindingView(finding, domain, language));
+    return { found: lines.every(({ ok }) => ok), lines };
+  },
+
+  "GET /api/v1/queues/addresses": async (context) => ({ queues: await listQueueAddresses(context) }),
+
+  "DELETE /api/v1/queues/{queue}": (context, { params, query, by }) =>
+    removeQueue(context, params.queue, query, by),
 };
+
+function findPrinterView(context: PrintersContext, name: PrinterName): PrinterView | Refusal {
+  const printer = context.accounting.query({ name: "printer", printer: name });
+  return printer ? buildPrinterView(context, printer) : refuse("no-such-thing", { kind: "printer", name });
+}

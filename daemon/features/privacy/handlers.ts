@@ -1,12 +1,75 @@
-// All API handlers of the privacy feature.
-
-import type { Handlers } from "../../http/handler.ts";
-import { paperHandlers } from "./handlers/papers.ts";
-import { privacyHandlers } from "./handlers/privacy.ts";
+// The API handlers of the privacy feature.
+import type { User } from "../../domain/people/user.ts";
+import { isRefusal } from "../../domain/refusal.ts";
+import { withCurrentOrFormerUser } from "../../http/find-user.ts";
+import type { FileAnswer, Handlers } from "../../http/handler.ts";
+import { checkErasure } from "./erasure-check.ts";
+import { buildAccessibilityStatement, buildCommonFacts, collectRegisterFacts } from "./papers/facts.ts";
+import { paperFile } from "./papers/paper-file.ts";
+import { renderComplianceDocument } from "./papers/paper.ts";
+import { buildPrivacyRegister } from "./papers/privacy-register.ts";
 import type { routes } from "./routes.ts";
+import type { PrivacyView } from "./routes/privacy.ts";
 import type { PrivacyContext } from "./service.ts";
 
 export const handlers: Handlers<typeof routes, PrivacyContext> = {
-  ...paperHandlers,
-  ...privacyHandlers,
+  // Serves the legal documents, as a page or as a PDF.
+
+  "GET /api/v1/papers/{paper}": async (context, { params: { paper: name }, query }) => {
+    const paper =
+      name === "accessibility"
+        ? await buildAccessibilityStatement(context)
+        : buildPrivacyRegister(collectRegisterFacts(context));
+    if (query.as === "pdf")
+      return {
+        name: `${name}.pdf`,
+        type: "application/pdf",
+        body: await paperFile({ paper, day: buildCommonFacts(context).day }),
+      };
+    return {
+      name: `${name}.html`,
+      type: "text/html; charset=utf-8",
+      body: Buffer.from(renderComplianceDocument(paper)),
+      isShown: true,
+    };
+  },
+
+  // Personal data: retention periods, export and erasure.
+
+  "GET /api/v1/privacy": (context) => buildPrivacyView(context),
+
+  "PATCH /api/v1/privacy": async (context, { body, by }) => {
+    const outcome = await context.accounting.execute({ name: "set-retention", by, retention: body });
+    if (isRefusal(outcome)) return outcome;
+    context.privacy.applySoon();
+    return buildPrivacyView(context);
+  },
+
+  "GET /api/v1/users/{login}/data": (context, { params, language, by }) =>
+    withCurrentOrFormerUser(context, params.login, async (user) => {
+      const page = await context.privacy.exportFor(by, user, language);
+      return isRefusal(page) ? page : toDataFile(user, page);
+    }),
+
+  "DELETE /api/v1/users/{login}/data": (context, { params, by }) =>
+    withCurrentOrFormerUser(
+      context,
+      params.login,
+      (user) => checkErasure(user, params.login, by) ?? context.privacy.erase(user, by, context.accounting),
+    ),
+
+  "GET /api/v1/me/data": async ({ privacy }, { me, language }) =>
+    toDataFile(me, await privacy.fileOf(me, language)),
+
+  "GET /api/v1/me/privacy": ({ accounting }) => ({ titles: accounting.query({ name: "retention" }).titles }),
 };
+
+async function buildPrivacyView({ accounting, privacy }: PrivacyContext): Promise<PrivacyView> {
+  return { ...accounting.query({ name: "retention" }), clear: await privacy.clearRows() };
+}
+
+/** Characters that are unsafe in an HTTP header are replaced in the file name. */
+function toDataFile(user: User, page: Buffer): FileAnswer {
+  const name = `${(user.login || user.id).replaceAll(/[^\w.-]/g, "_")}.html`;
+  return { name, type: "text/html; charset=utf-8", body: page };
+}

@@ -1,22 +1,142 @@
-// All API handlers of the reports feature.
-
+// The API handlers of the reports feature.
+import { defined } from "../../domain/defined.ts";
+import { isRefusal, refuse } from "../../domain/refusal.ts";
+import type { ReportMail } from "../../domain/reports/report-mail.ts";
+import { withCurrentOrFormerUser } from "../../http/find-user.ts";
 import type { Handlers } from "../../http/handler.ts";
-import { auditHandlers } from "./handlers/audit.ts";
-import { budgetStatementHandlers } from "./handlers/budget-statements.ts";
-import { overviewHandlers } from "./handlers/overview.ts";
-import { reportFileHandlers } from "./handlers/report-files.ts";
-import { reportMailHandlers } from "./handlers/report-mails.ts";
-import { reportHandlers } from "./handlers/reports.ts";
-import { timelineHandlers } from "./handlers/timeline.ts";
+import { exportAuditList } from "./audit/export.ts";
+import { listChanges, listSignIns, readChanges, readSignIns } from "./audit/lists.ts";
+import { buildReportTable } from "./build-report.ts";
+import { reportMediaTypes, streamReportFile } from "./files.ts";
+import { prepareReportFile } from "./long-report.ts";
+import { addReportMail } from "./report-mail-setup.ts";
+import { sendReportNow } from "./report-mails.ts";
 import type { routes } from "./routes.ts";
+import type { ReportMailView } from "./routes/report-mails.ts";
+import type { ReportView } from "./routes/reports.ts";
 import type { ReportsContext } from "./service.ts";
+import { getReportSiteName } from "./site-name.ts";
+import { closeMonth, listStatements } from "./statements/closed-months.ts";
+import { exportJournal } from "./statements/journal-file.ts";
+import { exportStatement } from "./statements/statement-file.ts";
+import { readTimeline } from "./timeline.ts";
 
 export const handlers: Handlers<typeof routes, ReportsContext> = {
-  ...auditHandlers,
-  ...budgetStatementHandlers,
-  ...overviewHandlers,
-  ...reportFileHandlers,
-  ...reportMailHandlers,
-  ...reportHandlers,
-  ...timelineHandlers,
+  // Serves who changed what and who tried to get in, as pages and as files.
+
+  "GET /api/v1/audit/changes": (context, { query, language }) => listChanges(context, query, language),
+
+  "GET /api/v1/audit/changes/file": (context, { query: { as, ...filter }, language }) =>
+    exportAuditList("changes", readChanges(context, filter, language), { as, language, zone: context.zone }),
+
+  "GET /api/v1/audit/sign-ins": (context, { query, language }) => listSignIns(context, query, language),
+
+  "GET /api/v1/audit/sign-ins/file": (context, { query: { as, ...filter }, language }) =>
+    exportAuditList("sign-ins", readSignIns(context, filter, language), { as, language, zone: context.zone }),
+
+  // Closes months, and serves their statements and journals.
+
+  "PUT /api/v1/closed-months/{month}": (context, { params, by, language }) =>
+    closeMonth(context, params.month, { by, language }),
+
+  "GET /api/v1/closed-months/{month}/journal": (context, { params, query, language }) =>
+    exportJournal(context, params.month, { ...query, language }),
+
+  "GET /api/v1/budget-statements": (context, { query }) => listStatements(context, query),
+
+  "GET /api/v1/budget-statements/{number}/file": (context, { params, query, language }) =>
+    exportStatement(context, params, { ...query, language }),
+
+  "GET /api/v1/me/budget-statements": (context, { query, me }) =>
+    listStatements(context, { ...query, head: me.id }),
+
+  "GET /api/v1/me/budget-statements/{number}/file": (context, { params, query, me, language }) =>
+    exportStatement(context, { ...params, head: me.id }, { ...query, language }),
+
+  // The pages and money of the last days, and the month's cost.
+
+  "GET /api/v1/overview": async (context, { query }) => ({
+    zone: context.zone,
+    days: await context.overview.listDays(context, query.days),
+  }),
+  "GET /api/v1/overview/month": (context) => context.overview.readMonth(context),
+
+  // Files of reports that are made in the background: started, listed and downloaded.
+
+  "GET /api/v1/report-files": ({ backgroundFiles }, { by }) => ({ files: backgroundFiles.list(by.name) }),
+
+  "POST /api/v1/report-files": async (context, { body: { report, as, query = {} }, by, language }) => {
+    const file = await prepareReportFile(context, report, query, { as, language });
+    return isRefusal(file) ? file : context.backgroundFiles.start(file, by.name);
+  },
+
+  "GET /api/v1/report-files/{file}": ({ backgroundFiles }, { params, by }) =>
+    backgroundFiles.find(params.file, by.name) ??
+    refuse("no-such-thing", { kind: "report", name: params.file }),
+
+  // Set which reports are mailed to whom.
+
+  "GET /api/v1/report-mails": (context) => ({
+    ready: context.mailer.isSetUp,
+    mails: context.accounting.query({ name: "report-mails" }).map(toReportMailView),
+  }),
+
+  "POST /api/v1/report-mails": async (context, { body, by, language }) => {
+    const outcome = await addReportMail(context, body, { by, language });
+    return isRefusal(outcome) ? outcome : toReportMailView(outcome);
+  },
+
+  "DELETE /api/v1/report-mails/{mail}": (context, { params, by }) =>
+    context.accounting.execute({ name: "remove-report-mail", by, mail: params.mail }),
+
+  "POST /api/v1/report-mails/{mail}/send": async (context, { params }) => {
+    const mail = context.accounting.query({ name: "report-mails" }).find(({ id }) => id === params.mail);
+    if (!mail) return refuse("no-such-thing", { kind: "report", name: params.mail });
+    return sendReportNow(context, mail);
+  },
+
+  // Builds reports from the ledger, and serves them as tables or as files.
+
+  "GET /api/v1/reports/{report}": async (context, { params, query, language }) => {
+    const table = await buildReportTable(context, params.report, query, language);
+    return isRefusal(table)
+      ? table
+      : ({ ...table, site: await getReportSiteName(context) } as unknown as ReportView);
+  },
+
+  "GET /api/v1/reports/{report}/file": async (context, { params, query: { as, ...query }, language }) => {
+    const file = await prepareReportFile(context, params.report, query, { as, language });
+    if (isRefusal(file)) return file;
+    return {
+      name: file.name,
+      type: reportMediaTypes[as],
+      body: await streamReportFile(file.order, file.more),
+    };
+  },
+
+  // A user's timeline: their jobs and money movements in time order.
+
+  "GET /api/v1/users/{login}/timeline": (context, { params, query, language }) =>
+    withCurrentOrFormerUser(context, params.login, (user) => readTimeline(context, user, query, language)),
 };
+
+const toReportMailView = ({
+  id,
+  report,
+  span,
+  as,
+  to,
+  roles: roleRecipients = [],
+  heads = false,
+  sent,
+  printer,
+}: ReportMail): ReportMailView => ({
+  id,
+  report,
+  span,
+  as,
+  to: [...to, ...roleRecipients],
+  heads,
+  sent,
+  ...defined({ printer }),
+});

@@ -1,6 +1,6 @@
 // Routes by which people choose what is done with their scans, and connect their cloud folder.
 import { z } from "zod";
-import { defineRoutes, note } from "../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../http/route.ts";
 
 const preferencesView = z
   .object({
@@ -36,18 +36,14 @@ export type TypedCloudFolder = z.output<typeof cloudFolder>;
 
 const choice = z.boolean().exactOptional();
 
-export const preferenceRoutes = defineRoutes({
+export const preferenceRoutes = defineRoutes("me", {
   "GET /api/v1/me/scanning": {
     summary: {
       en: "My scan preferences and cloud folder",
       fr: "Mes préférences de numérisation et mon dossier cloud",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: preferencesView,
   },
   "PUT /api/v1/me/scanning": {
@@ -55,12 +51,9 @@ export const preferenceRoutes = defineRoutes({
       en: "Change my scan preferences. Omitted fields are kept",
       fr: "Modifier mes préférences de numérisation. Les champs omis sont conservés",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({
       searchable: choice,
       dropsBlankPages: choice,
@@ -74,7 +67,6 @@ export const preferenceRoutes = defineRoutes({
       en: "Set the cloud folder for my scans. A small file is written there as a test",
       fr: "Choisir le dossier cloud de mes numérisations. Un petit fichier y est écrit pour essai",
     },
-    subject: "me",
     who: "person",
     permission: "account",
     freshProof: "always",
@@ -88,12 +80,9 @@ export const preferenceRoutes = defineRoutes({
       en: "Forget the cloud folder for my scans, and its password",
       fr: "Oublier le dossier cloud de mes numérisations, et son mot de passe",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     answer: preferencesView,
   },
 });

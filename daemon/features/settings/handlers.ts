@@ -1,13 +1,87 @@
-// All handlers of the settings.
+// The API handlers of the settings feature.
+import type { Establishment } from "../../domain/boxes/establishment.ts";
+import { defined } from "../../domain/defined.ts";
+import { isRefusal, refuse } from "../../domain/refusal.ts";
+import { changeSettings, isSensitiveSetting } from "../../http/change-settings.ts";
 import type { Handlers } from "../../http/handler.ts";
-import { establishmentHandlers } from "./handlers/establishment.ts";
-import { placeHandlers } from "./handlers/place.ts";
-import { settingsHandlers } from "./handlers/settings.ts";
+import { buildLogo } from "./logo.ts";
 import type { routes } from "./routes.ts";
+import type { EstablishmentView } from "./routes/establishment.ts";
 import type { SettingsContext } from "./service.ts";
+import { buildSettingsView } from "./settings-view.ts";
 
 export const handlers: Handlers<typeof routes, SettingsContext> = {
-  ...establishmentHandlers,
-  ...placeHandlers,
-  ...settingsHandlers,
+  // The establishment's name and logo.
+
+  "GET /api/v1/establishment": ({ accounting }) =>
+    toEstablishmentView(accounting.query({ name: "establishment" })),
+
+  "GET /api/v1/establishment/logo": ({ accounting }, { query }) => {
+    const logo = accounting.query({ name: "letterhead" })?.logo;
+    if (!logo) return refuse("no-such-thing");
+    const body = Buffer.from(logo.png, "base64");
+    return {
+      name: "logo.png",
+      type: "image/png",
+      body,
+      isShown: true,
+      isImmutable: query.hash === logo.hash,
+    };
+  },
+
+  "PUT /api/v1/establishment": async ({ accounting }, { body: { name, logo: file, ...rest }, by }) => {
+    const logo = typeof file === "string" ? buildLogo(Buffer.from(file, "base64")) : file;
+    if (logo && isRefusal(logo)) return logo;
+    const saved = await accounting.execute({
+      name: "set-establishment",
+      by,
+      title: name,
+      ...rest,
+      ...(logo === undefined ? {} : { logo }),
+    });
+    return isRefusal(saved) ? saved : toEstablishmentView(saved);
+  },
+
+  // Language, currency and time zone of the site.
+
+  "GET /api/v1/place": (context) => ({
+    language: context.config.language,
+    currency: context.currency,
+    zone: context.zone,
+    currencyFixed: context.locale.moneyMoved(),
+  }),
+
+  "PUT /api/v1/place": async (context, { body, by }) => {
+    const changed = await context.locale.change(body, by.name);
+    return isRefusal(changed) ? changed : { restarts: changed.restarts };
+  },
+
+  // List the settings in the reader's language, change them, and restart the box to apply them.
+
+  "GET /api/v1/settings": (context, { language }) => buildSettingsView(context, language),
+
+  "PATCH /api/v1/settings": {
+    needsFreshProof: (_, { body }) => Object.keys(body.values).some(isSensitiveSetting),
+    handle: async (context, { body, by, language }) =>
+      (await changeSettings(context, { ...body, by: by.name }, language)) ??
+      buildSettingsView(context, language),
+  },
+
+  "POST /api/v1/box/restart": async (context, { by }) => {
+    const { startedAt } = context;
+    context.log.info("a restart was asked for", { by: by.name });
+    context.restart();
+    return { startedAt };
+  },
 };
+
+function toEstablishmentView(establishment: Establishment | undefined): EstablishmentView {
+  if (!establishment) return { version: 0 };
+  const { name, subtitle, logo, version } = establishment;
+  const picture = logo && {
+    url: `/api/v1/establishment/logo?hash=${logo.hash}`,
+    width: logo.width,
+    height: logo.height,
+  };
+  return { name, ...defined({ subtitle, logo: picture }), version };
+}

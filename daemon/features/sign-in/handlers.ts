@@ -1,20 +1,212 @@
-// All API handlers of the sign-in feature.
-
-import { lockHandlers } from "./handlers/locks.ts";
+// The API handlers of the sign-in feature.
+import type { IdentityProvider } from "../../domain/access/identity-provider.ts";
+import { defined } from "../../domain/defined.ts";
+import type { User } from "../../domain/people/user.ts";
+import { isRefusal, refuse } from "../../domain/refusal.ts";
+import { withUser } from "../../http/find-user.ts";
 import type { Handlers } from "../../http/handler.ts";
-import { passkeyHandlers } from "./handlers/passkeys.ts";
-import { secondFactorHandlers } from "./handlers/second-factor.ts";
-import { sessionHandlers } from "./handlers/session.ts";
-import { signInServiceHandlers } from "./handlers/sign-in-services.ts";
-import { userSessionHandlers } from "./handlers/user-sessions.ts";
+import { fill } from "../../words/index.ts";
+import { publicOrigin } from "../network/index.ts";
+import { reauthenticate, reauthenticateAtService } from "./identity-proof.ts";
+import { signInPageOrigin } from "./known-browsers.ts";
+import { unlockPlace, unlockUser } from "./lock-lifting.ts";
+import { addPasskey, beginAdding, beginProof, listPasskeys, proveByPasskey } from "./passkeys/ceremonies.ts";
+import { serviceProviderUrls } from "./providers/single-sign-on.ts";
 import type { routes } from "./routes.ts";
+import type { SignInServiceView } from "./routes/sign-in-services.ts";
+import {
+  describeSecondFactor,
+  removeLostSecondFactor,
+  removeOwnSecondFactor,
+  replaceSecondFactor,
+} from "./second-factor-setup.ts";
+import { enterFromService } from "./service-entry.ts";
 import type { SignInContext } from "./service.ts";
+import { buildSessionView, openSession } from "./sessions.ts";
+import { listOfferedProviders, refreshProvider, removeProvider, setProvider } from "./sign-in-services.ts";
+
+/**
+ * Says whether the user has no authenticator app yet. Such a user has no code with which to prove their identity,
+ * so they must re-authenticate before setting one up.
+ */
+const hasNoApp = ({ secondFactors }: SignInContext, { me }: { readonly me: User }): boolean =>
+  !secondFactors.hasApp(me.id);
 
 export const handlers: Handlers<typeof routes, SignInContext> = {
-  ...secondFactorHandlers,
-  ...passkeyHandlers,
-  ...lockHandlers,
-  ...userSessionHandlers,
-  ...sessionHandlers,
-  ...signInServiceHandlers,
+  // Two-step sign-in. Users set up their own second factor, and an administrator can remove a lost one.
+
+  "GET /api/v1/me/second-factor": (context, { me }) => describeSecondFactor(context, me),
+
+  "POST /api/v1/me/second-factor": {
+    needsFreshProof: hasNoApp,
+    handle: async (context, { me }) => context.secondFactors.draw(me, context.config.box.name),
+  },
+
+  "PUT /api/v1/me/second-factor": {
+    needsFreshProof: hasNoApp,
+    handle: async (context, { me, session, body, by, browser: { address } }) => {
+      const recovery = await replaceSecondFactor(context, me, body, { by, session: session.id, address });
+      return isRefusal(recovery) ? recovery : { recovery: [...recovery] };
+    },
+  },
+
+  "POST /api/v1/me/second-factor/remove": (context, { me, body, by, browser: { address } }) =>
+    removeOwnSecondFactor(context, me, body.code, { by, address }),
+
+  "DELETE /api/v1/users/{login}/second-factor": (context, { params, me, by }) =>
+    removeLostSecondFactor(context, params.login, me, by),
+
+  // A user's own passkeys.
+
+  "GET /api/v1/me/passkeys": listPasskeys,
+
+  "POST /api/v1/me/passkeys/challenge": beginAdding,
+
+  "POST /api/v1/me/passkeys": (context, call) => addPasskey(context, call, call.body),
+
+  "POST /api/v1/me/passkeys/rename": ({ accounting }, { me, by, body }) =>
+    accounting.execute({ name: "rename-passkey", by, user: me.id, passkey: body.id, title: body.name }),
+
+  "POST /api/v1/me/passkeys/remove": ({ accounting }, { me, by, body }) =>
+    accounting.execute({ name: "remove-passkey", by, user: me.id, passkey: body.id }),
+
+  "POST /api/v1/session/proof/passkey/challenge": beginProof,
+
+  "POST /api/v1/session/proof/passkey": async (context, call) =>
+    (await proveByPasskey(context, call, call.body.passkey)) ?? { done: true },
+
+  // Lists and lifts the locks that wrong tries have caused.
+
+  "GET /api/v1/locks": ({ accounting }) => ({
+    locks: accounting
+      .query({ name: "locks" })
+      .map(({ user, ...lock }) => ({ ...lock, ...defined({ person: user?.name }) })),
+  }),
+
+  "DELETE /api/v1/users/{login}/locks": (context, { params, by, browser }) =>
+    withUser(context, params.login, (user) => unlockUser(context, user, { by, address: browser.address })),
+
+  "DELETE /api/v1/locks/{kind}/{name}": (context, { params, by, browser }) =>
+    unlockPlace(context, params, { by, address: browser.address }),
+
+  // Signs a user out, or unlinks them from sign-in services, at an administrator's request.
+
+  "DELETE /api/v1/users/{login}/browsers": (context, { params, by }) =>
+    withUser(context, params.login, ({ id: user }) => {
+      const sessions = context.accounting.query({ name: "sessions", user }).map(({ id }) => id);
+      return context.accounting.execute({ name: "sign-out-user", by, user, sessions });
+    }),
+
+  "DELETE /api/v1/users/{login}/sign-in-services": (context, { params, by }) =>
+    withUser(context, params.login, ({ id: user }) =>
+      context.accounting.execute({ name: "unlink-user", by, user }),
+    ),
+
+  // Signs browsers in and out.
+
+  "POST /api/v1/session": async (context, { body, browser }) => {
+    const { login, password, code, passkey } = body;
+    const user = await context.signIn.byPassword(login, password, signInPageOrigin(browser));
+    if (isRefusal(user)) return user;
+    return openSession(context, user, browser, { password, ...defined({ code, passkey }) });
+  },
+
+  "POST /api/v1/session/entry": (context, { body, browser }) => enterFromService(context, browser, body),
+
+  "POST /api/v1/session/link": async (context, { body, browser }) => {
+    const user = await context.signIn.byLink(body.link, browser.address);
+    return isRefusal(user) ? user : openSession(context, user, browser, body);
+  },
+
+  "POST /api/v1/session/proof": async (context, { me, session, body: { secret }, browser }) => {
+    return (
+      (await reauthenticate(context, { me, session, address: browser.address }, secret)) ?? { done: true }
+    );
+  },
+
+  "POST /api/v1/session/proof/entry": async (context, { me, session, body, browser }) =>
+    (await reauthenticateAtService(context, { me, session, browser }, body.proof)) ?? { done: true },
+
+  "GET /api/v1/session/services": (context) => ({
+    services: listOfferedProviders(context).map(({ name, title = name }) => ({ name, title })),
+  }),
+
+  "GET /api/v1/session": (context, { me, session }) => buildSessionView(context, me, session.id),
+
+  "DELETE /api/v1/session": async (context, { me, by, session, browser }) => {
+    browser.forget("session");
+    context.recordSecurityEvent({ kind: "sign-out", way: "web", user: me, address: browser.address });
+    context.signedInPeople.left(browser.address, me.id);
+    const ended = await context.accounting.execute({ name: "end-session", by, hash: session.id });
+    const origin = session.provider === undefined || isRefusal(ended) ? undefined : publicOrigin(context);
+    const next = origin && (await context.providers.signOutAddress(session, origin));
+    return next ? { ...ended, next } : ended;
+  },
+
+  // External sign-in services: their settings, and the result of a test sign-in.
+
+  "GET /api/v1/sign-in-services": async (context) => {
+    const origin = publicOrigin(context);
+    return {
+      services: context.accounting
+        .query({ name: "providers" })
+        .map((provider) => toServiceView(provider, origin)),
+    };
+  },
+
+  "PUT /api/v1/sign-in-services/{service}": async (context, { params, body, by }) => {
+    const provider = await setProvider(context, params.service, body, by);
+    return isRefusal(provider) ? provider : toServiceView(provider, publicOrigin(context));
+  },
+
+  "DELETE /api/v1/sign-in-services/{service}": (context, { params, by }) =>
+    removeProvider(context, params.service, by),
+
+  "POST /api/v1/sign-in-services/{service}/refresh": async (context, { params }) => {
+    const provider = await refreshProvider(context, params.service);
+    return isRefusal(provider) ? provider : toServiceView(provider, publicOrigin(context));
+  },
+
+  "GET /api/v1/sign-in-services/{service}/trial": async (context, { browser, language }) => {
+    const trial = await context.providers.trialOf(
+      browser.shown("sign-in") ?? "",
+      publicOrigin(context) ?? "",
+    );
+    if (!trial) return refuse("sign-in-over");
+    const user = trial.user && context.accounting.query({ name: "user", id: trial.user });
+    const advice = trial.advice.map((each) => ({
+      ...each,
+      text: fill(language, `advice.${each.code}`, { value: each.value ?? "" }),
+    }));
+    return {
+      named: trial.named,
+      facts: Object.entries(trial.facts).map(([name, values]) => ({ name, values: [...values] })),
+      ...(user ? { user: { login: user.login, name: user.name } } : {}),
+      ...(advice.length > 0 ? { advice } : {}),
+      ...defined({ signOut: trial.signOut, groups: trial.groups?.slice(), department: trial.department }),
+    };
+  },
 };
+
+const toServiceView = (
+  {
+    secret,
+    operators,
+    fence,
+    otherDomains,
+    signOutAnswer: _answer,
+    version = 1,
+    ...provider
+  }: IdentityProvider,
+  origin: string | undefined,
+): SignInServiceView => ({
+  ...provider,
+  ...defined({ fenced: fence && fence === "on", otherDomains: otherDomains?.slice() }),
+  ...(provider.kind === "saml" ? { signsRequests: provider.signsRequests ?? false } : {}),
+  addsPeople: provider.addsPeople ?? false,
+  offered: provider.offered ?? false,
+  forOperators: operators !== "refused",
+  secret: secret !== undefined,
+  version,
+  ...(origin === undefined ? {} : { register: serviceProviderUrls(origin, provider.name) }),
+});

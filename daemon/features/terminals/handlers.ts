@@ -1,18 +1,262 @@
-// All API handlers of the terminals feature.
-
-import type { Handlers } from "../../http/handler.ts";
-import { coinHandlers } from "./handlers/coins.ts";
-import { kioskHandlers } from "./handlers/kiosk.ts";
-import { readerHandlers } from "./handlers/readers.ts";
-import { simulationHandlers } from "./handlers/simulation.ts";
-import { terminalHandlers } from "./handlers/terminals.ts";
+// The API handlers of the terminals feature.
+import type { Core } from "../../core.ts";
+import { toCents } from "../../domain/money/money.ts";
+import type { ReaderProfile } from "../../domain/printers/reader-profile.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { creditSize } from "../../http/approvals/request-size.ts";
+import { refuseFields } from "../../http/error-responses.ts";
+import type { Call, Handlers } from "../../http/handler.ts";
+import { mapInTurns } from "../../runtime/event-loop.ts";
+import { cardFormText } from "../../words/card-form.ts";
+import type { Language } from "../../words/index.ts";
+import {
+  addRequestedDevice,
+  changeDevice,
+  removeReaderProfile,
+  setDeviceProfile,
+} from "./device-settings.ts";
+import { refuseUnknownTerminal, terminalExists } from "./find-terminal.ts";
+import { buildKioskView, listTerminalPrinters } from "./kiosk-view.ts";
+import { learnForms } from "./reader-learning.ts";
 import type { routes } from "./routes.ts";
+import type { KioskScreen } from "./routes/kiosk.ts";
+import type { ReaderProfileView } from "./routes/readers.ts";
+import type { simulationRoutes } from "./routes/simulation.ts";
+import { addScreen, removeScreen } from "./screen-links.ts";
+import { streamScreen } from "./screen-stream.ts";
 import type { TerminalsContext } from "./service.ts";
+import type { Simulation } from "./simulation.ts";
+import { buildScreenView, buildTerminalView } from "./terminal-view.ts";
+
+type Routes = typeof simulationRoutes;
 
 export const handlers: Handlers<typeof routes, TerminalsContext> = {
-  ...coinHandlers,
-  ...kioskHandlers,
-  ...readerHandlers,
-  ...simulationHandlers,
-  ...terminalHandlers,
+  // Insert simulated coins at a terminal and return a user's coins.
+
+  "POST /api/v1/terminals/{terminal}/coins": {
+    // The box books the coin in its own name, so no command of the caller shows the money.
+    measure: (_, { body }) => creditSize(body.amount),
+    handle: async (context, { params, body }) =>
+      (await context.terminals.insert(params.terminal, toCents(body.amount))) ?? { done: true },
+  },
+
+  "POST /api/v1/kiosk/coins": async (context, { terminal, body }) =>
+    (await context.terminals.insert(terminal, toCents(body.amount))) ?? { done: true },
+
+  "POST /api/v1/kiosk/coins/return": (context, { terminal }) =>
+    context.terminals.giveBack(terminal) ?? { done: true },
+
+  // Kiosks: touch screens beside a printer that run a web page bound to one terminal.
+
+  "GET /api/v1/terminals/{terminal}/screens": (context, { params }) => ({
+    screens: context.accounting
+      .query({ name: "screens", terminal: params.terminal })
+      .map(({ id, createdAt }) => ({ id, createdAt })),
+  }),
+
+  "POST /api/v1/terminals/{terminal}/screens": async (context, { params, by, browser }) => {
+    const token = await addScreen(context, params.terminal, by);
+    if (isRefusal(token)) return token;
+    // The token goes in the URL fragment, which browsers never send, so no log or proxy sees it.
+    const { http, https = http } = context.addresses();
+    const origin = context.certificates.publicName === undefined ? browser.origin : undefined;
+    return { token, address: `${origin ?? https}/kiosk#${token}` };
+  },
+
+  "DELETE /api/v1/terminals/{terminal}/screens/{screen}": (context, { params, by }) =>
+    removeScreen(context, params.terminal, params.screen, by),
+
+  "POST /api/v1/kiosk": (context, { body, browser }) => {
+    const screen = context.accounting.query({ name: "screen", id: context.secrets.tokenHash(body.token) });
+    const event = { way: "web", proof: "link", address: browser.address, place: screen?.terminal } as const;
+    context.recordSecurityEvent({
+      ...event,
+      ...(screen ? { kind: "sign-in", by: "kiosk" } : { kind: "wrong-try" }),
+    });
+    if (!screen) return refuse("sign-in-failed");
+    browser.remember("kiosk", body.token);
+    return buildKioskView(context, screen.terminal);
+  },
+
+  "GET /api/v1/kiosk": (context, { terminal }) => buildKioskView(context, terminal),
+
+  "GET /api/v1/kiosk/live": (context, { terminal, signal }) => {
+    const draw = (): string | undefined => {
+      const screen = context.terminals.view(terminal) as KioskScreen | undefined;
+      return (
+        screen &&
+        JSON.stringify({
+          screen,
+          printers: listTerminalPrinters(context, terminal),
+          cards: context.terminals.cards(terminal),
+        })
+      );
+    };
+    return streamScreen(context, terminal, draw, signal) ?? refuseUnknownTerminal(terminal);
+  },
+
+  "POST /api/v1/kiosk/keys": async (context, { terminal, body }) =>
+    (await context.terminals.press(terminal, body.keys, body.cards)) ?? { done: true },
+
+  "POST /api/v1/kiosk/sign-in": async (context, { terminal, body }) =>
+    (await context.terminals.signIn(terminal, body.login, body.secret)) ?? { done: true },
+
+  "POST /api/v1/kiosk/unlock": async (context, { terminal, body }) =>
+    (await context.terminals.unlock(terminal, body.secret)) ?? { done: true },
+
+  "POST /api/v1/kiosk/activity": async (context, { terminal, body }) =>
+    (await context.terminals.searchActivity(terminal, body.search)) ?? { done: true },
+
+  "POST /api/v1/kiosk/read": async (context, { terminal, body }) =>
+    (await context.terminals.read(terminal, body.message)) ?? { done: true },
+
+  "POST /api/v1/kiosk/card": async (context, { terminal, body }) =>
+    (await context.terminals.card(terminal, body.number)) ?? { done: true },
+
+  // Reader profiles and the devices of terminals. Devices are stored in this box's `terminals` setting.
+
+  "GET /api/v1/discovery/devices": async (context) => ({
+    devices: (await context.terminals.unused()).map(({ could, ...device }) => ({
+      ...device,
+      ...(could ? { could: [...could] } : {}),
+    })),
+  }),
+
+  "GET /api/v1/reader-profiles": ({ accounting }, { language }) => ({
+    profiles: Object.values(accounting.query({ name: "reader-profiles" })).map((profile) =>
+      toReaderProfileView(profile, language),
+    ),
+  }),
+
+  "PUT /api/v1/reader-profiles/{profile}": async (
+    { accounting, terminals },
+    { params, body: { form }, by, language },
+  ) => {
+    const problem = terminals.formProblem(form);
+    if (problem !== undefined) return refuseFields([{ field: "form", detail: problem }]);
+    const outcome = await accounting.execute({
+      name: "set-reader-profile",
+      by,
+      profile: params.profile,
+      form,
+    });
+    return isRefusal(outcome) ? outcome : toReaderProfileView({ name: params.profile, form }, language);
+  },
+
+  "DELETE /api/v1/reader-profiles/{profile}": (context, { params: { profile }, by }) =>
+    removeReaderProfile(context, profile, by),
+
+  "POST /api/v1/terminals/{terminal}/forms": async (
+    context,
+    { params: { terminal }, body, signal, language },
+  ) => {
+    if (!terminalExists(context, terminal)) return refuseUnknownTerminal(terminal);
+    return learnForms(context, terminal, { number: body.number, signal, language });
+  },
+
+  "POST /api/v1/terminals/{terminal}/devices": (context, { params, body, by, language }) =>
+    addRequestedDevice(context, { ...params, by: by.name, language }, body),
+
+  "PATCH /api/v1/terminals/{terminal}/devices/{device}": (
+    context,
+    { params, body: { profile }, by, language },
+  ) => setDeviceProfile(context, { ...params, by: by.name, language }, profile),
+
+  "DELETE /api/v1/terminals/{terminal}/devices/{device}": (context, { params, by, language }) =>
+    changeDevice(context, { ...params, by: by.name, language }, () => []),
+
+  // The demo controls below a kiosk's screen. They are all refused unless simulated devices are enabled.
+
+  "GET /api/v1/kiosk/simulation": (context, call) => {
+    const simulation = requireSimulation(context);
+    if ("refused" in simulation) return simulation;
+    return {
+      coins: context.terminals.simulated(call.terminal, "cash"),
+      copier: context.copiers.panel(call.terminal) !== undefined,
+      cards: simulation.cards.map(({ name, number }) => ({ name, number })),
+      printers: simulation
+        .printers(listPrinterNames(context, call))
+        .map(({ sides, ...printer }) => ({ ...printer, sides: [...sides] })),
+    };
+  },
+
+  "PUT /api/v1/kiosk/simulation/printers/{printer}": async (context, call) => {
+    const simulation = requireSimulation(context);
+    if ("refused" in simulation) return simulation;
+    const { printer } = call.params;
+    if (!listPrinterNames(context, call).includes(printer))
+      return refuse("no-such-thing", { kind: "printer", name: printer });
+    return (await simulation.setTrouble(printer, call.body.trouble)) ?? { done: true };
+  },
+
+  "GET /api/v1/kiosk/simulation/sides/{side}": async (context, call) => {
+    const simulation = requireSimulation(context);
+    if ("refused" in simulation) return simulation;
+    const { side } = call.params;
+    return (
+      (await simulation.picture(listPrinterNames(context, call), side)) ??
+      refuse("no-such-thing", { kind: "side", name: side })
+    );
+  },
+
+  // Set up terminals, show their screens, and send them simulated cards and keys.
+
+  "GET /api/v1/terminals": async (context, { language }) => ({
+    terminals: await mapInTurns(context.accounting.query({ name: "terminals" }), (terminal) =>
+      buildTerminalView(context, terminal, language),
+    ),
+  }),
+
+  "PUT /api/v1/terminals/{terminal}": async (context, { params, body, by, language }) => {
+    const terminal = { name: params.terminal, printers: body.printers };
+    const expectedVersion = body.version === undefined ? {} : { version: body.version };
+    const outcome = await context.accounting.execute({
+      name: "set-terminal",
+      by,
+      terminal,
+      ...expectedVersion,
+    });
+    return isRefusal(outcome) ? outcome : buildTerminalView(context, outcome, language);
+  },
+
+  "DELETE /api/v1/terminals/{terminal}": (context, { params: { terminal }, by }) => {
+    const screens = context.accounting.query({ name: "screens", terminal }).map(({ id }) => id);
+    return context.accounting.execute({ name: "remove-terminal", by, terminal, screens });
+  },
+
+  "GET /api/v1/terminals/{terminal}/screen": (context, { params, language }) =>
+    buildScreenView(context, params.terminal, language),
+
+  "GET /api/v1/terminals/{terminal}/live": (context, { params, language, signal }) => {
+    const first = buildScreenView(context, params.terminal, language);
+    if (isRefusal(first)) return first;
+    const draw = (): string | undefined => {
+      const screen = buildScreenView(context, params.terminal, language);
+      return isRefusal(screen) ? undefined : JSON.stringify(screen);
+    };
+    return streamScreen(context, params.terminal, draw, signal) ?? refuseUnknownTerminal(params.terminal);
+  },
+
+  "POST /api/v1/terminals/{terminal}/card": async (context, { params, body, language }) =>
+    (await context.terminals.card(params.terminal, body.number)) ??
+    buildScreenView(context, params.terminal, language),
+
+  "POST /api/v1/terminals/{terminal}/keys": async (context, { params, body, language }) =>
+    (await context.terminals.keys(params.terminal, body.keys)) ??
+    buildScreenView(context, params.terminal, language),
 };
+
+const toReaderProfileView = ({ name, form }: ReaderProfile, language: Language): ReaderProfileView => ({
+  name,
+  form: { ...form },
+  sentence: cardFormText(language, form),
+});
+
+const requireSimulation = (context: TerminalsContext): Simulation | Refusal =>
+  context.simulation ??
+  refuse("no-such-thing", { kind: "device", name: "simulation", settings: "devices: { simulated: true }" });
+
+const listPrinterNames = (
+  core: Core,
+  { terminal }: Pick<Call<Routes["GET /api/v1/kiosk/simulation"]>, "terminal">,
+) => core.accounting.query({ name: "terminal", terminal })?.printers ?? [];

@@ -1,8 +1,41 @@
-// All handlers of updates.
+// The API handlers of the updates feature.
+import { defined } from "../../domain/defined.ts";
+import { isRefusal } from "../../domain/refusal.ts";
 import type { Handlers } from "../../http/handler.ts";
-import { diskHandlers } from "./handlers/disk.ts";
-import { updateHandlers } from "./handlers/updates.ts";
 import type { routes } from "./routes.ts";
 import type { UpdatesContext } from "./service.ts";
+import { toReleaseView, toUpdateStateView } from "./views.ts";
 
-export const handlers: Handlers<typeof routes, UpdatesContext> = { ...diskHandlers, ...updateHandlers };
+export const handlers: Handlers<typeof routes, UpdatesContext> = {
+  // An appliance's disk encryption: report where the key is stored, and show the recovery key until an
+  // administrator has written it down.
+
+  "GET /api/v1/box/disk": async ({ diskKey }) => {
+    const [key, recoveryKey] = await Promise.all([diskKey.place(), diskKey.recoveryKey()]);
+    return defined({ key, recoveryKey });
+  },
+
+  "DELETE /api/v1/box/disk/recovery-key": async ({ diskKey, log }, { by }) => {
+    await diskKey.forget();
+    log.info("the recovery key of the disk is written down", { by: by.name });
+    return {};
+  },
+
+  // Show an appliance's update status and install an update from an uploaded file.
+
+  "GET /api/v1/update": async ({ updates }, { language }) => {
+    const [running, last] = await Promise.all([updates.running(), updates.state()]);
+    return defined({
+      running: running && toReleaseView(running),
+      last: last && toUpdateStateView(last, language),
+    });
+  },
+
+  "POST /api/v1/update": async ({ updates, log }, { document, by }) => {
+    const outcome = await updates.take(document);
+    if (isRefusal(outcome))
+      log.warn("an update was refused", { by: by.name, why: outcome.with?.["detail"] ?? outcome.refused });
+    else log.info("an update is installed", { by: by.name, version: outcome.version });
+    return isRefusal(outcome) ? outcome : toReleaseView(outcome);
+  },
+};

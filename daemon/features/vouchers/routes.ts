@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { creditOrigins, newCreditOrigins } from "../../domain/money/credit-origin.ts";
 import { maxVouchersPerBatch } from "../../domain/money/voucher.ts";
-import { defineRoutes } from "../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../http/route.ts";
 import { ignoredColumns, refusedRow } from "../../http/schemas/list-files.ts";
 import { amount, moneyOut, text, time, typedLogin } from "../../http/schemas/shapes.ts";
 import { dateOrders } from "../../runtime/sheets/cells.ts";
@@ -70,20 +70,15 @@ const listPreview = z
   .meta({ id: "VoucherListPreview" });
 export type VoucherListPreview = z.output<typeof listPreview>;
 
-export const routes = defineRoutes({
+export const routes = defineRoutes("books", {
   "GET /api/v1/vouchers": {
     summary: { en: "Batches of vouchers, newest first", fr: "Les séries de bons, la dernière d'abord" },
-    subject: "books",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ batches: z.array(batch) }),
   },
   "POST /api/v1/vouchers": {
     summary: { en: "Make a batch of vouchers", fr: "Créer une série de bons" },
-    subject: "books",
     who: "operator",
     permission: "settings.change",
     freshProof: "never",
@@ -105,12 +100,9 @@ export const routes = defineRoutes({
       en: "Preview a voucher import, with its totals",
       fr: "Prévisualiser un import de bons, avec ses totaux",
     },
-    subject: "books",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     query: z.strictObject(listChoices),
     document: ["application/octet-stream"],
     answer: listPreview,
@@ -120,7 +112,6 @@ export const routes = defineRoutes({
       en: "Import vouchers from a list of numbers, values and expiry dates, such as PaperCut's",
       fr: "Importer des bons d'une liste de numéros, valeurs et dates d'expiration, comme celle de PaperCut",
     },
-    subject: "books",
     who: "operator",
     permission: "settings.change",
     freshProof: "never",
@@ -139,12 +130,9 @@ export const routes = defineRoutes({
       en: "A batch's vouchers as a PDF, to print and cut",
       fr: "Les bons d'une série en PDF, à imprimer et découper",
     },
-    subject: "books",
     who: "operator",
     permission: "settings.change",
     freshProof: "always",
-    approval: "never",
-    repeat: "runs-again",
     audit: { act: "vouchers downloaded", when: "after" },
     params,
     answer: z.any(),
@@ -155,12 +143,9 @@ export const routes = defineRoutes({
       en: "Invalidate a batch of vouchers",
       fr: "Invalider une série de bons",
     },
-    subject: "books",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     answer: batch,
   },

@@ -1,26 +1,204 @@
-// All handlers of limits.
-
+// The API handlers of the who-may-what feature.
+import {
+  judgeRight,
+  type PrinterFunction,
+  printerFunctions,
+  saysOnlyNever,
+} from "../../domain/limits/access-right.ts";
+import type { QuotaOwner } from "../../domain/limits/quota.ts";
+import { entryOf } from "../../domain/people/group-nesting.ts";
+import { isRefusal } from "../../domain/refusal.ts";
+import { withUser } from "../../http/find-user.ts";
 import type { Handlers } from "../../http/handler.ts";
-import { budgetMemberHandlers } from "./handlers/budget-members.ts";
-import { budgetHandlers } from "./handlers/budgets.ts";
-import { overviewHandlers } from "./handlers/overview.ts";
-import { payerHandlers } from "./handlers/payers.ts";
-import { printApprovalHandlers } from "./handlers/print-approvals.ts";
-import { quotaHandlers } from "./handlers/quotas.ts";
-import { rightHandlers } from "./handlers/rights.ts";
-import { ruleHandlers } from "./handlers/rules.ts";
-import { trialHandlers } from "./handlers/trial.ts";
+import { finishInTurns, mapInTurns } from "../../runtime/event-loop.ts";
+import { listBudgets } from "./budget-list.ts";
+import { listHeadedBudgets, setMember, showBudgetUse } from "./budget-members.ts";
+import { allocate, convertQuota, saveBudget, showBudget } from "./budget-setup.ts";
+import { removeQuota, saveQuota, saveRight } from "./limit-setup.ts";
+import { listExceptions, showOverview } from "./overview.ts";
+import { savePayer, showPurses, toPayerView, withPayerOwner } from "./payer-setup.ts";
+import { listOpenPrintApprovals, listPrintsToApprove, requestOwnApproval } from "./print-approvals.ts";
+import { withOwner } from "./quota-owner-lookup.ts";
+import { tryRelease } from "./release-trial.ts";
 import type { routes } from "./routes.ts";
+import { tryRule } from "./rule-trial.ts";
 import type { LimitsContext } from "./service.ts";
+import { flagCutOffBoxes, toQuotaLineViews, toQuotaView, toRightsRow, toRulesView } from "./views.ts";
 
 export const handlers: Handlers<typeof routes, LimitsContext> = {
-  ...budgetHandlers,
-  ...overviewHandlers,
-  ...budgetMemberHandlers,
-  ...payerHandlers,
-  ...printApprovalHandlers,
-  ...quotaHandlers,
-  ...rightHandlers,
-  ...ruleHandlers,
-  ...trialHandlers,
+  // The budgets of departments and activities.
+
+  "GET /api/v1/budgets": (core, { me, query }) => finishInTurns(listBudgets(core, me, query)),
+
+  "GET /api/v1/budgets/{kind}/{name}": (core, { params }) => showBudget(core, params),
+
+  "PATCH /api/v1/budgets/{kind}/{name}": (core, { params, body, by }) => saveBudget(core, params, body, by),
+
+  "DELETE /api/v1/budgets/{kind}/{name}": ({ accounting }, { params, by }) =>
+    accounting.execute({ name: "remove-budget", by, owner: params }),
+
+  "POST /api/v1/budgets/{kind}/{name}/from-quota": (core, { params, by, id }) =>
+    convertQuota(core, params, { id, by }),
+
+  "POST /api/v1/budgets/{kind}/{name}/allocations": (core, { params, body, by, id }) =>
+    allocate(core, params, { id, by, ...body }),
+
+  // The overview of groups and its exceptions.
+
+  "GET /api/v1/limits/overview": (core, { query, signal }) => showOverview(core, query, signal),
+  "GET /api/v1/limits/exceptions": (core, { query }) => listExceptions(core, query),
+
+  // A budget's members and what they spent.
+
+  "GET /api/v1/budgets/{kind}/{name}/use": (core, { params, query }) =>
+    showBudgetUse(core, { ...params, ...query }),
+
+  "PUT /api/v1/budgets/{kind}/{name}/members/{login}": (core, { params, by }) =>
+    setMember(core, params, { by, isMember: true }),
+
+  "DELETE /api/v1/budgets/{kind}/{name}/members/{login}": (core, { params, by }) =>
+    setMember(core, params, { by, isMember: false }),
+
+  "GET /api/v1/me/budgets": async (core, { me }) => ({
+    budgets: await finishInTurns(listHeadedBudgets(core, me.id)),
+  }),
+
+  "GET /api/v1/me/budgets/{kind}/{name}/use": (core, { params, query, me }) =>
+    showBudgetUse(core, { ...params, ...query }, me.id),
+
+  "PUT /api/v1/me/budgets/{kind}/{name}/members/{login}": (core, { params, by, me }) =>
+    setMember(core, params, { by, user: me.id, isMember: true }),
+
+  "DELETE /api/v1/me/budgets/{kind}/{name}/members/{login}": (core, { params, by, me }) =>
+    setMember(core, params, { by, user: me.id, isMember: false }),
+
+  // Who pays for a group or a person.
+
+  "GET /api/v1/payers": (core) => ({
+    payers: core.accounting.query({ name: "payers" }).map((setting) => toPayerView(core, setting)),
+  }),
+
+  "PUT /api/v1/payers/{kind}/{name}": (core, { params, body, by }) =>
+    withPayerOwner(core, params, (owner) => savePayer(core, owner, body, by)),
+
+  "DELETE /api/v1/payers/{kind}/{name}": (core, { params, by }) =>
+    withPayerOwner(core, params, async (owner) => {
+      const outcome = await core.accounting.execute({ name: "set-payer", by, owner });
+      return isRefusal(outcome) ? outcome : { done: true };
+    }),
+
+  "GET /api/v1/users/{login}/purses": (core, { params, query }) =>
+    withUser(core, params.login, ({ id }) => showPurses(core, id, query)),
+
+  "GET /api/v1/me/purses": (core, { me, query }) => showPurses(core, me.id, query),
+
+  // Requests for the approval of a print, and their answers.
+
+  "POST /api/v1/me/jobs/{job}/approval": (core, { me, params: { job }, body: { printer }, by }) =>
+    requestOwnApproval(core, me, { job, printer, by }),
+
+  "GET /api/v1/me/approvals": (core, { me }) => ({ requests: listPrintsToApprove(core, me) }),
+
+  "POST /api/v1/me/approvals/{job}": (core, { me, params: { job }, body, by }) =>
+    core.accounting.execute({ name: "answer-print-approval", by, user: me.id, job, ...body }),
+
+  "GET /api/v1/print-approvals": (core) => ({ requests: listOpenPrintApprovals(core) }),
+
+  "POST /api/v1/print-approvals/{job}": (core, { params: { job }, body, by }) =>
+    core.accounting.execute({ name: "answer-print-approval", by, job, ...body }),
+
+  // Quotas, and the activities (projects or cost centres) to which a user may charge jobs.
+
+  "GET /api/v1/quotas": async (context) => ({
+    quotas: await mapInTurns(context.accounting.query({ name: "quotas" }), (quota) =>
+      toQuotaView(context, quota),
+    ),
+  }),
+
+  "GET /api/v1/quotas/{kind}/{name}": (context, { params, language }) =>
+    withOwner(context, params, async (owner) => {
+      const lines = toQuotaLineViews(context, context.accounting.query({ name: "quota-lines", owner }));
+      return {
+        lines: lines.some(({ aside }) => aside.length > 0)
+          ? await flagCutOffBoxes(context, lines, language)
+          : lines,
+      };
+    }),
+
+  "PUT /api/v1/quotas/{kind}/{name}": (context, { params, body, by }) =>
+    withOwner(context, params, async (owner) => {
+      const outcome = await saveQuota(context, owner, body, by);
+      return isRefusal(outcome) ? outcome : toQuotaView(context, outcome);
+    }),
+
+  "DELETE /api/v1/quotas/{kind}/{name}": (context, { params, by }) =>
+    withOwner(context, params, async (owner) => {
+      const outcome = await removeQuota(context, owner, by);
+      return isRefusal(outcome) ? outcome : { done: true };
+    }),
+
+  "POST /api/v1/quotas/{kind}/{name}/reset": (context, { params, by }) =>
+    withOwner(context, params, (owner) => context.accounting.execute({ name: "reset-quota", by, owner })),
+
+  "GET /api/v1/me/quotas": (context, { me, query }) => {
+    const owner: QuotaOwner = { kind: "user", name: me.id };
+    return {
+      lines: toQuotaLineViews(context, context.accounting.query({ name: "quota-lines", owner, ...query })),
+    };
+  },
+
+  "GET /api/v1/me/activities": (context, { me, query }) => {
+    const { activities, total } = context.accounting.query({ name: "activities-of", user: me.id, ...query });
+    return { activities: [...activities], total };
+  },
+
+  // Access rights: what the people of a group may do at printers.
+
+  "GET /api/v1/rights": async ({ accounting }, { query: { printer } }) => ({
+    rights: await mapInTurns(Object.entries(accounting.query({ name: "rights" })), ([group, row]) => {
+      if (printer === undefined) return toRightsRow(group, row);
+      const cell = entryOf(row.printers, printer);
+      const printers = cell ? { [printer]: cell } : {};
+      return { ...toRightsRow(group, { ...row, printers }), onlyNever: saysOnlyNever(row) };
+    }),
+  }),
+
+  "GET /api/v1/users/{login}/rights": (core, { params, query }) =>
+    withUser(core, params.login, (member) => {
+      const groups = core.accounting.query({ name: "groups-of", member });
+      const rights = core.accounting.query({ name: "rights", groups });
+      const printer = query.printer && core.accounting.query({ name: "printer", printer: query.printer });
+      const verdict = (name: PrinterFunction) => judgeRight(rights, groups, name, printer);
+      const all = core.accounting.query({ name: "printers" });
+      const open = all.filter((each) => judgeRight(rights, groups, "print", each).allowed);
+      const inColor = open.filter((each) => judgeRight(rights, groups, "print-color", each).allowed);
+      return {
+        rights: printerFunctions.map((name) => ({ function: name, ...verdict(name) })),
+        printers: { all: all.length, print: open.length, color: inColor.length },
+      };
+    }),
+
+  "PUT /api/v1/rights/{group}": async (core, { params, body, by }) => {
+    const outcome = await saveRight(core, params.group, body, by);
+    return isRefusal(outcome) ? outcome : toRightsRow(params.group, outcome);
+  },
+
+  // Print rules, and their simulation on past jobs.
+
+  "GET /api/v1/rules": (core) => ({
+    now: toRulesView(core, core.accounting.query({ name: "rules" })),
+    before: core.accounting.query({ name: "former-rules" }).map((book) => toRulesView(core, book)),
+  }),
+
+  "POST /api/v1/rules/trial": (core, { body }) => tryRule(core, body.rule),
+
+  "PUT /api/v1/rules": async (core, { body, by }) => {
+    const outcome = await core.accounting.execute({ name: "set-rules", by, zone: core.zone, ...body });
+    return isRefusal(outcome) ? outcome : toRulesView(core, outcome);
+  },
+
+  // The trial of a release.
+
+  "POST /api/v1/limits/trial": (core, { body, language }) =>
+    withUser(core, body.login, (user) => tryRelease(core, user, body, language)),
 };

@@ -55,7 +55,7 @@ export const nextVersionChanges: readonly Replacement[] = [
   "GET /api/v1/cluster": {`,
   ],
   [
-    "daemon/features/cluster/handlers/cluster.ts",
+    "daemon/features/cluster/handlers.ts",
     '  "GET /api/v1/cluster": ',
     `  "PUT /api/v1/places/{printer}": ({ accounting }, { params, body, by }) =>
     accounting.execute({ name: "place-printer", by, printer: params.printer as never, place: body.place }),

@@ -1,15 +1,14 @@
 // Backups on request: as a download, or into a file of this machine.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { longText, passphrase } from "../../../http/schemas/shapes.ts";
 
-export const backupRoutes = defineRoutes({
+export const backupRoutes = defineRoutes("box", {
   "POST /api/v1/backup": {
     summary: {
       en: "Download a backup encrypted with a passphrase. It cannot be restored without the passphrase",
       fr: "Télécharger une sauvegarde chiffrée par une phrase secrète, indispensable pour la restaurer",
     },
-    subject: "box",
     who: "operator",
     permission: "settings.change",
     freshProof: "always",
@@ -25,12 +24,9 @@ export const backupRoutes = defineRoutes({
       en: "Write a backup to a file on the box. Without a passphrase, a key is generated and saved beside it",
       fr: "Écrire une sauvegarde dans un fichier du boîtier. Sans phrase secrète, une clé est générée et enregistrée à côté",
     },
-    subject: "box",
     who: "owner",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     audit: { act: "backup asked", when: "before" },
     body: z.strictObject({ file: longText, passphrase: passphrase.exactOptional() }),
     answer: z.object({

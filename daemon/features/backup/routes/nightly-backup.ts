@@ -1,7 +1,7 @@
 // API routes for the backup that the box makes every night.
 import { z } from "zod";
 import { maxBackupsKept } from "../../../domain/boxes/nightly-backup.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { done, longText, passphrase, text, time, version } from "../../../http/schemas/shapes.ts";
 
 const timeOfDay = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/);
@@ -40,18 +40,14 @@ const nightlyBackup = z
   .meta({ id: "NightlyBackup" });
 export type NightlyBackupView = z.output<typeof nightlyBackup>;
 
-export const nightlyBackupRoutes = defineRoutes({
+export const nightlyBackupRoutes = defineRoutes("box", {
   "GET /api/v1/nightly-backup": {
     summary: {
       en: "The nightly backup's schedule, destination and last result",
       fr: "L'horaire, la destination et le dernier résultat de la sauvegarde nocturne",
     },
-    subject: "box",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: nightlyBackup,
   },
   "PUT /api/v1/nightly-backup": {
@@ -59,7 +55,6 @@ export const nightlyBackupRoutes = defineRoutes({
       en: "Schedule nightly backups. If no passphrase was ever set, a `key` is generated and returned only here",
       fr: "Planifier la sauvegarde nocturne. Si aucune phrase secrète n'a été définie, une clé `key` est générée et renvoyée ici seulement",
     },
-    subject: "box",
     who: "operator",
     permission: "settings.change",
     freshProof: "always",
@@ -83,12 +78,9 @@ export const nightlyBackupRoutes = defineRoutes({
       en: "Turn off nightly backups. Existing backups are kept",
       fr: "Désactiver la sauvegarde nocturne. Les sauvegardes existantes sont conservées",
     },
-    subject: "box",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     answer: done,
   },
   "POST /api/v1/nightly-backup/run": {
@@ -96,7 +88,6 @@ export const nightlyBackupRoutes = defineRoutes({
       en: "Run the nightly backup now. Responds once the file is stored",
       fr: "Lancer la sauvegarde nocturne maintenant. Répond une fois le fichier enregistré",
     },
-    subject: "box",
     who: "operator",
     permission: "settings.change",
     freshProof: "always",

@@ -1,7 +1,7 @@
 // API routes for restoring a backup from the console. The backup is uploaded and verified, the administrator
 // sees what it contains and what would be lost, and then it is applied.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { moneyOut, text, time } from "../../../http/schemas/shapes.ts";
 
 const restoreView = z
@@ -53,18 +53,14 @@ const restoreView = z
   .meta({ id: "Restore" });
 export type RestoreView = z.output<typeof restoreView>;
 
-export const restoreRoutes = defineRoutes({
+export const restoreRoutes = defineRoutes("box", {
   "GET /api/v1/restore": {
     summary: {
       en: "The uploaded backup, and the error of the last restore if it failed",
       fr: "La sauvegarde importée, et l'erreur de la dernière restauration en cas d'échec",
     },
-    subject: "box",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ brought: restoreView.exactOptional(), failure: z.string().exactOptional() }),
   },
   "POST /api/v1/restore": {
@@ -72,7 +68,6 @@ export const restoreRoutes = defineRoutes({
       en: "Upload a backup as the request body and verify it. The current data is not changed",
       fr: "Importer une sauvegarde dans le corps de la requête et la vérifier. Les données actuelles ne changent pas",
     },
-    subject: "box",
     who: "operator",
     permission: "settings.change",
     freshProof: "always",
@@ -85,12 +80,9 @@ export const restoreRoutes = defineRoutes({
   },
   "DELETE /api/v1/restore": {
     summary: { en: "Discard the uploaded backup", fr: "Supprimer la sauvegarde importée" },
-    subject: "box",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     answer: z.object({ done: z.literal(true) }),
   },
   "POST /api/v1/restore/start": {
@@ -98,7 +90,6 @@ export const restoreRoutes = defineRoutes({
       en: "Replace all data with the uploaded backup and restart. Confirm with the box's `name` and the caller's `password`",
       fr: "Remplacer toutes les données par la sauvegarde importée et redémarrer. Confirmer par le nom du boîtier (`name`) et le mot de passe de l'appelant (`password`)",
     },
-    subject: "box",
     who: "operator",
     permission: "settings.change",
     freshProof: "always",

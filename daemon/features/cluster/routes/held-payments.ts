@@ -20,18 +20,14 @@ export type HeldPaymentView = z.infer<typeof heldPayment>;
 
 const params = z.object({ payment: text.max(100) });
 
-export const heldPaymentRoutes = defineRoutes({
+export const heldPaymentRoutes = defineRoutes("cluster", {
   "GET /api/v1/cluster/payments": {
     summary: {
       en: "The first 200 offline payments of readmitted boxes that await review. `count`: the total number",
       fr: "Les 200 premiers paiements hors ligne de boîtiers réadmis qui restent à traiter. `count` : leur nombre total",
     },
-    subject: "cluster",
     who: "operator",
     permission: "cluster.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ payments: z.array(heldPayment), count: z.int() }),
   },
   "POST /api/v1/cluster/payments/{payment}/booking": {
@@ -39,7 +35,6 @@ export const heldPaymentRoutes = defineRoutes({
       en: "Credit a waiting payment to the person who paid",
       fr: "Créditer un paiement en attente à la personne qui a payé",
     },
-    subject: "cluster",
     who: "operator",
     permission: "cluster.change",
     freshProof: "never",
@@ -53,7 +48,6 @@ export const heldPaymentRoutes = defineRoutes({
       en: "Dismiss a waiting payment: nobody is credited, and its amount stays on the suspense account",
       fr: "Écarter un paiement en attente : personne n'est crédité, et son montant reste au compte d'attente",
     },
-    subject: "cluster",
     who: "operator",
     permission: "cluster.change",
     freshProof: "never",

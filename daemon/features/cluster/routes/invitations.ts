@@ -1,22 +1,18 @@
 // API routes that invite boxes from a list of names and places, with one join token for each.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { text, time } from "../../../http/schemas/shapes.ts";
 
 const invitedBox = z.object({ name: z.string(), place: z.string().exactOptional() });
 
-export const invitationRoutes = defineRoutes({
+export const invitationRoutes = defineRoutes("cluster", {
   "GET /api/v1/cluster/invitations": {
     summary: {
       en: "Invited boxes that have not joined yet, with their tokens' expiry",
       fr: "Les boîtiers invités qui n'ont pas encore rejoint l'ensemble, avec l'expiration de leurs jetons",
     },
-    subject: "cluster",
     who: "operator",
     permission: "cluster.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ boxes: z.array(invitedBox.extend({ until: time })) }),
   },
   "POST /api/v1/cluster/invitations": {
@@ -24,7 +20,6 @@ export const invitationRoutes = defineRoutes({
       en: "Invite boxes from a CSV or XLSX body with a name and a location in each row. Each gets a single-use join token, valid for 30 days and returned only here",
       fr: "Inviter des boîtiers à partir d'un corps CSV ou XLSX, un nom et un lieu par ligne. Chacun reçoit un jeton à usage unique, valable 30 jours et renvoyé ici seulement",
     },
-    subject: "cluster",
     who: "operator",
     permission: "cluster.change",
     freshProof: "always",
@@ -38,12 +33,9 @@ export const invitationRoutes = defineRoutes({
       en: "Revoke an invited box's join token",
       fr: "Révoquer le jeton d'un boîtier invité",
     },
-    subject: "cluster",
     who: "operator",
     permission: "cluster.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: z.object({ name: text.max(100) }),
     answer: z.object({ done: z.literal(true) }),
   },

@@ -8,7 +8,7 @@ import {
   panelTrialParts,
 } from "../../../domain/printers/copier-panel.ts";
 import { type CopierName, namePattern } from "../../../domain/ids.ts";
-import { defineRoutes, note } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { done, time } from "../../../http/schemas/shapes.ts";
 import { panelFields } from "../panel/makes.ts";
 
@@ -54,12 +54,9 @@ export type PanelView = z.output<typeof panelView>;
 
 /** A copier's secret opens the session of any card, so only administrators handle it. */
 const common = {
-  subject: "printers",
   who: "operator",
   permission: "settings.change",
-  freshProof: "never",
-  approval: "never",
-  repeat: "runs-again",
+  ...usualSafeguards,
   params: z.object({
     copier: z
       .string()
@@ -68,7 +65,7 @@ const common = {
   }),
 } as const;
 
-export const panelRoutes = defineRoutes({
+export const panelRoutes = defineRoutes("printers", {
   "GET /api/v1/copiers/{copier}/panel": {
     ...common,
     summary: {

@@ -1,7 +1,7 @@
 // API routes that list wrongly written ledger rows and add correcting entries.
 import { z } from "zod";
 import { mistakeKinds } from "../../../domain/money/book-mistakes.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { count, moneyOut, time } from "../../../http/schemas/shapes.ts";
 
 const mistake = z
@@ -24,18 +24,14 @@ const mistake = z
   .meta({ id: "LedgerMistake" });
 export type MistakeView = z.output<typeof mistake>;
 
-export const bookMistakeRoutes = defineRoutes({
+export const bookMistakeRoutes = defineRoutes("books", {
   "GET /api/v1/ledger/mistakes": {
     summary: {
       en: "Ledger rows with wrong VAT or a duplicate receipt number, oldest first, with the proposed correction",
       fr: "Les écritures à la TVA fausse ou au numéro de reçu en double, avec la correction proposée",
     },
-    subject: "books",
     who: "operator",
     permission: "ledger.verify",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.strictObject({
       skip: z.coerce.number().int().min(0).default(0),
       limit: count(1_000).default(100),
@@ -53,12 +49,9 @@ export const bookMistakeRoutes = defineRoutes({
       en: "Book the correcting entry for one faulty ledger row, or for all. Each row is corrected once",
       fr: "Passer la correction d'une écriture erronée, ou de toutes. Chacune n'est corrigée qu'une fois",
     },
-    subject: "books",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({ row: z.string().max(256).exactOptional() }),
     answer: z.object({ corrected: z.int() }),
   },

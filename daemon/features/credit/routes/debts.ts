@@ -22,18 +22,14 @@ export type DebtorView = z.output<typeof debtorView>;
 /** Maximum number of debts settled in one request. */
 const maxSettled = 200;
 
-export const debtRoutes = defineRoutes({
+export const debtRoutes = defineRoutes("books", {
   "GET /api/v1/debts": {
     summary: {
       en: "Debts of guests and former users, largest first. `all`: include current users with a credit limit",
       fr: "Les dettes des invités et des personnes parties, par montant. `all` : aussi celles des utilisateurs actuels",
     },
-    subject: "books",
     who: "operator",
     permission: "money.correct",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.object({ all: queryBoolean.default(false) }),
     answer: z.object({ people: z.array(debtorView), count: z.int(), total: moneyOut }),
   },
@@ -42,7 +38,6 @@ export const debtRoutes = defineRoutes({
       en: "Record debts as paid, or write them off, with a reference or a reason",
       fr: "Noter des dettes comme réglées, ou les passer en perte, avec une référence ou un motif",
     },
-    subject: "books",
     who: "operator",
     permission: "money.correct",
     freshProof: "large-amounts",

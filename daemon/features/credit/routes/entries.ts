@@ -34,18 +34,14 @@ export type EntryView = z.output<typeof entry>;
 
 const nonNegativeInt = z.coerce.number().int().min(0);
 
-export const entryRoutes = defineRoutes({
+export const entryRoutes = defineRoutes("books", {
   "GET /api/v1/ledger/entries": {
     summary: {
       en: "Ledger entries, newest first, filtered by kind, time, absolute amount, login, reason or author",
       fr: "Les écritures, les plus récentes d'abord, filtrées par type, date, montant absolu, identifiant, motif ou auteur",
     },
-    subject: "books",
     who: "operator",
     permission: "ledger.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.strictObject({
       search: z.string().max(64).exactOptional(),
       kind: kind.exactOptional(),

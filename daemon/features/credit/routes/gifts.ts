@@ -1,7 +1,7 @@
 // API routes that offer the same credit to several people, say first what that costs, and take it back.
 import { z } from "zod";
 import { unitKinds } from "../../../domain/people/organisational-unit.ts";
-import { defineRoutes, note } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { actResult, maxActTargets } from "../../../http/schemas/bulk-actions.ts";
 import { amount, moneyOut, text } from "../../../http/schemas/shapes.ts";
 import { lastDay } from "./grants.ts";
@@ -54,18 +54,15 @@ const reversal = z.strictObject({
 });
 export type GiftReversal = z.output<typeof reversal>;
 
-export const giftRoutes = defineRoutes({
+export const giftRoutes = defineRoutes("people", {
   "POST /api/v1/gifts/preview": {
     summary: {
       en: "Preview the cost of giving free credit to several people",
       fr: "Prévisualiser le coût d'un crédit offert à plusieurs personnes",
     },
-    subject: "people",
     who: "operator",
     permission: "money.correct",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: gift,
     answer: cost,
   },
@@ -74,7 +71,6 @@ export const giftRoutes = defineRoutes({
       en: "Give several people free credit, which expires and is never paid out",
       fr: "Offrir à plusieurs personnes un crédit qui expire et n'est jamais reversé",
     },
-    subject: "people",
     who: "operator",
     permission: "money.correct",
     freshProof: "large-amounts",
@@ -88,7 +84,6 @@ export const giftRoutes = defineRoutes({
       en: "Take free credit back from people who have not spent it",
       fr: "Reprendre un crédit offert aux personnes qui ne l'ont pas dépensé",
     },
-    subject: "people",
     who: "operator",
     permission: "money.correct",
     freshProof: "large-amounts",

@@ -2,7 +2,7 @@
 // members.
 import { z } from "zod";
 import { spans } from "../../../domain/calendar.ts";
-import { defineRoutes, note } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { amount, done, groupName, moneyOut, text, typedLogin } from "../../../http/schemas/shapes.ts";
 
 /** The API fields that break a person's credit down into own money, debt and free credit (grants). */
@@ -44,13 +44,12 @@ export type GrantPlanView = z.output<typeof plan>;
 const plans = z.object({ plans: z.array(plan) });
 const group = z.object({ group: groupName });
 
-export const grantRoutes = defineRoutes({
+export const grantRoutes = defineRoutes("people", {
   "POST /api/v1/users/{login}/grants": {
     summary: {
       en: "Give a user free credit, which expires, is spent first and is never paid out",
       fr: "Offrir à une personne un crédit qui expire, sert en premier et n'est jamais reversé",
     },
-    subject: "people",
     who: "operator",
     permission: "money.correct",
     freshProof: "large-amounts",
@@ -66,12 +65,8 @@ export const grantRoutes = defineRoutes({
   },
   "GET /api/v1/grants": {
     summary: { en: "The groups' recurring grants of credit", fr: "Les dotations régulières des groupes" },
-    subject: "people",
     who: "operator",
     permission: "prices.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: plans,
   },
   "PUT /api/v1/grants/{group}": {
@@ -79,7 +74,6 @@ export const grantRoutes = defineRoutes({
       en: "Set a recurring grant of credit for each member of a group",
       fr: "Définir une dotation régulière pour chaque membre d'un groupe",
     },
-    subject: "people",
     who: "operator",
     permission: "prices.change",
     freshProof: "never",
@@ -91,12 +85,9 @@ export const grantRoutes = defineRoutes({
   },
   "DELETE /api/v1/grants/{group}": {
     summary: { en: "Stop a group's recurring grant", fr: "Arrêter la dotation d'un groupe" },
-    subject: "people",
     who: "operator",
     permission: "prices.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: group,
     answer: done,
   },

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { unpaidOrigins } from "../../../domain/money/credit-origin.ts";
 import { paymentMeans } from "../../../domain/money/movement.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { count, moneyOut, time, typedLogin, byName } from "../../../http/schemas/shapes.ts";
 
 const ledgerRow = z.looseObject({ id: z.string(), at: time, kind: z.string() }).meta({ id: "Row" });
@@ -46,18 +46,14 @@ const verificationView = z
   })
   .meta({ id: "Verification" });
 
-export const ledgerRoutes = defineRoutes({
+export const ledgerRoutes = defineRoutes("books", {
   "GET /api/v1/ledger/rows": {
     summary: {
       en: "All ledger rows, oldest first",
       fr: "Toutes les écritures, la plus ancienne d'abord",
     },
-    subject: "books",
     who: "operator",
     permission: "ledger.verify",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: ledgerRow,
     lines: true,
   },
@@ -66,12 +62,8 @@ export const ledgerRoutes = defineRoutes({
       en: "Verify the ledger and return the first inconsistency, if any",
       fr: "Vérifier les écritures et renvoyer la première incohérence, s'il y en a une",
     },
-    subject: "books",
     who: "operator",
     permission: "ledger.verify",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: verification,
   },
   "POST /api/v1/ledger/verification": {
@@ -79,12 +71,9 @@ export const ledgerRoutes = defineRoutes({
       en: "Start verifying the ledger in the background, unless a verification is running",
       fr: "Lancer la vérification des écritures en arrière-plan, sauf si elle est déjà en cours",
     },
-    subject: "books",
     who: "operator",
     permission: "ledger.verify",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     answer: verificationView,
   },
   "GET /api/v1/ledger/verification/progress": {
@@ -92,12 +81,8 @@ export const ledgerRoutes = defineRoutes({
       en: "The progress of the running ledger verification, and the result of the last one",
       fr: "L'avancement de la vérification des écritures, et le résultat de la précédente",
     },
-    subject: "books",
     who: "operator",
     permission: "ledger.verify",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: verificationView,
   },
   "GET /api/v1/ledger/statements/{login}": {
@@ -105,12 +90,8 @@ export const ledgerRoutes = defineRoutes({
       en: "A user's account statement, newest first, paginated",
       fr: "Le relevé de compte d'une personne, du plus récent au plus ancien, paginé",
     },
-    subject: "books",
     who: "operator",
     permission: "money.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     params: z.object({ login: typedLogin }),
     query: z.strictObject({ after: z.string().max(256).exactOptional(), limit: count(1000).default(100) }),
     answer: z.object({ login: z.string(), rows: z.array(statementRow), next: z.string().exactOptional() }),
@@ -120,12 +101,8 @@ export const ledgerRoutes = defineRoutes({
       en: "The ledger of a year with a program that verifies it without Quoin",
       fr: "Les comptes d'une année, avec un programme qui les vérifie sans Quoin",
     },
-    subject: "books",
     who: "operator",
     permission: "ledger.verify",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.strictObject({ year: z.coerce.number().int().min(2000).max(9998) }),
     answer: z.any(),
     file: true,

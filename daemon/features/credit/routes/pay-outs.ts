@@ -18,18 +18,14 @@ export type LeaverView = z.output<typeof leaverView>;
 /** Maximum number of pay-outs in one request, enough for one page of the list. */
 const maxPayOuts = 200;
 
-export const payOutRoutes = defineRoutes({
+export const payOutRoutes = defineRoutes("books", {
   "GET /api/v1/pay-outs": {
     summary: {
       en: "Former users and the credit to pay out to them",
       fr: "Les personnes parties, et le crédit à leur rendre",
     },
-    subject: "books",
     who: "operator",
     permission: "money.correct",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ people: z.array(leaverView), total: moneyOut }),
   },
   "POST /api/v1/pay-outs": {
@@ -37,7 +33,6 @@ export const payOutRoutes = defineRoutes({
       en: "Record pay-outs of credit to former users, with a payment reference",
       fr: "Enregistrer le reversement de leur crédit à des personnes parties, avec la référence du paiement",
     },
-    subject: "books",
     who: "operator",
     permission: "money.correct",
     freshProof: "large-amounts",

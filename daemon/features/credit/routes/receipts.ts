@@ -45,18 +45,14 @@ export type ReceiptView = z.output<typeof receiptView>;
 const vatMonth = z.object({ month: z.string(), receipts: z.int(), ...vat }).meta({ id: "VatOfAMonth" });
 export type VatMonthView = z.output<typeof vatMonth>;
 
-export const receiptRoutes = defineRoutes({
+export const receiptRoutes = defineRoutes("me", {
   "GET /api/v1/me/receipt": {
     summary: {
       en: "The receipt for one of my charges or top-ups. `of`: its id in my statement",
       fr: "Le reçu d'un de mes débits ou recrédits. `of` : son identifiant dans mon relevé",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.strictObject({
       of: z
         .string()
@@ -73,9 +69,6 @@ export const receiptRoutes = defineRoutes({
     subject: "books",
     who: "operator",
     permission: "ledger.verify",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.strictObject({ year: z.coerce.number().int().min(2000).max(9998) }),
     answer: z.object({ months: z.array(vatMonth) }),
   },

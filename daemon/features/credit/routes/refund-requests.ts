@@ -1,7 +1,7 @@
 // Refunds that users ask for, and their decision by an operator.
 import { z } from "zod";
 import type { ReservationId } from "../../../domain/ids.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { amount, jobId, moneyOut, purse, text, time } from "../../../http/schemas/shapes.ts";
 
 const decision = z.object({
@@ -50,18 +50,14 @@ const requestParams = z.object({
 });
 const pages = z.int().min(1).max(1_000_000);
 
-export const refundRequestRoutes = defineRoutes({
+export const refundRequestRoutes = defineRoutes("me", {
   "GET /api/v1/me/refund-requests": {
     summary: {
       en: "Refunds that I asked for, newest first",
       fr: "Les remboursements que j'ai demandés, les plus récents d'abord",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ requests: z.array(myRefundRequestView) }),
   },
   "POST /api/v1/me/refund-requests": {
@@ -69,12 +65,9 @@ export const refundRequestRoutes = defineRoutes({
       en: "Request a refund for one of my prints. `pages`: the number of pages, by default all",
       fr: "Demander le remboursement d'une de mes impressions. `pages` : le nombre de pages, toutes par défaut",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({
       job: jobId,
       pages: pages.exactOptional(),
@@ -90,9 +83,6 @@ export const refundRequestRoutes = defineRoutes({
     subject: "books",
     who: "operator",
     permission: "money.refund",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ requests: z.array(refundRequestView) }),
   },
   "PUT /api/v1/refund-requests/{reservation}": {

@@ -1,6 +1,6 @@
 // Top-ups and adjustments: credit that an operator books on a user's account by hand.
 import { z } from "zod";
-import { defineRoutes, note } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { actResult, maxActTargets } from "../../../http/schemas/bulk-actions.ts";
 import { amount, moneyOut, text, typedLogin } from "../../../http/schemas/shapes.ts";
 
@@ -17,13 +17,12 @@ const reversal = z.strictObject({
 });
 export type TopUpReversal = z.output<typeof reversal>;
 
-export const topUpRoutes = defineRoutes({
+export const topUpRoutes = defineRoutes("people", {
   "POST /api/v1/users/{login}/top-ups": {
     summary: {
       en: "Top up a user's account with a payment, which is their own money and counts as revenue",
       fr: "Encaisser : l'argent appartient à la personne et compte dans les recettes",
     },
-    subject: "people",
     who: "operator",
     permission: "money.add",
     freshProof: "large-amounts",
@@ -70,12 +69,9 @@ export const topUpRoutes = defineRoutes({
       en: "Reverse top-ups that the caller booked without a till, with their VAT",
       fr: "Annuler des encaissements que l'appelant a saisis sans caisse, avec leur TVA",
     },
-    subject: "people",
     who: "operator",
     permission: "money.correct",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: reversal,
     answer: actResult,
   },
@@ -84,7 +80,6 @@ export const topUpRoutes = defineRoutes({
       en: "Adjust a user's credit up or down",
       fr: "Corriger le crédit d'une personne, en plus ou en moins",
     },
-    subject: "people",
     who: "operator",
     permission: "money.correct",
     freshProof: "large-amounts",

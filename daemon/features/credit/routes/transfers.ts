@@ -1,9 +1,9 @@
 // Transfers: credit that users give to each other.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { amount, done, moneyOut, typedLogin } from "../../../http/schemas/shapes.ts";
 
-export const transferRoutes = defineRoutes({
+export const transferRoutes = defineRoutes("books", {
   "POST /api/v1/me/transfers": {
     summary: {
       en: "Transfer some of my credit to another user",
@@ -23,12 +23,8 @@ export const transferRoutes = defineRoutes({
       en: "Whether credit transfers between users are enabled",
       fr: "L'état d'activation des transferts de crédit entre utilisateurs",
     },
-    subject: "books",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ open: z.boolean() }),
   },
   "PUT /api/v1/transfers": {
@@ -36,12 +32,9 @@ export const transferRoutes = defineRoutes({
       en: "Enable or disable credit transfers between users",
       fr: "Activer ou désactiver les transferts de crédit entre utilisateurs",
     },
-    subject: "books",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({ open: z.boolean() }),
     answer: done,
   },

@@ -1,6 +1,6 @@
 // Routes for the rule that says when VAT is due.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { version } from "../../../http/schemas/shapes.ts";
 
 const vatRule = z.object({
@@ -9,18 +9,14 @@ const vatRule = z.object({
   version: version.exactOptional(),
 });
 
-export const vatRuleRoutes = defineRoutes({
+export const vatRuleRoutes = defineRoutes("books", {
   "GET /api/v1/ledger/vat-rule": {
     summary: {
       en: "Whether VAT is due on prints or on payments, and the rate for payments",
       fr: "L'exigibilité de la TVA (à l'impression ou au paiement), et le taux des paiements",
     },
-    subject: "books",
     who: "operator",
     permission: "ledger.verify",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: vatRule,
   },
   "PUT /api/v1/ledger/vat-rule": {
@@ -28,12 +24,9 @@ export const vatRuleRoutes = defineRoutes({
       en: "Make VAT due with prints or with payments, from now on",
       fr: "Rendre la TVA due à l'impression ou au paiement, dès maintenant",
     },
-    subject: "books",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject(vatRule.shape),
     answer: vatRule,
   },

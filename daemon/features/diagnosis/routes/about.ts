@@ -28,18 +28,14 @@ const packageView = z
   .meta({ id: "Package" });
 export type PackageView = z.output<typeof packageView>;
 
-export const aboutRoutes = defineRoutes({
+export const aboutRoutes = defineRoutes("box", {
   "GET /api/v1/about": {
     summary: {
       en: "Quoin's version, platform and data directory",
       fr: "La version de Quoin, sa plateforme et son dossier de données",
     },
-    subject: "box",
     who: "operator",
     permission: "box.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: aboutView,
   },
   "GET /api/v1/about/packages": {
@@ -47,12 +43,8 @@ export const aboutRoutes = defineRoutes({
       en: "The packages installed with Quoin, and their licences",
       fr: "Les paquets installés avec Quoin, et leurs licences",
     },
-    subject: "box",
     who: "operator",
     permission: "box.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ packages: z.array(packageView) }),
   },
 });

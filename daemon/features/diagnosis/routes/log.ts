@@ -40,18 +40,14 @@ const logFilter = {
   before: z.coerce.number().int().min(0).exactOptional(),
 };
 
-export const logRoutes = defineRoutes({
+export const logRoutes = defineRoutes("box", {
   "GET /api/v1/log": {
     summary: {
       en: "Log lines, newest first, filtered by level, component, text and time",
       fr: "Les lignes du journal, les plus récentes d'abord, filtrées par niveau, composant, texte et date",
     },
-    subject: "box",
     who: "operator",
     permission: "log.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.strictObject({ ...logFilter, limit: count(1000).default(200) }),
     answer: logView,
   },
@@ -60,12 +56,8 @@ export const logRoutes = defineRoutes({
       en: "All matching log lines as a download, newest first",
       fr: "Toutes les lignes correspondantes du journal à télécharger, les plus récentes d'abord",
     },
-    subject: "box",
     who: "operator",
     permission: "log.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.strictObject(logFilter),
     answer: logLine,
     lines: true,
@@ -75,12 +67,8 @@ export const logRoutes = defineRoutes({
       en: "A support bundle (.tar.gz) with status, problems, versions, settings without secrets, printers, hardware and log",
       fr: "Une archive d'assistance (.tar.gz) : état, problèmes, versions, réglages sans secrets, imprimantes, matériel et journal",
     },
-    subject: "box",
     who: "operator",
     permission: "box.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     audit: { act: "diagnostics downloaded", when: "after" },
     answer: z.unknown(),
     file: true,

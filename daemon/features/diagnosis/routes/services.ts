@@ -1,6 +1,6 @@
 // Routes that show and test the services that an administrator sets up, such as mail or backups.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { time } from "../../../http/schemas/shapes.ts";
 
 export const serviceNames = [
@@ -37,14 +37,11 @@ const serviceView = z
 export type ServiceView = z.output<typeof serviceView>;
 
 const access = {
-  subject: "settings",
   who: "operator",
-  freshProof: "never",
-  approval: "never",
-  repeat: "runs-again",
+  ...usualSafeguards,
 } as const;
 
-export const serviceRoutes = defineRoutes({
+export const serviceRoutes = defineRoutes("settings", {
   "GET /api/v1/services": {
     summary: {
       en: "Each service with its state and its last test. Contacts no other machine",

@@ -70,25 +70,17 @@ export const finding = z
   .meta({ id: "Finding" });
 export type FindingView = z.output<typeof finding>;
 
-export const boxRoutes = defineRoutes({
+export const boxRoutes = defineRoutes("box", {
   "GET /api/v1/status": {
     summary: { en: "The box's status", fr: "L'état du boîtier" },
-    subject: "box",
     who: "operator",
     permission: "console.open",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: statusView,
   },
   "GET /api/v1/findings": {
     summary: { en: "Detected problems and their remedies", fr: "Les problèmes détectés et leurs solutions" },
-    subject: "box",
     who: "operator",
     permission: "box.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ findings: z.array(finding) }),
   },
 });

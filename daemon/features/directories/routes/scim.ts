@@ -1,17 +1,16 @@
 // API routes for the token of a SCIM source, and for what it has received. SCIM itself is no part of the API.
 import { z } from "zod";
-import { defineRoutes, note } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { done } from "../../../http/schemas/shapes.ts";
 import { scimOptions } from "../scim/scim-settings.ts";
 import { params, trialPerson } from "./sources.ts";
 
-export const scimRoutes = defineRoutes({
+export const scimRoutes = defineRoutes("people", {
   "POST /api/v1/sources/{source}/token": {
     summary: {
       en: "Create or replace a SCIM source's token, which is returned only here",
       fr: "Créer ou remplacer le jeton d'une source SCIM, renvoyé ici seulement",
     },
-    subject: "people",
     who: "operator",
     permission: "settings.change",
     freshProof: "always",
@@ -25,12 +24,9 @@ export const scimRoutes = defineRoutes({
       en: "Revoke a SCIM source's token. Its users are kept",
       fr: "Révoquer le jeton d'une source SCIM. Ses utilisateurs sont conservés",
     },
-    subject: "people",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     answer: done,
   },
@@ -39,12 +35,9 @@ export const scimRoutes = defineRoutes({
       en: "Show ten people that a SCIM source has received, and all attributes. Saves and changes nothing",
       fr: "Montrer dix personnes reçues par une source SCIM, et tous les attributs. N'enregistre et ne change rien",
     },
-    subject: "people",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     body: z.strictObject({ scim: scimOptions.exactOptional() }),
     answer: z.object({

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { namePattern, type SourceName } from "../../../domain/ids.ts";
 import { directoryPresets } from "../../../domain/people/person-fields.ts";
-import { defineRoutes, note } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { done, text, time, version } from "../../../http/schemas/shapes.ts";
 import { scimOptions } from "../scim/scim-settings.ts";
 import { cloudOptions, cloudPresets } from "../sources/clouds/cloud-settings.ts";
@@ -209,18 +209,14 @@ const clientKey = z
     ),
   );
 
-export const sourceRoutes = defineRoutes({
+export const sourceRoutes = defineRoutes("people", {
   "GET /api/v1/sources": {
     summary: {
       en: "The user sources (directories and lists), with their last synchronisation",
       fr: "Les sources d'utilisateurs (annuaires et listes), avec leur dernière synchronisation",
     },
-    subject: "people",
     who: "operator",
     permission: "people.import",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({
       sources: z.array(sourceView),
       presets: z
@@ -250,12 +246,8 @@ export const sourceRoutes = defineRoutes({
       en: "One user source, with the records that its last synchronisation could not import unchanged",
       fr: "Une source d'utilisateurs, avec les fiches que sa dernière synchronisation n'a pas pu importer telles quelles",
     },
-    subject: "people",
     who: "operator",
     permission: "people.import",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     params,
     answer: z.object({ source: sourceView, refused: z.array(refusedPerson) }),
   },
@@ -264,7 +256,6 @@ export const sourceRoutes = defineRoutes({
       en: "Add or change a user source. Omitted fields are kept; a new source needs `directory`, `cloud`, `list` or `scim`",
       fr: "Ajouter ou modifier une source d'utilisateurs. Les champs omis sont conservés ; une nouvelle source exige `directory`, `cloud`, `list` ou `scim`",
     },
-    subject: "people",
     who: "operator",
     permission: "settings.change",
     freshProof: "always",
@@ -300,12 +291,9 @@ export const sourceRoutes = defineRoutes({
       en: "Remove a user source. Its users are kept, and their fields become editable",
       fr: "Retirer une source. Ses utilisateurs sont conservés, et leurs champs deviennent modifiables",
     },
-    subject: "people",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     answer: done,
   },
@@ -314,12 +302,9 @@ export const sourceRoutes = defineRoutes({
       en: "Test directory or cloud settings by reading ten users and their attributes. Saves nothing",
       fr: "Tester les réglages d'un annuaire ou d'un cloud en lisant dix utilisateurs et leurs attributs. N'enregistre rien",
     },
-    subject: "people",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({
       directory: directoryOptions.exactOptional(),
       cloud: cloudOptions.exactOptional(),
@@ -354,12 +339,9 @@ export const sourceRoutes = defineRoutes({
       en: "Preview a source's synchronisation, with the names of the users affected",
       fr: "Prévisualiser la synchronisation d'une source, avec les noms des personnes concernées",
     },
-    subject: "people",
     who: "operator",
     permission: "people.import",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     answer: sourcePreview,
   },
@@ -368,7 +350,6 @@ export const sourceRoutes = defineRoutes({
       en: "Start synchronising a source. Responds once it has started",
       fr: "Lancer la synchronisation d'une source. Répond dès qu'elle a commencé",
     },
-    subject: "people",
     who: "operator",
     permission: "people.import",
     freshProof: "always",
@@ -395,7 +376,6 @@ export const sourceRoutes = defineRoutes({
       en: "Upload a source's user list as a CSV or XLSX body and synchronise it. Creates the source if needed",
       fr: "Importer la liste d'une source (corps CSV ou XLSX) et la synchroniser. Crée la source si besoin",
     },
-    subject: "people",
     who: "operator",
     permission: "people.import",
     freshProof: "always",

@@ -2,7 +2,7 @@
 // actions that only the wizard needs.
 import { z } from "zod";
 import { firstSteps } from "../../../domain/boxes/first-steps.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { login, printerName, terminalName } from "../../../http/schemas/shapes.ts";
 
 const step = z.enum(["place", "network", "printer", "calibration", "prices", "person", "mail", "ready"]);
@@ -29,15 +29,11 @@ const schoolGroup = z.object({ group: z.string(), departments: z.array(z.string(
 const schoolView = z.object({ pupils: schoolGroup, staff: schoolGroup, noColor: schoolGroup });
 export type SchoolView = z.output<typeof schoolView>;
 
-export const firstRunRoutes = defineRoutes({
+export const firstRunRoutes = defineRoutes("setup", {
   "GET /api/v1/first-run": {
     summary: { en: "The progress of the setup assistant", fr: "L'avancement de la mise en service" },
-    subject: "setup",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: firstRunView,
   },
   "PUT /api/v1/first-run": {
@@ -45,12 +41,9 @@ export const firstRunRoutes = defineRoutes({
       en: "Record a step of the setup assistant, or its completion. An earlier step is ignored",
       fr: "Enregistrer une étape de la mise en service, ou sa fin. Une étape antérieure est ignorée",
     },
-    subject: "setup",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({
       step: step.or(z.literal("done")),
       printer: printerName.exactOptional(),
@@ -63,12 +56,8 @@ export const firstRunRoutes = defineRoutes({
       en: "The setup checklist: which steps are done, pending or dismissed",
       fr: "Les premiers pas faits, en attente ou écartés, d'après les données du site",
     },
-    subject: "setup",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: stepsView,
   },
   "PUT /api/v1/first-run/steps/{step}": {
@@ -76,12 +65,9 @@ export const firstRunRoutes = defineRoutes({
       en: "Dismiss a step of the setup checklist, or restore it",
       fr: "Écarter un des premiers pas de la liste, ou l'y remettre",
     },
-    subject: "setup",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: z.object({ step: z.enum(firstSteps) }),
     body: z.strictObject({ declined: z.boolean() }),
     answer: stepsView,
@@ -91,12 +77,8 @@ export const firstRunRoutes = defineRoutes({
       en: "The groups of pupils, staff and classes without colour, with their departments",
       fr: "Les groupes des élèves, du personnel et des classes sans couleur, avec leurs départements",
     },
-    subject: "setup",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: schoolView,
   },
   "GET /api/v1/school": {
@@ -107,9 +89,6 @@ export const firstRunRoutes = defineRoutes({
     subject: "people",
     who: "operator",
     permission: "people.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ pupils: schoolGroup.exactOptional(), staff: schoolGroup.exactOptional() }),
   },
   "POST /api/v1/first-run/terminal": {
@@ -117,12 +96,9 @@ export const firstRunRoutes = defineRoutes({
       en: "Assign a plugged-in card reader to a printer. `restarts`: the box restarts to apply this",
       fr: "Associer un lecteur de cartes branché à une imprimante. `restarts` : le boîtier redémarre pour l'appliquer",
     },
-    subject: "setup",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({ printer: printerName }),
     answer: z.object({ terminal: z.string().exactOptional(), restarts: z.boolean() }),
   },
@@ -131,12 +107,9 @@ export const firstRunRoutes = defineRoutes({
       en: "Create a three-page test job for a user, held until it is released",
       fr: "Créer pour une personne une impression d'essai de trois pages, en attente de libération",
     },
-    subject: "setup",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({ login }),
     answer: z.object({ job: z.int() }),
   },
@@ -148,9 +121,7 @@ export const firstRunRoutes = defineRoutes({
     subject: "terminals",
     who: "operator",
     permission: "cards.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: z.object({ terminal: terminalName }),
     answer: z.object({ number: z.string().exactOptional() }),
   },

@@ -1,21 +1,17 @@
 // Routes for claiming a new box: the first person to enter its setup code becomes its administrator.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { login, text } from "../../../http/schemas/shapes.ts";
 import { sessionView } from "../../sign-in/routes.ts";
 
-export const setupRoutes = defineRoutes({
+export const setupRoutes = defineRoutes("setup", {
   "GET /api/v1/setup": {
     summary: {
       en: "Whether the box still needs its first administrator",
       fr: "Indiquer si le boîtier attend encore son premier administrateur",
     },
-    subject: "setup",
     who: "anyone",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({
       open: z.boolean(),
       name: z.string(),
@@ -29,12 +25,8 @@ export const setupRoutes = defineRoutes({
       en: "The content of the box's monitor: its addresses and, until it has an administrator, the setup code in `text` and `link`",
       fr: "Le contenu de l'écran du boîtier : ses adresses et, tant qu'il n'a pas d'administrateur, le code, dans `text` et dans `link`",
     },
-    subject: "setup",
     who: "owner",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({
       pages: z.array(z.string()),
       text: z.string().exactOptional(),
@@ -46,12 +38,9 @@ export const setupRoutes = defineRoutes({
       en: "Create the first administrator with the box's setup code, and sign in. Works only once",
       fr: "Créer le premier administrateur avec le code affiché par le boîtier, et se connecter. Ne fonctionne qu'une fois",
     },
-    subject: "setup",
     who: "anyone",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({
       code: z.string().min(1).max(64),
       login,

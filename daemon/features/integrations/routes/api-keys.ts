@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { keyScopes } from "../../../domain/access/api-key.ts";
 import { namePattern } from "../../../domain/ids.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { done, time } from "../../../http/schemas/shapes.ts";
 
 const name = z.string().regex(namePattern);
@@ -28,15 +28,11 @@ const apiKey = z
   .meta({ id: "ApiKey" });
 export type ApiKeyView = z.output<typeof apiKey>;
 
-export const apiKeyRoutes = defineRoutes({
+export const apiKeyRoutes = defineRoutes("settings", {
   "GET /api/v1/api-keys": {
     summary: { en: "API keys, with their last use", fr: "Les clés d'API, avec leur dernière utilisation" },
-    subject: "settings",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ keys: z.array(apiKey) }),
   },
   "POST /api/v1/api-keys": {
@@ -44,7 +40,6 @@ export const apiKeyRoutes = defineRoutes({
       en: "Create an API key. Its token is returned only here",
       fr: "Créer une clé d'API. Son jeton n'est renvoyé qu'ici",
     },
-    subject: "settings",
     who: "operator",
     permission: "settings.change",
     freshProof: "always",
@@ -58,7 +53,6 @@ export const apiKeyRoutes = defineRoutes({
       en: "Take ownership of an API key, so that it depends on my rights instead of its creator's",
       fr: "Reprendre une clé d'API, pour qu'elle dépende de mes droits et non de ceux de son auteur",
     },
-    subject: "settings",
     who: "operator",
     permission: "settings.change",
     freshProof: "always",
@@ -69,12 +63,9 @@ export const apiKeyRoutes = defineRoutes({
   },
   "DELETE /api/v1/api-keys/{key}": {
     summary: { en: "Revoke an API key immediately", fr: "Révoquer immédiatement une clé d'API" },
-    subject: "settings",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: z.object({ key: name }),
     answer: done,
   },

@@ -2,7 +2,7 @@
 // they need it.
 import { z } from "zod";
 import { largeActs } from "../../../domain/access/approval.ts";
-import { defineRoutes, note } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { amount, moneyOut, time, byName } from "../../../http/schemas/shapes.ts";
 
 const rule = z.object({ amount: moneyOut, people: z.int() });
@@ -32,18 +32,14 @@ const largeAct = z
   .meta({ id: "LargeAct" });
 export type LargeActView = z.output<typeof largeAct>;
 
-export const approvalRoutes = defineRoutes({
+export const approvalRoutes = defineRoutes("people", {
   "GET /api/v1/approvals": {
     summary: {
       en: "Requests that need a second administrator's approval, newest first, and the thresholds (0: none)",
       fr: "Les demandes soumises à un second administrateur, les plus récentes d'abord, et les seuils (0 : aucun)",
     },
-    subject: "people",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ rule, acts: z.array(largeAct) }),
   },
   "PUT /api/v1/approvals": {
@@ -51,7 +47,6 @@ export const approvalRoutes = defineRoutes({
       en: "Set the approval thresholds for money and for people in one action. Raising them needs approval",
       fr: "Définir les seuils d'approbation, en montant et en personnes par action. Les relever demande un accord",
     },
-    subject: "people",
     who: "operator",
     permission: "settings.change",
     freshProof: "never",
@@ -65,12 +60,9 @@ export const approvalRoutes = defineRoutes({
       en: "Approve and execute another administrator's request, or reject it. Its author may also reject it",
       fr: "Approuver la demande d'un autre administrateur, qui est alors exécutée ; ou la refuser, ce que peut aussi son auteur",
     },
-    subject: "people",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: z.object({ act: z.string().max(64) }),
     body: z.strictObject({ approved: z.boolean() }),
     answer: largeAct,

@@ -1,7 +1,7 @@
 // Webhooks: receivers of signed events about jobs and money.
 import { z } from "zod";
 import { webhookTopics } from "../../../domain/reports/webhook.ts";
-import { defineRoutes, note } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { done, time } from "../../../http/schemas/shapes.ts";
 
 const params = z.object({ hook: z.uuid() });
@@ -37,15 +37,11 @@ const webhook = z
   .meta({ id: "Webhook" });
 export type WebhookView = z.output<typeof webhook>;
 
-export const webhookRoutes = defineRoutes({
+export const webhookRoutes = defineRoutes("settings", {
   "GET /api/v1/webhooks": {
     summary: { en: "Webhooks, with their last deliveries", fr: "Les webhooks, avec leurs derniers envois" },
-    subject: "settings",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ webhooks: z.array(webhook) }),
   },
   "POST /api/v1/webhooks": {
@@ -53,23 +49,17 @@ export const webhookRoutes = defineRoutes({
       en: "Add a webhook, which receives all future events signed and in order. Its secret is returned only here",
       fr: "Ajouter un webhook, qui reçoit tous les événements à venir, signés et dans l'ordre. Son secret n'est renvoyé qu'ici",
     },
-    subject: "settings",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({ url: z.url({ protocol: /^https?$/ }).max(500), topics }),
     answer: webhook.extend({ secret: z.string() }),
   },
   "DELETE /api/v1/webhooks/{hook}": {
     summary: { en: "Delete a webhook", fr: "Supprimer un webhook" },
-    subject: "settings",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     answer: done,
   },
@@ -78,12 +68,9 @@ export const webhookRoutes = defineRoutes({
       en: "Resend a recent event to a webhook, or send a test event if none is given",
       fr: "Renvoyer un événement récent à un webhook, ou à défaut un événement de test",
     },
-    subject: "settings",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     body: z.strictObject({ delivery: z.string().max(100).exactOptional() }),
     answer: z.object({ taken: z.boolean(), status, problem: z.string().exactOptional() }),

@@ -26,13 +26,12 @@ const jobAct = z.discriminatedUnion("act", [
 ]);
 export type JobAct = z.output<typeof jobAct>;
 
-export const actRoutes = defineRoutes({
+export const actRoutes = defineRoutes("jobs", {
   "POST /api/v1/jobs/acts": {
     summary: {
       en: "Delete, release, assign or move several waiting jobs",
       fr: "Supprimer, libérer, réallouer ou déplacer plusieurs impressions en attente",
     },
-    subject: "jobs",
     who: "operator",
     permission: "jobs.release",
     freshProof: "never",

@@ -1,6 +1,6 @@
 // API routes for delegations, which let one user release another user's held jobs until a given day.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { done, time, typedLogin } from "../../../http/schemas/shapes.ts";
 import { myJobView } from "./my-jobs.ts";
 import { optionalPageView, pageQuery } from "../../../http/schemas/lists.ts";
@@ -26,7 +26,7 @@ const to = z.object({ to: typedLogin });
 /** `until` is the delegation's last day, in the site's time zone. */
 const body = z.strictObject({ until: z.iso.date() });
 
-export const delegationRoutes = defineRoutes({
+export const delegationRoutes = defineRoutes("me", {
   "GET /api/v1/users/{login}/delegations": {
     summary: {
       en: "The delegations that a user has given and received for releasing jobs",
@@ -35,9 +35,6 @@ export const delegationRoutes = defineRoutes({
     subject: "people",
     who: "operator",
     permission: "people.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     params,
     answer: delegationsView,
   },
@@ -49,9 +46,7 @@ export const delegationRoutes = defineRoutes({
     subject: "people",
     who: "operator",
     permission: "people.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: params.extend(to.shape),
     body,
     answer: delegationsView,
@@ -64,9 +59,7 @@ export const delegationRoutes = defineRoutes({
     subject: "people",
     who: "operator",
     permission: "people.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: params.extend(to.shape),
     answer: done,
   },
@@ -75,12 +68,8 @@ export const delegationRoutes = defineRoutes({
       en: "The delegations that I have given and received for releasing jobs",
       fr: "Les délégations de libération que j'ai données et reçues",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: delegationsView,
   },
   "PUT /api/v1/me/delegations/{to}": {
@@ -88,12 +77,9 @@ export const delegationRoutes = defineRoutes({
       en: "Let a delegate release my jobs until a date, inclusive. I pay for them",
       fr: "Autoriser un délégué à libérer mes documents, jusqu'à une date incluse. Je les paie",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: to,
     body,
     answer: delegationsView,
@@ -103,12 +89,9 @@ export const delegationRoutes = defineRoutes({
       en: "Revoke one of my delegations",
       fr: "Révoquer une de mes délégations",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: to,
     answer: done,
   },
@@ -117,12 +100,8 @@ export const delegationRoutes = defineRoutes({
       en: "Waiting jobs of others that I may release, newest first",
       fr: "Les impressions en attente d'autres personnes que je peux libérer, la plus récente d'abord",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.object(pageQuery),
     answer: z.object({ jobs: z.array(myJobView.extend({ owner: z.string() })), ...optionalPageView }),
   },

@@ -29,18 +29,14 @@ const plainPrinting = z
   .meta({ id: "PlainPrinting" });
 export type PlainPrintingView = z.output<typeof plainPrinting>;
 
-export const encryptionRoutes = defineRoutes({
+export const encryptionRoutes = defineRoutes("jobs", {
   "GET /api/v1/plain-printing": {
     summary: {
       en: "Who sent jobs to this box without encryption lately",
       fr: "Qui a récemment envoyé des impressions à ce boîtier sans chiffrement",
     },
-    subject: "jobs",
     who: "operator",
     permission: "jobs.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: plainPrinting,
   },
 });

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { namePattern } from "../../../domain/ids.ts";
 import { maxFieldValueLength, maxJobFieldChoices, maxJobFields } from "../../../domain/jobs/job-field.ts";
-import { defineRoutes, note } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { text } from "../../../http/schemas/shapes.ts";
 
 const name = z.string().regex(namePattern).max(32);
@@ -28,18 +28,14 @@ export type JobFieldView = z.output<typeof jobField>;
 
 const fields = z.object({ fields: z.array(jobField).max(maxJobFields) });
 
-export const jobFieldRoutes = defineRoutes({
+export const jobFieldRoutes = defineRoutes("jobs", {
   "GET /api/v1/job-fields": {
     summary: {
       en: "The custom job fields that users fill in before printing",
       fr: "Les champs personnalisés à remplir avant d'imprimer",
     },
-    subject: "jobs",
     who: "operator",
     permission: "jobs.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: fields,
   },
   "PUT /api/v1/job-fields": {
@@ -47,12 +43,9 @@ export const jobFieldRoutes = defineRoutes({
       en: "Replace the ordered list of custom job fields",
       fr: "Remplacer la liste ordonnée des champs personnalisés",
     },
-    subject: "jobs",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: fields,
     answer: fields,
   },

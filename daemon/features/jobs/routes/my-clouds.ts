@@ -1,7 +1,7 @@
 // API routes for a user's cloud storage: granting access on the cloud's own page, browsing folders and
 // printing a file.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { done, queueName, time } from "../../../http/schemas/shapes.ts";
 import { myJobView } from "./my-jobs.ts";
 
@@ -24,18 +24,14 @@ const cloud = z
   })
   .meta({ id: "MyCloud" });
 
-export const myCloudRoutes = defineRoutes({
+export const myCloudRoutes = defineRoutes("me", {
   "GET /api/v1/me/clouds": {
     summary: {
       en: "Clouds whose files I can print, and whether I let the box read them",
       fr: "Les clouds dont je peux imprimer les fichiers, et si le boîtier peut les lire",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ clouds: z.array(cloud) }),
   },
   "POST /api/v1/me/clouds/{cloud}/sign-in": {
@@ -43,12 +39,9 @@ export const myCloudRoutes = defineRoutes({
       en: "Start signing in to a cloud on its own page. The box never asks for the password",
       fr: "Commencer la connexion sur la page du cloud. Aucun mot de passe n'est tapé ici",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     answer: z.object({ page: z.string(), ticket: z.string() }),
   },
@@ -57,12 +50,9 @@ export const myCloudRoutes = defineRoutes({
       en: "Check whether the cloud sign-in for a ticket is complete",
       fr: "Vérifier si la connexion au cloud liée à un ticket est terminée",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     body: z.strictObject({ ticket: z.string().max(4000) }),
     answer: z.object({ given: z.boolean() }),
@@ -72,12 +62,9 @@ export const myCloudRoutes = defineRoutes({
       en: "Revoke the box's access to my cloud, on both sides",
       fr: "Révoquer l'accès du boîtier à mon cloud, des deux côtés",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     answer: done,
   },
@@ -86,12 +73,9 @@ export const myCloudRoutes = defineRoutes({
       en: "List one of my cloud folders, subfolders first",
       fr: "Lister un de mes dossiers cloud, les sous-dossiers d'abord",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     body: z.strictObject({ path }),
     answer: z.object({
@@ -103,12 +87,9 @@ export const myCloudRoutes = defineRoutes({
       en: "Create a held job from one of my cloud files",
       fr: "Créer une impression en attente à partir d'un de mes fichiers cloud",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     body: z.strictObject({ path: path.min(1), queue: queueName.exactOptional() }),
     answer: myJobView,

@@ -25,18 +25,14 @@ export type MyStatementRow = z.output<typeof myStatementRow>;
 
 const serviceShare = z.object({ impressions: z.int(), percent: z.int() });
 
-export const myHistoryRoutes = defineRoutes({
+export const myHistoryRoutes = defineRoutes("me", {
   "GET /api/v1/me/history": {
     summary: {
       en: "My finished jobs, newest first. `before`: the last item of the previous page",
       fr: "Mes impressions terminées, les plus récentes d'abord. `before` : le dernier élément de la page précédente",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.strictObject({
       search: text.exactOptional(),
       printed: queryBoolean.exactOptional(),
@@ -50,12 +46,8 @@ export const myHistoryRoutes = defineRoutes({
       en: "My account statement, newest first. `before`: the last item of the previous page",
       fr: "Mon relevé de compte, du plus récent au plus ancien. `before` : le dernier élément de la page précédente",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.strictObject({
       before: z
         .string()
@@ -71,12 +63,8 @@ export const myHistoryRoutes = defineRoutes({
       en: "My usage for this month, the last 30 days or the last year",
       fr: "Ma consommation du mois, des 30 derniers jours ou de la dernière année",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.strictObject({ period: z.enum(["month", "days", "year"]).default("days") }),
     answer: z.object({
       since: time,

@@ -38,18 +38,14 @@ const result = z.object({
 });
 export type ReroutingResultView = z.output<typeof result>;
 
-export const reroutingRoutes = defineRoutes({
+export const reroutingRoutes = defineRoutes("jobs", {
   "GET /api/v1/printers/{printer}/rerouting": {
     summary: {
       en: "Which jobs of a stopped printer could be sent to the printer `to`, or else to the most suitable one",
       fr: "Les impressions d'une imprimante arrêtée qui peuvent être envoyées à l'imprimante `to`, ou à la plus adaptée",
     },
-    subject: "jobs",
     who: "operator",
     permission: "jobs.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     params,
     query: z.strictObject({ to: printerName.exactOptional() }),
     answer: plan,
@@ -59,7 +55,6 @@ export const reroutingRoutes = defineRoutes({
       en: "Reroute a stopped printer's jobs to another printer. Rights and prices are checked again",
       fr: "Envoyer à une autre imprimante les impressions d'une imprimante arrêtée. Droits et prix sont revus pour chacune",
     },
-    subject: "jobs",
     who: "operator",
     permission: "jobs.change",
     freshProof: "never",

@@ -1,7 +1,7 @@
 // API routes that get the rest of a stopped job ready. It is then released like any held job.
 import { z } from "zod";
 import { maxDocumentPages, maxTicketCopies } from "../../../domain/jobs/document.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { jobRef, printerName } from "../../../http/schemas/shapes.ts";
 import { jobView } from "./jobs.ts";
 
@@ -14,18 +14,15 @@ const resumePoint = {
   copy: z.int().min(1).max(maxTicketCopies).exactOptional(),
 };
 
-export const restRoutes = defineRoutes({
+export const restRoutes = defineRoutes("jobs", {
   "POST /api/v1/jobs/{job}/rest": {
     summary: {
       en: "Get the unprinted remainder of a stopped job, to release it on another printer. Cancels the job at its printer if needed",
       fr: "Obtenir la suite d'une impression arrêtée, pour la libérer sur une autre imprimante. Encore en cours, elle est d'abord annulée",
     },
-    subject: "jobs",
     who: "operator",
     permission: "jobs.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     body: z.strictObject({
       ...resumePoint,
@@ -42,9 +39,7 @@ export const restRoutes = defineRoutes({
     subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     body: z.strictObject(resumePoint),
     answer: jobView.pick({ id: true, impressions: true, rest: true }),

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { spans } from "../../../domain/calendar.ts";
 import { creditOrigins } from "../../../domain/money/credit-origin.ts";
-import { defineRoutes, note } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { ignoredColumns, refusedRow } from "../../../http/schemas/list-files.ts";
 import { moneyOut, time, typedLogin } from "../../../http/schemas/shapes.ts";
 import { lastDay } from "../../credit/routes.ts";
@@ -187,18 +187,15 @@ export const listedLogins = z
     ),
   );
 
-export const importRoutes = defineRoutes({
+export const importRoutes = defineRoutes("people", {
   "POST /api/v1/imports/preview": {
     summary: {
       en: "Preview a user import from a CSV or XLSX body",
       fr: "Prévisualiser un import d'utilisateurs (corps CSV ou XLSX)",
     },
-    subject: "people",
     who: "operator",
     permission: "people.import",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     query: importQuery.extend({
       source: z
         .string()
@@ -214,7 +211,6 @@ export const importRoutes = defineRoutes({
       en: "Import a list to add and update users. Nobody is removed, and empty cells clear nothing",
       fr: "Importer une liste pour ajouter et modifier des utilisateurs. Personne n'est retiré, et une cellule vide n'efface rien",
     },
-    subject: "people",
     who: "operator",
     permission: "people.import",
     freshProof: "never",
@@ -247,12 +243,9 @@ export const importRoutes = defineRoutes({
       en: "Preview an import of shared accounts, such as PaperCut's",
       fr: "Prévisualiser un import de comptes partagés, comme ceux de PaperCut",
     },
-    subject: "people",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     query: accountsQuery,
     answer: accountsPreview,
     document,
@@ -262,7 +255,6 @@ export const importRoutes = defineRoutes({
       en: "Import shared accounts as departments or activities, with their balance as a budget and their users as members",
       fr: "Faire de chaque compte partagé un département ou une activité : son solde devient un budget, ses utilisateurs des membres",
     },
-    subject: "people",
     who: "operator",
     permission: "settings.change",
     freshProof: "never",
@@ -280,9 +272,7 @@ export const importRoutes = defineRoutes({
     subject: "prices",
     who: "operator",
     permission: "prices.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     query: z.strictObject({
       columns: z
         .string()
@@ -299,12 +289,8 @@ export const importRoutes = defineRoutes({
       en: "Recent imports that can still be undone, newest first",
       fr: "Les imports récents encore annulables, le plus récent d'abord",
     },
-    subject: "people",
     who: "operator",
     permission: "people.import",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({
       imports: z.array(
         z.object({
@@ -339,7 +325,6 @@ export const importRoutes = defineRoutes({
       en: "Undo one of the last five imports. `kept`: users left unchanged because they have printed, have credit or were edited since",
       fr: "Annuler l'un des cinq derniers imports. `kept` : les personnes conservées parce qu'elles ont imprimé, ont du crédit ou ont été modifiées depuis",
     },
-    subject: "people",
     who: "operator",
     permission: "people.import",
     freshProof: "always",

@@ -5,18 +5,14 @@ import { typedLogin } from "../../../http/schemas/shapes.ts";
 
 const typedName = z.string().trim().max(200).default("");
 
-export const newcomerRoutes = defineRoutes({
+export const newcomerRoutes = defineRoutes("people", {
   "GET /api/v1/user-proposal": {
     summary: {
       en: "The login and the groups that an import would give to a new person. Changes nothing",
       fr: "L'identifiant et les groupes qu'un import donnerait à une nouvelle personne. Ne change rien",
     },
-    subject: "people",
     who: "operator",
     permission: "people.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.strictObject({
       first: typedName,
       last: typedName,
@@ -39,12 +35,8 @@ export const newcomerRoutes = defineRoutes({
       en: "Suggested groups for a user: those shared by 90 % of their class or department, if the user is in none of them",
       fr: "Les groupes suggérés pour une personne : ceux de 90 % de sa classe ou de son département, si elle n'est dans aucun",
     },
-    subject: "people",
     who: "operator",
     permission: "people.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     params: z.object({ login: typedLogin }),
     answer: z.object({ groups: z.array(z.string()) }),
   },

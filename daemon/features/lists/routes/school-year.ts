@@ -1,7 +1,7 @@
 // API routes that start a school year in one operation: new classes, leavers, credit and a page quota.
 import { z } from "zod";
 import { spans } from "../../../domain/calendar.ts";
-import { defineRoutes, note } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { refusedRow } from "../../../http/schemas/list-files.ts";
 import { groupName, moneyOut } from "../../../http/schemas/shapes.ts";
 import { importPreview, importQuery, listedLogins } from "./imports.ts";
@@ -81,18 +81,15 @@ const result = z
   .meta({ id: "SchoolYear" });
 export type SchoolYearResult = z.output<typeof result>;
 
-export const schoolYearRoutes = defineRoutes({
+export const schoolYearRoutes = defineRoutes("people", {
   "POST /api/v1/school-year/preview": {
     summary: {
       en: "Preview a new school year from a list, with totals before and after",
       fr: "Prévisualiser une rentrée à partir d'une liste, avec les totaux avant et après",
     },
-    subject: "people",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     query,
     document,
     answer: preview,
@@ -102,7 +99,6 @@ export const schoolYearRoutes = defineRoutes({
       en: "Start a new school year from a list. `DELETE /api/v1/imports/{import}` undoes it",
       fr: "Faire la rentrée à partir d'une liste. `DELETE /api/v1/imports/{import}` l'annule",
     },
-    subject: "people",
     who: "operator",
     permission: "settings.change",
     freshProof: "never",

@@ -1,7 +1,7 @@
 // API routes for the box's TLS certificate (self-issued, uploaded or from ACME), and for trusting the box's
 // own authority.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { text, time } from "../../../http/schemas/shapes.ts";
 
 const source = z.enum(["own", "uploaded", "acme"]);
@@ -72,18 +72,14 @@ export type CertificateView = z.output<typeof certificateView>;
  */
 const file = z.base64().min(1).max(60_000);
 
-export const certificateRoutes = defineRoutes({
+export const certificateRoutes = defineRoutes("certificate", {
   "GET /api/v1/certificate": {
     summary: {
       en: "The active TLS certificate, and any pending order",
       fr: "Le certificat TLS actif, et la commande éventuellement en cours",
     },
-    subject: "certificate",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: certificateView,
   },
   "POST /api/v1/certificate/preview": {
@@ -91,12 +87,9 @@ export const certificateRoutes = defineRoutes({
       en: "Check which host names and addresses the box's certificate authority cannot sign, and the effect of setting them",
       fr: "Vérifier quels noms et adresses l'autorité de certification du boîtier ne peut pas signer, et l'effet de leur ajout",
     },
-    subject: "certificate",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     /** `hosts` are separated by spaces, commas or line breaks. */
     body: z.strictObject({ hosts: z.string().max(12_000) }),
     answer: z.object({ outside: z.array(z.object({ host: z.string(), sentence: z.string() })) }),
@@ -106,12 +99,9 @@ export const certificateRoutes = defineRoutes({
       en: "Install a custom TLS certificate with its chain and key, as PEM, DER or PFX files in any order",
       fr: "Installer un certificat TLS avec sa chaîne et sa clé, en fichiers PEM, DER ou PFX dans un ordre quelconque",
     },
-    subject: "certificate",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     audit: { act: "certificate set", when: "after" },
     body: z.strictObject({ files: z.array(file).min(1).max(8), passphrase: z.string().max(256).default("") }),
     answer: certificateView,
@@ -121,12 +111,9 @@ export const certificateRoutes = defineRoutes({
       en: "Revert to the box's own certificate. Deletes an uploaded certificate and its key, and stops ACME renewals",
       fr: "Revenir au certificat du boîtier. Supprime le certificat importé et sa clé, et arrête les renouvellements ACME",
     },
-    subject: "certificate",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     audit: { act: "certificate removed", when: "after" },
     answer: certificateView,
   },
@@ -135,12 +122,9 @@ export const certificateRoutes = defineRoutes({
       en: "Order a certificate from an ACME server and renew it automatically. Responds before it is issued",
       fr: "Commander un certificat à un serveur ACME et le renouveler automatiquement. Répond avant son émission",
     },
-    subject: "certificate",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     audit: { act: "certificate ordered", when: "after" },
     body: z.strictObject({
       directory: z.string().trim().max(500),
@@ -158,12 +142,9 @@ export const certificateRoutes = defineRoutes({
       en: "Retry the ACME certificate order now",
       fr: "Relancer maintenant la commande de certificat ACME",
     },
-    subject: "certificate",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     audit: { act: "certificate ordered", when: "after" },
     answer: certificateView,
   },
@@ -172,12 +153,8 @@ export const certificateRoutes = defineRoutes({
       en: "Whether the box uses its own certificate authority, and that authority's details",
       fr: "Indiquer si le boîtier utilise sa propre autorité de certification, et laquelle",
     },
-    subject: "certificate",
     who: "anyone",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({
       box: z.string(),
       source,

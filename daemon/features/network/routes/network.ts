@@ -1,7 +1,7 @@
 // API routes that show and test the site's network, change it on an appliance, and report whether the clock
 // is trusted.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { done, time } from "../../../http/schemas/shapes.ts";
 
 /**
@@ -54,18 +54,14 @@ export type NetworkView = z.output<typeof networkView>;
 
 const host = z.string().trim().min(1).max(255);
 
-export const networkRoutes = defineRoutes({
+export const networkRoutes = defineRoutes("network", {
   "GET /api/v1/network": {
     summary: {
       en: "The box's network settings and clock status",
       fr: "Les réglages réseau et l'état de l'horloge du boîtier",
     },
-    subject: "network",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: networkView,
   },
   "PUT /api/v1/network": {
@@ -73,12 +69,9 @@ export const networkRoutes = defineRoutes({
       en: "Change an appliance's network settings. A new address is rolled back unless it is confirmed as described in `confirm`",
       fr: "Changer le réseau d'un boîtier Quoin. Une nouvelle adresse est annulée si elle n'est pas confirmée : `confirm` dit où et comment",
     },
-    subject: "network",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     audit: { act: "network set", when: "after" },
     body: z.strictObject({
       fixed: z
@@ -104,12 +97,9 @@ export const networkRoutes = defineRoutes({
       en: "Confirm that the box is reachable at its new address, with the change's token",
       fr: "Confirmer que le boîtier répond à sa nouvelle adresse, avec le jeton du changement",
     },
-    subject: "network",
     who: "anyone",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({ token: z.string().min(8).max(128) }),
     answer: done,
   },
@@ -118,12 +108,9 @@ export const networkRoutes = defineRoutes({
       en: "Test a DNS, time, proxy or syslog server, or the cluster's host name. Changes nothing",
       fr: "Essayer un serveur de noms, de temps ou syslog, un proxy, ou le nom des boîtiers. Ne change rien",
     },
-    subject: "network",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({
       /**
        * What to test: a DNS lookup (at `server`, or else the machine's resolver), a time server, a proxy, a
@@ -140,12 +127,9 @@ export const networkRoutes = defineRoutes({
       en: "Confirm that the box's clock is right, by sending the caller's time as `now`",
       fr: "Confirmer que l'horloge du boîtier est juste, en envoyant l'heure de l'appelant dans `now`",
     },
-    subject: "network",
     who: "operator",
     permission: "box.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     audit: { act: "clock confirmed", when: "after" },
     body: z.strictObject({ now: time }),
     answer: clockView,

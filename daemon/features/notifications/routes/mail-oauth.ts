@@ -1,6 +1,6 @@
 // API routes that set up mail through Microsoft 365 or Google, and try the mailbox for documents.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { done } from "../../../http/schemas/shapes.ts";
 
 const provider = z.enum(["microsoft", "google"]);
@@ -45,18 +45,15 @@ const oauthTrialView = z.object({
 });
 export type OAuthTrialView = z.output<typeof oauthTrialView>;
 
-export const mailOAuthRoutes = defineRoutes({
+export const mailOAuthRoutes = defineRoutes("settings", {
   "PUT /api/v1/mail/oauth": {
     summary: {
       en: "Set up Microsoft 365 or Google for sending mail, reading a mailbox, or both",
       fr: "Configurer Microsoft 365 ou Google pour envoyer les e-mails, lire une boîte, ou les deux",
     },
-    subject: "settings",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: oauthSetup,
     answer: done,
   },
@@ -65,12 +62,9 @@ export const mailOAuthRoutes = defineRoutes({
       en: "Stop using Microsoft 365 or Google for mail, and delete the secret",
       fr: "Ne plus utiliser Microsoft 365 ou Google pour les e-mails, et supprimer le secret",
     },
-    subject: "settings",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     answer: done,
   },
   "POST /api/v1/mail/oauth/trial": {
@@ -78,12 +72,9 @@ export const mailOAuthRoutes = defineRoutes({
       en: "Try mail through Microsoft 365 or Google without saving anything",
       fr: "Essayer les e-mails par Microsoft 365 ou Google sans rien enregistrer",
     },
-    subject: "settings",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     /** Without `to`, the test mail goes to the sender. */
     body: oauthSetup.extend({ to: address.exactOptional() }),
     answer: oauthTrialView,
@@ -93,12 +84,9 @@ export const mailOAuthRoutes = defineRoutes({
       en: "Test the connection to the print-by-mail mailbox",
       fr: "Tester la connexion à la boîte d'impression par e-mail",
     },
-    subject: "settings",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     answer: trialResult,
   },
 });

@@ -1,6 +1,6 @@
 // API routes for outgoing mail: testing the settings, and listing queued and failed mails.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { done, time } from "../../../http/schemas/shapes.ts";
 import { oauthSetupView } from "./mail-oauth.ts";
 
@@ -50,18 +50,14 @@ const mailStateView = z.object({
 });
 export type MailStateView = z.output<typeof mailStateView>;
 
-export const mailRoutes = defineRoutes({
+export const mailRoutes = defineRoutes("settings", {
   "GET /api/v1/mail": {
     summary: {
       en: "The state of the mail servers and the mailbox, and the undelivered mails, newest first",
       fr: "L'état des serveurs et de la boîte, et les e-mails non remis, les plus récents d'abord",
     },
-    subject: "settings",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: mailStateView,
   },
   "POST /api/v1/mail/trial": {
@@ -69,12 +65,9 @@ export const mailRoutes = defineRoutes({
       en: "Send a test mail",
       fr: "Envoyer un e-mail de test",
     },
-    subject: "settings",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     /** Without `server`, the test mail falls back from one server to the next like any other mail. */
     body: z.strictObject({ to: z.email().max(254), server: serverNumber.exactOptional() }),
     answer: done,
@@ -84,12 +77,9 @@ export const mailRoutes = defineRoutes({
       en: "Retry all undelivered mails",
       fr: "Réessayer tous les e-mails non remis",
     },
-    subject: "settings",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     answer: done,
   },
 });

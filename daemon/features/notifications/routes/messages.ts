@@ -1,7 +1,7 @@
 // API routes for a user's notifications and notification preferences.
 import { z } from "zod";
 import { noticeEvents } from "../../../domain/reports/user-notification.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { done, time } from "../../../http/schemas/shapes.ts";
 
 const event = z.enum(noticeEvents);
@@ -14,41 +14,30 @@ const events = z.array(z.object({ event, notice, usual: notice, own: z.boolean()
 /** `mailTo` is the address that mails would go to; absent if the user has none or the box sends no mail. */
 const notices = z.object({ events, mailTo: z.string().exactOptional() });
 
-export const myMessageRoutes = defineRoutes({
+export const myMessageRoutes = defineRoutes("me", {
   "GET /api/v1/me/messages": {
     summary: {
       en: "My messages that are not yet dismissed or confirmed, oldest first",
       fr: "Mes messages ni fermés ni confirmés, les plus anciens d'abord",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({
       messages: z.array(z.object({ id: z.string(), at: time, event, notice, sentence: z.string() })),
     }),
   },
   "DELETE /api/v1/me/messages/{message}": {
     summary: { en: "Close a message, or confirm it", fr: "Fermer un message, ou le confirmer" },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: z.object({ message: z.string().min(1).max(250) }),
     answer: done,
   },
   "GET /api/v1/me/notices": {
     summary: { en: "My notification preferences", fr: "Mes préférences de notification" },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: notices,
   },
   "PUT /api/v1/me/notices": {
@@ -56,12 +45,9 @@ export const myMessageRoutes = defineRoutes({
       en: "Set my notification preference for an event. `usual`: the box's default",
       fr: "Définir ma préférence de notification pour un événement. `usual` : le réglage du boîtier",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({
       event,
       notice: z.enum(["none", "info", "confirm", "usual"]),

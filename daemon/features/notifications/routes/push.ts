@@ -1,6 +1,6 @@
 // API routes for web push subscriptions, which notify a user while no page is open.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { done } from "../../../http/schemas/shapes.ts";
 
 const endpoint = z.url().max(1_000);
@@ -10,18 +10,14 @@ const secret = (maxLength: number) =>
     .regex(/^[A-Za-z0-9_-]+$/)
     .max(maxLength);
 
-export const pushRoutes = defineRoutes({
+export const pushRoutes = defineRoutes("me", {
   "GET /api/v1/me/push": {
     summary: {
       en: "The public key for Web Push, and the endpoints of my subscribed browsers",
       fr: "La clé publique Web Push, et les adresses de mes navigateurs abonnés",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ key: z.string(), endpoints: z.array(z.string()) }),
   },
   "PUT /api/v1/me/push": {
@@ -29,12 +25,9 @@ export const pushRoutes = defineRoutes({
       en: "Subscribe this browser to my push notifications",
       fr: "Abonner ce navigateur à mes notifications push",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({ endpoint, key: secret(100), auth: secret(50) }),
     answer: done,
   },
@@ -43,12 +36,9 @@ export const pushRoutes = defineRoutes({
       en: "Unsubscribe a browser from my push notifications",
       fr: "Désabonner un navigateur de mes notifications push",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     query: z.strictObject({ endpoint }),
     answer: done,
   },

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { trialResults } from "../../../domain/money/contract-trial.ts";
 import { type ContractName, namePattern } from "../../../domain/ids.ts";
 import { paymentModes } from "../../../domain/money/payment.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { amount, done, moneyOut, version } from "../../../http/schemas/shapes.ts";
 
 export const contractName = z
@@ -68,18 +68,14 @@ export type ContractTrialView = z.infer<typeof trialView>;
 const fieldTexts = z.record(z.string().max(64), z.string().trim().max(1_000));
 const maxAmounts = 8;
 
-export const contractRoutes = defineRoutes({
+export const contractRoutes = defineRoutes("books", {
   "GET /api/v1/payment-contracts": {
     summary: {
       en: "The payment contracts, and the supported payment providers",
       fr: "Les contrats avec des prestataires de paiement, et les prestataires connus",
     },
-    subject: "books",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ contracts: z.array(contractView), providers: z.array(providerView) }),
   },
   "PUT /api/v1/payment-contracts/{contract}": {
@@ -87,12 +83,9 @@ export const contractRoutes = defineRoutes({
       en: "Add or change a payment contract. Omitted fields are kept",
       fr: "Ajouter ou modifier un contrat de paiement. Les champs omis sont conservés",
     },
-    subject: "books",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     body: z.strictObject({
       provider: z.string().max(64).exactOptional(),
@@ -108,12 +101,9 @@ export const contractRoutes = defineRoutes({
   },
   "DELETE /api/v1/payment-contracts/{contract}": {
     summary: { en: "Remove a payment contract", fr: "Supprimer un contrat de paiement" },
-    subject: "books",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     answer: done,
   },
@@ -122,12 +112,9 @@ export const contractRoutes = defineRoutes({
       en: "Test a payment contract by creating, reading and closing a checkout, and list what could not be tested",
       fr: "Essayer un contrat sans payer : créer une page, la relire, la fermer, et dire ce qui reste à vérifier",
     },
-    subject: "books",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     answer: trialView,
   },

@@ -30,18 +30,14 @@ const findingView = z
   .meta({ id: "PaymentFinding" });
 export type PaymentFindingView = z.output<typeof findingView>;
 
-export const paymentFindingRoutes = defineRoutes({
+export const paymentFindingRoutes = defineRoutes("books", {
   "GET /api/v1/payment-findings": {
     summary: {
       en: "Payment notifications that could not be booked, oldest first",
       fr: "Les avis des prestataires qui n'ont pas pu être comptabilisés, les plus anciens d'abord",
     },
-    subject: "books",
     who: "operator",
     permission: "ledger.verify",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.strictObject({ limit: count(2_000).default(200) }),
     answer: z.object({ findings: z.array(findingView), total: z.int() }),
   },
@@ -50,7 +46,6 @@ export const paymentFindingRoutes = defineRoutes({
       en: "Resolve an unbooked payment: credit it to `login`, or without `login` mark it as handled",
       fr: "Traiter un paiement à vérifier : le créditer à `login`, ou sans `login` le marquer comme traité",
     },
-    subject: "books",
     who: "operator",
     permission: "settings.change",
     freshProof: "large-amounts",

@@ -1,7 +1,7 @@
 // API routes that list online payments with their state, and compare them with a provider's statement.
 import { z } from "zod";
 import { differenceKinds, paymentStates } from "../../../domain/money/payment.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { refusedRow } from "../../../http/schemas/list-files.ts";
 import { amount, count, done, moneyOut, text, time } from "../../../http/schemas/shapes.ts";
 import { contractName, params } from "./contracts.ts";
@@ -69,18 +69,14 @@ const comparison = z.object({
 });
 export type StatementComparison = z.output<typeof comparison>;
 
-export const paymentRoutes = defineRoutes({
+export const paymentRoutes = defineRoutes("books", {
   "GET /api/v1/payments": {
     summary: {
       en: "Online payments, newest first. Credited ones are kept as long as the ledger, others for some weeks",
       fr: "Les paiements en ligne, les plus récents d'abord : ceux qui sont crédités sans limite de durée, les autres quelques semaines",
     },
-    subject: "books",
     who: "operator",
     permission: "ledger.verify",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.strictObject({
       state: z.enum(paymentStates).exactOptional(),
       /** Only the payment with this id: ours, or the provider's. */
@@ -96,12 +92,8 @@ export const paymentRoutes = defineRoutes({
       en: "One payment of any age, by our id or the provider's",
       fr: "Un paiement de toute date, par notre référence ou celle du prestataire",
     },
-    subject: "books",
     who: "operator",
     permission: "ledger.verify",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     params: paymentParams,
     answer: paymentView,
   },
@@ -110,12 +102,9 @@ export const paymentRoutes = defineRoutes({
       en: "Refresh a payment's status from its provider",
       fr: "Actualiser l'état d'un paiement auprès du prestataire",
     },
-    subject: "books",
     who: "operator",
     permission: "ledger.verify",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: paymentParams,
     answer: paymentView,
   },
@@ -124,12 +113,9 @@ export const paymentRoutes = defineRoutes({
       en: "Record a provider's refund or chargeback. Credit already spent becomes a debt. `total`: the cumulative amount reversed",
       fr: "Enregistrer un remboursement ou un rejet du prestataire. Le crédit déjà dépensé devient une dette. `total` : le montant annulé cumulé",
     },
-    subject: "books",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: paymentParams,
     body: z.strictObject({ total: amount, reason: text }),
     answer: z.object({ balance: moneyOut }),
@@ -139,12 +125,9 @@ export const paymentRoutes = defineRoutes({
       en: "Reconcile a provider's statement, sent as a CSV or XLSX body, with the recorded payments",
       fr: "Rapprocher le relevé d'un prestataire (corps CSV ou XLSX) des paiements enregistrés",
     },
-    subject: "books",
     who: "operator",
     permission: "ledger.verify",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     document: ["text/csv", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"],
     answer: comparison,
@@ -157,9 +140,6 @@ export const paymentRoutes = defineRoutes({
     subject: "me",
     who: "person",
     permission: "account-or-visit",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({
       ways: z.array(
         z.object({
@@ -186,9 +166,7 @@ export const paymentRoutes = defineRoutes({
     subject: "me",
     who: "person",
     permission: "account-or-visit",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({ contract: contractName, amount }),
     answer: z.object({ payment: z.string(), page: z.string() }),
   },
@@ -200,9 +178,7 @@ export const paymentRoutes = defineRoutes({
     subject: "me",
     who: "person",
     permission: "account-or-visit",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     answer: done,
   },
 });

@@ -19,13 +19,12 @@ export const guestView = z
   .meta({ id: "Guest" });
 export type GuestView = z.output<typeof guestView>;
 
-export const guestRoutes = defineRoutes({
+export const guestRoutes = defineRoutes("people", {
   "POST /api/v1/guests": {
     summary: {
       en: "Create a guest account with an expiry date and a generated code, which is returned only here",
       fr: "Créer un compte invité avec une date d'expiration et un code généré, renvoyé ici seulement",
     },
-    subject: "people",
     who: "operator",
     permission: "people.import",
     freshProof: "never",

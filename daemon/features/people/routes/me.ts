@@ -1,7 +1,7 @@
 // API routes for a user's own account: profile, credentials, signed-in browsers and available printers.
 import { z } from "zod";
 import { ownFields } from "../../../domain/people/person-fields.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { digits, done, moneyOut, purseStanding, time } from "../../../http/schemas/shapes.ts";
 import { creditParts } from "../../credit/routes.ts";
 import { fieldInputs, fieldViews } from "./person-fields.ts";
@@ -84,25 +84,18 @@ export const myPrinterView = z
   .meta({ id: "MyPrinter" });
 export type MyPrinterView = z.output<typeof myPrinterView>;
 
-export const myRoutes = defineRoutes({
+export const myRoutes = defineRoutes("me", {
   "GET /api/v1/me": {
     summary: { en: "My account", fr: "Mon compte" },
-    subject: "me",
     who: "person",
     permission: "account-or-visit",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: meView,
   },
   "PATCH /api/v1/me": {
     summary: { en: "Change my profile and preferences", fr: "Modifier mon profil et mes préférences" },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({
       release: z.enum(["default", "manual", "automatic"]).exactOptional(),
       titlesHidden: z.boolean().exactOptional(),
@@ -117,7 +110,6 @@ export const myRoutes = defineRoutes({
       en: "Change my password; every other browser is signed out",
       fr: "Changer mon mot de passe ; tout autre navigateur est déconnecté",
     },
-    subject: "me",
     who: "person",
     permission: "account",
     freshProof: "in-request",
@@ -133,12 +125,9 @@ export const myRoutes = defineRoutes({
       en: "Generate a new sign-in code to use instead of a card. It replaces the old one and is returned only here",
       fr: "Générer un nouveau code à taper à la place d'une carte. Il remplace l'ancien et n'est renvoyé qu'ici",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     answer: z.object({ code: z.string() }),
   },
   "POST /api/v1/me/confirmation": {
@@ -146,12 +135,9 @@ export const myRoutes = defineRoutes({
       en: "Confirm that my cards and personal addresses are mine",
       fr: "Confirmer que mes cartes et adresses personnelles sont les miennes",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     answer: meView,
   },
   "PUT /api/v1/me/pin": {
@@ -159,33 +145,23 @@ export const myRoutes = defineRoutes({
       en: "Set the PIN that is asked for after my card or code",
       fr: "Choisir le PIN demandé après ma carte ou mon code",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({ pin: digits }),
     answer: meView,
   },
   "GET /api/v1/me/browsers": {
     summary: { en: "My browser sessions", fr: "Mes sessions de navigateur" },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ browsers: z.array(browserView) }),
   },
   "DELETE /api/v1/me/browsers/{browser}": {
     summary: { en: "End one of my browser sessions", fr: "Fermer une de mes sessions de navigateur" },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: z.object({ browser: z.string().min(8).max(128) }),
     answer: done,
   },
@@ -194,12 +170,8 @@ export const myRoutes = defineRoutes({
       en: "The printers available to me",
       fr: "Les imprimantes à ma disposition",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({
       printers: z.array(myPrinterView),
       queues: z.array(z.object({ name: z.string(), uri: z.string(), default: z.boolean() })),

@@ -1,20 +1,16 @@
 // API routes with which a user lists their cards, and adds one by its number or at a reader.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { cardNumber, cardView, done, terminalName } from "../../../http/schemas/shapes.ts";
 
-export const myCardRoutes = defineRoutes({
+export const myCardRoutes = defineRoutes("me", {
   "GET /api/v1/me/cards": {
     summary: {
       en: "My cards, and any card enrolment in progress",
       fr: "Mes cartes, et l'ajout de carte éventuellement en cours",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({
       cards: z.array(cardView),
       terminals: z.array(z.string()),
@@ -30,12 +26,9 @@ export const myCardRoutes = defineRoutes({
       en: "Add a card by its number, or without a number the card that was just read",
       fr: "Ajouter une carte par son numéro ou, à défaut, la carte qui vient d'être lue",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({ number: cardNumber.exactOptional() }),
     answer: done,
   },
@@ -44,12 +37,9 @@ export const myCardRoutes = defineRoutes({
       en: "Remove one of my cards",
       fr: "Retirer une de mes cartes",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: z.object({ card: z.string().max(200) }),
     answer: done,
   },
@@ -58,12 +48,9 @@ export const myCardRoutes = defineRoutes({
       en: "Start enrolling my new card at a reader",
       fr: "Commencer l'ajout de ma nouvelle carte à un lecteur",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({ terminal: terminalName }),
     answer: done,
   },
@@ -72,12 +59,9 @@ export const myCardRoutes = defineRoutes({
       en: "Cancel my card enrolment and discard any card read",
       fr: "Annuler l'ajout de carte et oublier la carte lue",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     answer: done,
   },
 });

@@ -1,21 +1,17 @@
 // API routes for self-registration: the user receives a code by mail, and confirms it to create the account.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { login, longText, text } from "../../../http/schemas/shapes.ts";
 import { sessionView } from "../../sign-in/routes.ts";
 
-export const registrationRoutes = defineRoutes({
+export const registrationRoutes = defineRoutes("session", {
   "GET /api/v1/registration": {
     summary: {
       en: "Whether self-registration is enabled, and the accepted mail domains",
       fr: "L'état d'activation de l'inscription libre, et les domaines e-mail acceptés",
     },
-    subject: "session",
     who: "anyone",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ open: z.boolean(), domains: z.array(z.string()) }),
   },
   "POST /api/v1/registration": {
@@ -23,12 +19,9 @@ export const registrationRoutes = defineRoutes({
       en: "Send a code to a mail address, for a new account",
       fr: "Envoyer un code à une adresse e-mail, pour un nouveau compte",
     },
-    subject: "session",
     who: "anyone",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({ login, name: text, email: z.email().max(254) }),
     /** The client sends `token` back together with the code from the mail. */
     answer: z.object({ token: z.string() }),
@@ -38,12 +31,9 @@ export const registrationRoutes = defineRoutes({
       en: "Create an account with the mailed code, and sign in. Sets an HttpOnly cookie",
       fr: "Créer un compte avec le code reçu, et se connecter. Dépose un cookie HttpOnly",
     },
-    subject: "session",
     who: "anyone",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({
       token: longText,
       code: z.string().trim().min(1).max(16),

@@ -1,7 +1,7 @@
 // Routes that give people a first password or a link, on slips of paper or by mail.
 import { z } from "zod";
 import { slipObstacles } from "../../../domain/people/slip.ts";
-import { defineRoutes, note } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { typedLogin } from "../../../http/schemas/shapes.ts";
 
 const maxNamedPeople = 20_000;
@@ -79,18 +79,15 @@ const result = outcome.extend({
 });
 export type SlipResult = z.output<typeof result>;
 
-export const slipRoutes = defineRoutes({
+export const slipRoutes = defineRoutes("people", {
   "POST /api/v1/slips/preview": {
     summary: {
       en: "Preview who would get a password slip or a sign-in link, and why others would not",
       fr: "Prévisualiser qui recevrait une fiche de connexion ou un lien, et pourquoi pas les autres",
     },
-    subject: "people",
     who: "operator",
     permission: "people.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     maxBodyBytes,
     body,
     answer: outcome,
@@ -100,7 +97,6 @@ export const slipRoutes = defineRoutes({
       en: "Issue initial passwords on printable slips, or mail sign-in links, valid for 30 days. The slips are returned only here",
       fr: "Donner des premiers mots de passe sur des fiches, ou envoyer des liens, valables 30 jours. Les fiches ne sont rendues que cette fois",
     },
-    subject: "people",
     who: "operator",
     permission: "people.change",
     freshProof: "always",

@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import { unitKinds } from "../../../domain/people/organisational-unit.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { actResult, maxActTargets } from "../../../http/schemas/bulk-actions.ts";
 import { amount, groupNames, text } from "../../../http/schemas/shapes.ts";
 
@@ -34,13 +34,12 @@ const actPreview = z.object({
 });
 export type ActPreview = z.output<typeof actPreview>;
 
-export const userActRoutes = defineRoutes({
+export const userActRoutes = defineRoutes("people", {
   "POST /api/v1/users/acts": {
     summary: {
       en: "Apply a bulk action to users: close accounts, set memberships or limits, or change credit",
       fr: "Appliquer une action à plusieurs personnes : fermer leurs comptes, changer leurs groupes, leur limite ou leur crédit",
     },
-    subject: "people",
     who: "operator",
     permission: "money.add",
     freshProof: "large-amounts",
@@ -54,12 +53,9 @@ export const userActRoutes = defineRoutes({
       en: "Preview the effect of a bulk action on each user",
       fr: "Prévisualiser l'effet d'une action groupée sur chaque personne",
     },
-    subject: "people",
     who: "operator",
     permission: "money.add",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body,
     answer: actPreview,
   },

@@ -1,21 +1,17 @@
 // Visits of people without an account: they send documents, pay, and print with a code.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { moneyOut, time } from "../../../http/schemas/shapes.ts";
 import { sessionView } from "../../sign-in/routes.ts";
 
-export const visitRoutes = defineRoutes({
+export const visitRoutes = defineRoutes("session", {
   "GET /api/v1/visits": {
     summary: {
       en: "Whether printing without an account is enabled, and the accepted media types",
       fr: "L'état d'activation de l'impression sans compte, et les formats acceptés",
     },
-    subject: "session",
     who: "anyone",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ open: z.boolean(), documentFormats: z.array(z.string()) }),
   },
   "POST /api/v1/visits": {
@@ -23,12 +19,9 @@ export const visitRoutes = defineRoutes({
       en: "Start a one-hour visitor session without an account. Sets an HttpOnly cookie",
       fr: "Commencer une visite d'une heure sans compte. Dépose un cookie HttpOnly",
     },
-    subject: "session",
     who: "anyone",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     answer: sessionView,
   },
   "GET /api/v1/me/visit": {
@@ -39,9 +32,6 @@ export const visitRoutes = defineRoutes({
     subject: "me",
     who: "person",
     permission: "account-or-visit",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ endsAt: time, code: z.string() }),
   },
   "POST /api/v1/me/visit/voucher": {

@@ -1,7 +1,7 @@
 // API routes that offer a cheaper printer for a document that a computer is about to print directly.
 import { z } from "zod";
 import { maxTicketCopies } from "../../../domain/jobs/document.ts";
-import { defineRoutes, note } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { jobId, moneyOut, text } from "../../../http/schemas/shapes.ts";
 
 const job = z.object({ job: jobId });
@@ -16,18 +16,15 @@ const state = z.object({
     ),
 });
 
-export const printOfferRoutes = defineRoutes({
+export const printOfferRoutes = defineRoutes("queues", {
   "POST /api/v1/print-offers": {
     summary: {
       en: "Offer a user a cheaper card-release printer for a document (the body) meant for a desk printer. `job` is absent if there is no offer",
       fr: "Proposer une imprimante à carte moins chère pour un document (le corps) destiné à une imprimante de bureau. `job` est absent s'il n'y a pas d'offre",
     },
-    subject: "queues",
     who: "operator",
     permission: "prints.count",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     query: z.strictObject({
       server: text,
       printer: text,
@@ -59,12 +56,8 @@ export const printOfferRoutes = defineRoutes({
       en: "The status of an offer of a cheaper printer",
       fr: "L'état d'une offre d'imprimante moins chère",
     },
-    subject: "queues",
     who: "operator",
     permission: "prints.count",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     params: job,
     answer: state,
   },
@@ -73,12 +66,9 @@ export const printOfferRoutes = defineRoutes({
       en: "Withdraw an offer that was not accepted, so that the computer prints the document itself",
       fr: "Retirer une offre, sauf si elle est acceptée : l'ordinateur imprime le document lui-même",
     },
-    subject: "queues",
     who: "operator",
     permission: "prints.count",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: job,
     answer: state,
   },

@@ -2,7 +2,7 @@
 // servers and computers.
 import { z } from "zod";
 import { skipReasons } from "../../../domain/jobs/counted-print.ts";
-import { defineRoutes, note } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { queueName, text } from "../../../http/schemas/shapes.ts";
 
 const document = ["application/octet-stream"] as const;
@@ -56,18 +56,15 @@ export type PrintLogAnswer = z.output<typeof printLogAnswer>;
 /** A Windows printer or port name, which has at most 220 characters. */
 const windowsName = z.string().min(1).max(256);
 
-export const printServerRoutes = defineRoutes({
+export const printServerRoutes = defineRoutes("queues", {
   "POST /api/v1/print-servers/windows/preview": {
     summary: {
       en: "Preview a Windows print server's queues from the output of Get-Printer and Get-PrinterPort (CSV or JSON)",
       fr: "Prévisualiser les files d'un serveur d'impression Windows à partir de la sortie de Get-Printer et Get-PrinterPort (CSV ou JSON)",
     },
-    subject: "queues",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     answer: z.object({
       queues: z.array(windowsQueue),
       lpdPort: z
@@ -87,12 +84,9 @@ export const printServerRoutes = defineRoutes({
       en: "Generate PowerShell scripts that redirect a Windows print server's printers to this box, and undo that",
       fr: "Générer les scripts PowerShell qui redirigent les imprimantes d'un serveur Windows vers ce boîtier, et annulent la redirection",
     },
-    subject: "queues",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({
       host: z
         .string()
@@ -110,12 +104,9 @@ export const printServerRoutes = defineRoutes({
       en: "Generate PowerShell and Linux shell scripts with which computers report their direct prints to this box",
       fr: "Générer les scripts PowerShell et shell Linux par lesquels des ordinateurs déclarent leurs impressions directes à ce boîtier",
     },
-    subject: "queues",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({ address: z.url({ protocol: /^https?$/ }).max(300) }),
     answer: z.object({ windows: z.string(), linux: z.string() }),
   },
@@ -124,12 +115,9 @@ export const printServerRoutes = defineRoutes({
       en: "Import a print log: Windows event 307 (XML) or the CUPS page_log. Each print is counted once and not charged",
       fr: "Importer un journal d'impression : événement Windows 307 (XML) ou page_log de CUPS. Chaque impression est comptée une fois, sans débit",
     },
-    subject: "queues",
     who: "operator",
     permission: "prints.count",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     query: z.strictObject({
       server: text
         .exactOptional()

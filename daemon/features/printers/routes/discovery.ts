@@ -1,6 +1,6 @@
 // Routes that discover printers, for the first-run wizard and the console's forms.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { queryBoolean } from "../../../http/schemas/shapes.ts";
 
 export const foundPrinter = z
@@ -22,18 +22,14 @@ export const foundPrinter = z
   .meta({ id: "FoundPrinter" });
 export type FoundPrinter = z.output<typeof foundPrinter>;
 
-export const discoveryRoutes = defineRoutes({
+export const discoveryRoutes = defineRoutes("printers", {
   "GET /api/v1/discovery/printers": {
     summary: {
       en: "Discover printers by USB, DNS-SD and SNMP, which takes a few seconds. `announced`: skip SNMP. `pluggedIn`: USB only, with no network traffic",
       fr: "Rechercher des imprimantes par USB, DNS-SD et SNMP, en quelques secondes. `announced` : sans SNMP. `pluggedIn` : USB seulement, sans trafic réseau",
     },
-    subject: "printers",
     who: "operator",
     permission: "printers.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.strictObject({
       announced: queryBoolean.exactOptional(),
       pluggedIn: queryBoolean.exactOptional(),
@@ -45,12 +41,9 @@ export const discoveryRoutes = defineRoutes({
       en: "Probe a host name, IP address or URI for a printer. `sentence`: what answered, if not a printer",
       fr: "Chercher une imprimante à un nom d'hôte, une adresse IP ou une URI. `sentence` : ce qui a répondu, si ce n'est pas une imprimante",
     },
-    subject: "printers",
     who: "operator",
     permission: "printers.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({ address: z.string().trim().min(1).max(1000) }),
     answer: z.object({ printers: z.array(foundPrinter), sentence: z.string().exactOptional() }),
   },

@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { driverOptions, removedCommands } from "../../../domain/jobs/driver-file.ts";
 import { driverColors, driverLanguages } from "../../../domain/printers/queue-driver.ts";
-import { defineRoutes, note } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { done, printerName } from "../../../http/schemas/shapes.ts";
 
 const driverFields = {
@@ -62,18 +62,15 @@ const overrun = z
   .meta({ id: "Overrun" });
 export type OverrunView = z.output<typeof overrun>;
 
-export const driverRoutes = defineRoutes({
+export const driverRoutes = defineRoutes("queues", {
   "POST /api/v1/print-servers/driver-trials": {
     summary: {
       en: "Inspect a file that a printer driver wrote, as a queue would. Prints and keeps nothing",
       fr: "Examiner un fichier écrit par un pilote, comme le ferait une file. N'imprime et ne garde rien",
     },
-    subject: "queues",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     answer: z.object({
       format: z.string(),
       impressions: z.int(),
@@ -102,12 +99,8 @@ export const driverRoutes = defineRoutes({
       en: "Pass-through driver jobs that printed more pages than were reserved. Their users' files are now converted",
       fr: "Les fichiers de pilote qui ont imprimé plus de pages que prévu. Les fichiers de leurs auteurs sont désormais convertis",
     },
-    subject: "queues",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ overruns: z.array(overrun) }),
   },
   "DELETE /api/v1/overruns/{job}": {
@@ -115,12 +108,9 @@ export const driverRoutes = defineRoutes({
       en: "Clear a page overrun, so that its user's driver files pass through unconverted again",
       fr: "Classer un dépassement : les fichiers de cette personne passent de nouveau sans conversion",
     },
-    subject: "queues",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: z.object({ job: z.string().min(1).max(200) }),
     answer: done,
   },

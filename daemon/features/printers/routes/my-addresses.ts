@@ -1,7 +1,7 @@
 // Routes for a user's personal queue addresses. A job sent to such an address belongs to that user, whatever
 // user name the device sends.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { done, queueName, text, time } from "../../../http/schemas/shapes.ts";
 
 const address = z
@@ -14,18 +14,14 @@ const address = z
   })
   .meta({ id: "MyAddress" });
 
-export const myAddressRoutes = defineRoutes({
+export const myAddressRoutes = defineRoutes("me", {
   "GET /api/v1/me/addresses": {
     summary: {
       en: "My personal queue URLs, one for each device, oldest first",
       fr: "Mes adresses de files, une par appareil, la plus ancienne d'abord",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ addresses: z.array(address) }),
   },
   "POST /api/v1/me/addresses": {
@@ -33,12 +29,9 @@ export const myAddressRoutes = defineRoutes({
       en: "Create a personal queue URL that identifies one of my devices' jobs as mine. It is returned only here",
       fr: "Créer une adresse de file personnelle qui m'attribue les impressions d'un appareil. Elle n'est renvoyée qu'ici",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({ queue: queueName, device: text }),
     answer: z.object({
       id: z.string(),
@@ -56,12 +49,9 @@ export const myAddressRoutes = defineRoutes({
       en: "Revoke one of my personal queue URLs",
       fr: "Révoquer une de mes adresses de file personnelles",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: z.object({ address: z.string().max(200) }),
     answer: done,
   },

@@ -1,6 +1,6 @@
 // Routes of price profiles.
 import { z } from "zod";
-import { defineRoutes, note } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import {
   amount,
   done,
@@ -58,15 +58,11 @@ export const priceView = z
   .meta({ id: "Price" });
 export type PriceView = z.output<typeof priceView>;
 
-export const priceRoutes = defineRoutes({
+export const priceRoutes = defineRoutes("prices", {
   "GET /api/v1/prices": {
     summary: { en: "Every price profile", fr: "Tous les profils de prix" },
-    subject: "prices",
     who: "operator",
     permission: "prices.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ prices: z.array(priceView) }),
   },
   "PUT /api/v1/prices/{price}": {
@@ -74,12 +70,9 @@ export const priceRoutes = defineRoutes({
       en: "Set a price profile. Omitted fields are kept; a new profile needs `mono` and `color`. A size factor of 1000 equals the A4 price",
       fr: "Définir un profil de prix. Les champs omis sont conservés ; un nouveau profil exige `mono` et `color`. Un facteur de format de 1000 vaut le prix de l'A4",
     },
-    subject: "prices",
     who: "operator",
     permission: "prices.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: z.object({ price: priceName }),
     maxBodyBytes: maxSettingsBodyBytes,
     body: z.strictObject({
@@ -121,12 +114,9 @@ export const priceRoutes = defineRoutes({
       en: "Remove a price profile that no printer uses",
       fr: "Retirer un profil de prix qu'aucune imprimante n'utilise",
     },
-    subject: "prices",
     who: "operator",
     permission: "prices.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: z.object({ price: priceName }),
     answer: done,
   },

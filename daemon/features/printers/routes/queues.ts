@@ -1,7 +1,7 @@
 // Routes of queues: the addresses that users print to.
 import { z } from "zod";
 import { maxQueuePrinters } from "../../../domain/printers/printing.ts";
-import { defineRoutes, note } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import {
   done,
   printerName,
@@ -77,15 +77,11 @@ const dnsName = z
   .max(200)
   .regex(/^(?:[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?\.)*[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?$/);
 
-export const queueRoutes = defineRoutes({
+export const queueRoutes = defineRoutes("queues", {
   "GET /api/v1/queues": {
     summary: { en: "Every queue, with its address", fr: "Toutes les files, avec leur adresse" },
-    subject: "queues",
     who: "operator",
     permission: "printers.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ queues: z.array(queueView) }),
   },
   "PUT /api/v1/queues/{queue}": {
@@ -93,12 +89,9 @@ export const queueRoutes = defineRoutes({
       en: "Add or change a queue. Omitted optional fields are kept; for a new queue `least` is `named` and `tell` is `auto`",
       fr: "Ajouter ou modifier une file. Les champs facultatifs omis sont conservés ; pour une nouvelle file, `least` vaut `named` et `tell` vaut `auto`",
     },
-    subject: "queues",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: queue,
     maxBodyBytes: maxSettingsBodyBytes,
     body: z.strictObject({
@@ -164,12 +157,8 @@ export const queueRoutes = defineRoutes({
       en: "DNS zone records that advertise the queues to networks without multicast",
       fr: "Les enregistrements de zone DNS qui annoncent les files aux réseaux sans multicast",
     },
-    subject: "queues",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ zone: z.string() }),
   },
   "POST /api/v1/queues/zone/check": {
@@ -177,12 +166,9 @@ export const queueRoutes = defineRoutes({
       en: "Check that the network's DNS server has the queues' records in the devices' search domain",
       fr: "Vérifier que le serveur DNS du réseau publie les enregistrements des files dans le domaine de recherche des appareils",
     },
-    subject: "queues",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({ domain: dnsName }),
     answer: z.object({
       found: z.boolean(),
@@ -194,24 +180,17 @@ export const queueRoutes = defineRoutes({
       en: "The queues' print URLs, for the page that adds a printer",
       fr: "Les adresses où imprimer, pour la page qui ajoute une imprimante",
     },
-    subject: "queues",
     who: "anyone",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({
       queues: z.array(z.object({ name: z.string(), uri: z.string(), default: z.boolean() })),
     }),
   },
   "DELETE /api/v1/queues/{queue}": {
     summary: { en: "Remove a queue", fr: "Retirer une file" },
-    subject: "queues",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: queue,
     query: z.object({
       ifEmpty: queryBoolean

@@ -3,18 +3,14 @@
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 
-export const paperRoutes = defineRoutes({
+export const paperRoutes = defineRoutes("settings", {
   "GET /api/v1/papers/{paper}": {
     summary: {
       en: "The accessibility statement, or the data processing record with an impact assessment template, in French, as a page to fill in or a PDF",
       fr: "La déclaration d'accessibilité, ou la fiche du registre des traitements avec le modèle d'analyse d'impact : une page à remplir et à imprimer, ou un PDF",
     },
-    subject: "settings",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     params: z.object({ paper: z.enum(["accessibility", "privacy-register"]) }),
     query: z.object({ as: z.enum(["html", "pdf"]).default("html") }),
     answer: z.unknown(),

@@ -1,6 +1,6 @@
 // Routes for personal data: retention periods, and the export or erasure of one person's data.
 import { z } from "zod";
-import { defineRoutes, note } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { time, typedLogin } from "../../../http/schemas/shapes.ts";
 
 const params = z.object({ login: typedLogin });
@@ -39,18 +39,14 @@ export const privacyView = z
   .meta({ id: "Privacy" });
 export type PrivacyView = z.output<typeof privacyView>;
 
-export const privacyRoutes = defineRoutes({
+export const privacyRoutes = defineRoutes("people", {
   "GET /api/v1/privacy": {
     summary: {
       en: "How many days each kind of personal data is kept",
       fr: "Pendant combien de jours chaque type de données personnelles est conservé",
     },
-    subject: "people",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: privacyView,
   },
   "PATCH /api/v1/privacy": {
@@ -58,12 +54,9 @@ export const privacyRoutes = defineRoutes({
       en: "Change how long personal data is kept. What is older is deleted within six hours, on every box",
       fr: "Changer la durée de conservation des données personnelles. Ce qui est plus ancien est supprimé sous six heures, sur chaque boîtier",
     },
-    subject: "people",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({
       titles: days.exactOptional(),
       history: days.exactOptional(),
@@ -78,12 +71,8 @@ export const privacyRoutes = defineRoutes({
       en: "Everything that is known about a person, as one HTML page with the same data as JSON in it",
       fr: "Tout ce qui est connu d'une personne, en une page HTML qui contient aussi les données en JSON",
     },
-    subject: "people",
     who: "operator",
     permission: "people.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     audit: { act: "personal data exported", when: "after" },
     params,
     answer: z.unknown(),
@@ -94,12 +83,9 @@ export const privacyRoutes = defineRoutes({
       en: "Erase a person permanently, keeping anonymous page counts and amounts. `backupsEnd`: until when backups may still hold their data",
       fr: "Effacer définitivement une personne ; pages et montants restent sans nom. `backupsEnd` : jusque-là, une sauvegarde peut encore la contenir",
     },
-    subject: "people",
     who: "operator",
     permission: "people.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     answer: z.object({ backupsEnd: time }),
   },
@@ -111,9 +97,6 @@ export const privacyRoutes = defineRoutes({
     subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.unknown(),
     file: true,
   },
@@ -125,9 +108,6 @@ export const privacyRoutes = defineRoutes({
     subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ titles: z.int() }),
   },
 });

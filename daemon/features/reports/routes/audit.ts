@@ -1,7 +1,7 @@
 // Routes for auditors: who changed what, and who tried to get in.
 import { z } from "zod";
 import { auditThings } from "../../../domain/reports/audit-acts.ts";
-import { defineRoutes, note } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { count, time } from "../../../http/schemas/shapes.ts";
 
 export const auditFormats = ["csv", "xlsx"] as const;
@@ -79,15 +79,12 @@ const signInsQuery = z.strictObject({ ...signInFilter, ...paging });
 export type SignInListQuery = z.output<typeof signInsQuery>;
 
 const access = {
-  subject: "books",
   who: "operator",
   permission: "audit.see",
-  freshProof: "never",
-  approval: "never",
-  repeat: "runs-again",
+  ...usualSafeguards,
 } as const;
 
-export const auditRoutes = defineRoutes({
+export const auditRoutes = defineRoutes("books", {
   "GET /api/v1/audit/changes": {
     summary: {
       en: "Who changed what, newest first, each change as a sentence",

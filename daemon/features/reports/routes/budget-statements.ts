@@ -3,7 +3,7 @@ import { z } from "zod";
 import { monthPattern } from "../../../domain/money/closed-month.ts";
 import { budgetKinds } from "../../../domain/limits/purse.ts";
 import { reportFormats } from "../../../domain/reports/report.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { moneyOut, time } from "../../../http/schemas/shapes.ts";
 
 export const journalFormats = ["csv", "xlsx"] as const;
@@ -49,7 +49,6 @@ const statementsView = z
   .meta({ id: "BudgetStatements" });
 export type BudgetStatementsView = z.output<typeof statementsView>;
 
-const reading = { freshProof: "never", approval: "never", repeat: "runs-again" } as const;
 const list = { query: z.strictObject({ month: month.exactOptional() }), answer: statementsView } as const;
 const file = {
   params: z.object({ number: z.string().max(64) }),
@@ -58,18 +57,15 @@ const file = {
   file: true,
 } as const;
 
-export const budgetStatementRoutes = defineRoutes({
+export const budgetStatementRoutes = defineRoutes("books", {
   "PUT /api/v1/closed-months/{month}": {
     summary: {
       en: "Close a past month permanently, giving every budget a numbered statement. Repeating the request has no effect",
       fr: "Clôturer un mois écoulé, définitivement : chaque budget reçoit un relevé numéroté. La même demande répétée ne change rien",
     },
-    subject: "books",
     who: "operator",
     permission: "prices.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: z.object({ month }),
     answer: statementsView,
   },
@@ -78,10 +74,8 @@ export const budgetStatementRoutes = defineRoutes({
       en: "The journal of a closed month by budget code, with debits and credits: CSV or XLSX",
       fr: "Le journal d'un mois clôturé par code budgétaire, en débits et crédits : CSV ou XLSX",
     },
-    subject: "books",
     who: "operator",
     permission: "ledger.verify",
-    ...reading,
     params: z.object({ month }),
     query: z.strictObject({ as: z.enum(journalFormats) }),
     answer: z.any(),
@@ -92,10 +86,8 @@ export const budgetStatementRoutes = defineRoutes({
       en: "The budgets' statements of a closed month, by default the latest",
       fr: "Les relevés des budgets pour un mois clôturé, par défaut le dernier",
     },
-    subject: "books",
     who: "operator",
     permission: "ledger.see",
-    ...reading,
     ...list,
   },
   "GET /api/v1/budget-statements/{number}/file": {
@@ -103,10 +95,8 @@ export const budgetStatementRoutes = defineRoutes({
       en: "A budget's statement with its charges by person: PDF, CSV or XLSX",
       fr: "Le relevé d'un budget avec ses débits par personne : PDF, CSV ou XLSX",
     },
-    subject: "books",
     who: "operator",
     permission: "ledger.see",
-    ...reading,
     ...file,
   },
   "GET /api/v1/me/budget-statements": {
@@ -117,7 +107,6 @@ export const budgetStatementRoutes = defineRoutes({
     subject: "me",
     who: "person",
     permission: "account",
-    ...reading,
     ...list,
   },
   "GET /api/v1/me/budget-statements/{number}/file": {
@@ -128,7 +117,6 @@ export const budgetStatementRoutes = defineRoutes({
     subject: "me",
     who: "person",
     permission: "account",
-    ...reading,
     ...file,
   },
 });

@@ -32,18 +32,14 @@ const month = z.object({
 });
 export type MonthView = z.output<typeof month>;
 
-export const overviewRoutes = defineRoutes({
+export const overviewRoutes = defineRoutes("books", {
   "GET /api/v1/overview": {
     summary: {
       en: "Daily totals for recent days up to today, oldest first, in the site's time zone",
       fr: "Les totaux des derniers jours jusqu'à aujourd'hui, le plus ancien d'abord, dans le fuseau horaire du site",
     },
-    subject: "books",
     who: "operator",
     permission: "reports.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.strictObject({ days: count(92).default(30) }),
     answer: z.object({ zone: z.string(), days: z.array(day) }),
   },
@@ -52,12 +48,8 @@ export const overviewRoutes = defineRoutes({
       en: "What printing has cost this month, day by day, beside the same month of last year",
       fr: "Le coût des impressions du mois, jour par jour, à côté du même mois de l'an dernier",
     },
-    subject: "books",
     who: "operator",
     permission: "reports.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: month,
   },
 });

@@ -2,7 +2,7 @@
 // file when it is ready.
 import { z } from "zod";
 import { reportFormats, reportNames } from "../../../domain/reports/report.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { time } from "../../../http/schemas/shapes.ts";
 import { reportQuery } from "./reports.ts";
 
@@ -23,18 +23,14 @@ const reportFileView = z
   .meta({ id: "ReportFile" });
 export type ReportFileView = z.output<typeof reportFileView>;
 
-export const reportFileRoutes = defineRoutes({
+export const reportFileRoutes = defineRoutes("books", {
   "GET /api/v1/report-files": {
     summary: {
       en: "Files of reports that I asked for, newest first; each is kept for a day",
       fr: "Les fichiers de rapports que j'ai demandés, le dernier d'abord ; chacun est gardé un jour",
     },
-    subject: "books",
     who: "operator",
     permission: "reports.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ files: z.array(reportFileView) }),
   },
   "POST /api/v1/report-files": {
@@ -42,12 +38,9 @@ export const reportFileRoutes = defineRoutes({
       en: "Generate a report file in the background",
       fr: "Préparer le fichier d'un rapport en arrière-plan",
     },
-    subject: "books",
     who: "operator",
     permission: "reports.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({
       report: z.enum(reportNames),
       as: z.enum(reportFormats),
@@ -57,12 +50,8 @@ export const reportFileRoutes = defineRoutes({
   },
   "GET /api/v1/report-files/{file}": {
     summary: { en: "A generated report file", fr: "Un fichier de rapport généré" },
-    subject: "books",
     who: "operator",
     permission: "reports.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     params,
     answer: z.any(),
     file: true,

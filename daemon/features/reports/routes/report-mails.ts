@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { mailedReports, reportFormats } from "../../../domain/reports/report.ts";
 import { mailedRoles, mailSpans } from "../../../domain/reports/report-mail.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { done } from "../../../http/schemas/shapes.ts";
 
 const maxRecipients = 50;
@@ -31,18 +31,14 @@ const reportMail = z
   .meta({ id: "ReportMail" });
 export type ReportMailView = z.output<typeof reportMail>;
 
-export const reportMailRoutes = defineRoutes({
+export const reportMailRoutes = defineRoutes("books", {
   "GET /api/v1/report-mails": {
     summary: {
       en: "The scheduled report mails. `ready`: whether a mail server is set up",
       fr: "Les envois de rapports planifiés. `ready` : si un serveur de messagerie est configuré",
     },
-    subject: "books",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ ready: z.boolean(), mails: z.array(reportMail) }),
   },
   "POST /api/v1/report-mails": {
@@ -50,23 +46,17 @@ export const reportMailRoutes = defineRoutes({
       en: "Schedule a daily, weekly or monthly report mail",
       fr: "Planifier l'envoi quotidien, hebdomadaire ou mensuel d'un rapport",
     },
-    subject: "books",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({ ...fields, heads: z.boolean().exactOptional() }),
     answer: reportMail,
   },
   "DELETE /api/v1/report-mails/{mail}": {
     summary: { en: "Cancel a scheduled report mail", fr: "Annuler l'envoi planifié d'un rapport" },
-    subject: "books",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     answer: done,
   },
@@ -75,12 +65,9 @@ export const reportMailRoutes = defineRoutes({
       en: "Mail the report of the last period now",
       fr: "Envoyer maintenant le rapport de la dernière période",
     },
-    subject: "books",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     answer: z.object({ mails: z.int() }),
   },

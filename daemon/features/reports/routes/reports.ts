@@ -124,27 +124,19 @@ export type ReportView = z.output<typeof reportView>;
 const permissionOfReport = ({ report }: PathParams): Permission =>
   deviceReports.some((name) => name === report) ? "reports.devices" : "reports.see";
 
-export const reportRoutes = defineRoutes({
+export const reportRoutes = defineRoutes("books", {
   "GET /api/v1/reports/{report}": {
     summary: { en: "A report of a period", fr: "Un rapport sur une période" },
-    subject: "books",
     who: "operator",
     permission: permissionOfReport,
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     params,
     query: z.strictObject(reportQuery),
     answer: reportView,
   },
   "GET /api/v1/reports/{report}/file": {
     summary: { en: "A report as a file: CSV, XLSX or PDF", fr: "Un rapport en fichier : CSV, XLSX ou PDF" },
-    subject: "books",
     who: "operator",
     permission: permissionOfReport,
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     params,
     query: z.strictObject({ ...reportQuery, as: z.enum(reportFormats) }),
     answer: z.any(),

@@ -6,18 +6,14 @@ import { timelineEntry, timelineState } from "../../../http/schemas/timeline.ts"
 
 const nonNegativeInt = z.coerce.number().int().min(0);
 
-export const timelineRoutes = defineRoutes({
+export const timelineRoutes = defineRoutes("people", {
   "GET /api/v1/users/{login}/timeline": {
     summary: {
       en: "A user's timeline of job and credit events, newest first, with reasons and remedies",
       fr: "L'historique des impressions et du crédit d'une personne, le plus récent d'abord, avec les causes et les solutions",
     },
-    subject: "people",
     who: "operator",
     permission: "people.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     params: z.object({ login: typedLogin }),
     query: z.strictObject({
       from: nonNegativeInt.exactOptional(),

@@ -1,7 +1,7 @@
 // Routes for the establishment's name and logo.
 import { z } from "zod";
 import { maxEstablishmentNameLength, maxLogoUploadBytes } from "../../../domain/boxes/establishment.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { version } from "../../../http/schemas/shapes.ts";
 
 const line = z
@@ -26,25 +26,17 @@ const establishmentView = z
   .meta({ id: "Establishment" });
 export type EstablishmentView = z.output<typeof establishmentView>;
 
-export const establishmentRoutes = defineRoutes({
+export const establishmentRoutes = defineRoutes("settings", {
   "GET /api/v1/establishment": {
     summary: { en: "The establishment's name and logo", fr: "Le nom et le logo de l'établissement" },
-    subject: "settings",
     who: "anyone",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: establishmentView,
   },
   "GET /api/v1/establishment/logo": {
     summary: { en: "The logo, as a PNG", fr: "Le logo, en PNG" },
-    subject: "settings",
     who: "anyone",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.strictObject({ hash: z.string().max(64).exactOptional() }),
     answer: z.unknown(),
     file: true,
@@ -54,12 +46,9 @@ export const establishmentRoutes = defineRoutes({
       en: "Set the name and the logo. `logo`: a PNG in base64, null to remove it, absent to keep it",
       fr: "Régler le nom et le logo. `logo` : un PNG en base64, null pour le retirer, absent pour le garder",
     },
-    subject: "settings",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     maxBodyBytes: (maxLogoUploadBytes * 4) / 3 + 4_096,
     body: z.strictObject({
       name: line.min(1),

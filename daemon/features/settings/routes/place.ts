@@ -1,6 +1,6 @@
 // The site of a box: its language, its currency, its time zone.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 
 const placeView = z
   .object({
@@ -13,18 +13,14 @@ const placeView = z
   .meta({ id: "Place" });
 export type LocaleView = z.output<typeof placeView>;
 
-export const placeRoutes = defineRoutes({
+export const placeRoutes = defineRoutes("settings", {
   "GET /api/v1/place": {
     summary: {
       en: "The site's language, currency and time zone",
       fr: "La langue, la monnaie et le fuseau horaire du site",
     },
-    subject: "settings",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: placeView,
   },
   "PUT /api/v1/place": {
@@ -32,12 +28,9 @@ export const placeRoutes = defineRoutes({
       en: "Change the site's language, currency or time zone. The currency is fixed after the first transaction. `restarts`: the box restarts to apply this",
       fr: "Changer la langue, la monnaie ou le fuseau horaire du site. La monnaie est figée dès la première transaction. `restarts` : le boîtier redémarre pour l'appliquer",
     },
-    subject: "settings",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     audit: { act: "place set", when: "after" },
     body: z.strictObject({
       language: z.enum(["fr", "en"]),

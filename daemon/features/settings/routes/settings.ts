@@ -1,7 +1,7 @@
 // Routes for the box's settings. Each setting describes itself, so the console builds its form from the same
 // data that scripts use.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { byName, maxSettingsBodyBytes, time } from "../../../http/schemas/shapes.ts";
 
 /** Length limit of a value, enough for the longest list of terminals. */
@@ -60,18 +60,14 @@ const settingsView = z
   .meta({ id: "Settings" });
 export type SettingsView = z.output<typeof settingsView>;
 
-export const settingsRoutes = defineRoutes({
+export const settingsRoutes = defineRoutes("settings", {
   "GET /api/v1/settings": {
     summary: {
       en: "All settings, each with its description, constraints, value and origin",
       fr: "Tous les réglages, avec leur description, leurs contraintes, leur valeur et son origine",
     },
-    subject: "settings",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: settingsView,
   },
   "PATCH /api/v1/settings": {
@@ -79,7 +75,6 @@ export const settingsRoutes = defineRoutes({
       en: "Change settings atomically; null restores a default. Settings fixed by a file or the command line are refused",
       fr: "Modifier des réglages, tous ou aucun ; null rétablit la valeur par défaut. Ceux que fixe un fichier ou la ligne de commande sont refusés",
     },
-    subject: "settings",
     who: "operator",
     permission: "settings.change",
     freshProof: "conditional",
@@ -104,9 +99,7 @@ export const settingsRoutes = defineRoutes({
     subject: "box",
     who: "operator",
     permission: "box.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     audit: { act: "restart asked", when: "after" },
     answer: z.object({ startedAt: time }),
   },

@@ -1,7 +1,7 @@
 // Routes by which an administrator sees what wrong tries have locked, and lifts the locks.
 import { z } from "zod";
 import { lockKinds } from "../../../domain/access/sign-in-lockout.ts";
-import { defineRoutes, note } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { done, typedLogin } from "../../../http/schemas/shapes.ts";
 
 const lockView = z
@@ -29,18 +29,14 @@ const lockView = z
   .meta({ id: "Lock" });
 export type LockView = z.output<typeof lockView>;
 
-export const lockRoutes = defineRoutes({
+export const lockRoutes = defineRoutes("people", {
   "GET /api/v1/locks": {
     summary: {
       en: "The current lockouts caused by failed attempts",
       fr: "Les blocages en cours dus à des tentatives erronées",
     },
-    subject: "people",
     who: "operator",
     permission: "people.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ locks: z.array(lockView) }),
   },
   "DELETE /api/v1/users/{login}/locks": {
@@ -48,12 +44,9 @@ export const lockRoutes = defineRoutes({
       en: "Lift a user's lockouts and reset their failed attempts",
       fr: "Débloquer une personne et remettre à zéro ses tentatives erronées",
     },
-    subject: "people",
     who: "operator",
     permission: "people.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: z.object({ login: typedLogin }),
     answer: done,
   },
@@ -62,12 +55,9 @@ export const lockRoutes = defineRoutes({
       en: "Lift the lock of a terminal, box, scanner or address",
       fr: "Débloquer un terminal, un boîtier, un scanner ou une adresse",
     },
-    subject: "people",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: z.object({ kind: z.enum(lockKinds), name: z.string().regex(/^[\x20-\x7e]{1,100}$/) }),
     answer: done,
   },

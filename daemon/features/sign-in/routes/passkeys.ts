@@ -19,12 +19,10 @@ const passkeyName = z
   .max(60)
   .regex(/^\P{Cc}*$/u);
 
-export const passkeyRoutes = defineRoutes({
+export const passkeyRoutes = defineRoutes("me", {
   "GET /api/v1/me/passkeys": {
     summary: { en: "My passkeys", fr: "Mes clés d'accès" },
-    subject: "me",
     ...own,
-    freshProof: "never",
     answer: passkeyList,
   },
   "POST /api/v1/me/passkeys/challenge": {
@@ -32,7 +30,6 @@ export const passkeyRoutes = defineRoutes({
       en: "Get the WebAuthn options for creating a passkey",
       fr: "Obtenir les options WebAuthn pour créer une clé d'accès",
     },
-    subject: "me",
     ...own,
     freshProof: "always",
     answer: creationOptions,
@@ -42,7 +39,6 @@ export const passkeyRoutes = defineRoutes({
       en: "Add a passkey. Returns recovery codes if I have none, and signs out my other browsers",
       fr: "Ajouter une clé d'accès. Donne des codes de secours si je n'en ai pas ; les autres navigateurs sont déconnectés",
     },
-    subject: "me",
     ...own,
     freshProof: "always",
     body: z.strictObject({ name: passkeyName, credential: attestation }),
@@ -51,7 +47,6 @@ export const passkeyRoutes = defineRoutes({
   // A credential's id can be longer than a part of a path may be, so these two take it in the body.
   "POST /api/v1/me/passkeys/rename": {
     summary: { en: "Rename one of my passkeys", fr: "Renommer l'une de mes clés d'accès" },
-    subject: "me",
     ...own,
     freshProof: "never",
     body: z.strictObject({ id: credentialId, name: passkeyName }),
@@ -59,7 +54,6 @@ export const passkeyRoutes = defineRoutes({
   },
   "POST /api/v1/me/passkeys/remove": {
     summary: { en: "Remove one of my passkeys", fr: "Retirer l'une de mes clés d'accès" },
-    subject: "me",
     ...own,
     freshProof: "always",
     body: z.strictObject({ id: credentialId }),

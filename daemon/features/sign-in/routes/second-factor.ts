@@ -1,6 +1,6 @@
 // Routes for a user's second factor: an authenticator app whose code is required after the password.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { done, typedLogin } from "../../../http/schemas/shapes.ts";
 import { factorCode } from "./session.ts";
 
@@ -13,15 +13,11 @@ const secondFactorView = z
   })
   .meta({ id: "SecondFactor" });
 
-export const secondFactorRoutes = defineRoutes({
+export const secondFactorRoutes = defineRoutes("me", {
   "GET /api/v1/me/second-factor": {
     summary: { en: "My second factor", fr: "Ma connexion en deux étapes" },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: secondFactorView,
   },
   "POST /api/v1/me/second-factor": {
@@ -29,7 +25,6 @@ export const secondFactorRoutes = defineRoutes({
       en: "Generate a secret for my authenticator app. It takes effect once confirmed with a code",
       fr: "Générer un secret pour mon application d'authentification. Il prend effet une fois confirmé par un code",
     },
-    subject: "me",
     who: "person",
     permission: "account",
     freshProof: "conditional",
@@ -42,7 +37,6 @@ export const secondFactorRoutes = defineRoutes({
       en: "Turn on my second factor. Returns recovery codes only here, and signs out my other browsers",
       fr: "Activer ma connexion en deux étapes. Donne des codes de secours, cette seule fois ; les autres navigateurs sont déconnectés",
     },
-    subject: "me",
     who: "person",
     permission: "account",
     freshProof: "conditional",
@@ -60,7 +54,6 @@ export const secondFactorRoutes = defineRoutes({
       en: "Switch my second factor off, with one of its codes",
       fr: "Désactiver ma connexion en deux étapes, avec l'un de ses codes",
     },
-    subject: "me",
     who: "person",
     permission: "account",
     freshProof: "in-request",
@@ -77,9 +70,7 @@ export const secondFactorRoutes = defineRoutes({
     subject: "people",
     who: "operator",
     permission: "people.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: z.object({ login: typedLogin }),
     answer: done,
   },

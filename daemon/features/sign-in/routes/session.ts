@@ -1,7 +1,7 @@
 // Routes by which a browser signs in and out.
 import { z } from "zod";
 import { permissions } from "../../../domain/access/role-permissions.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { done, typedLogin } from "../../../http/schemas/shapes.ts";
 import { assertion } from "./passkey-shapes.ts";
 
@@ -35,18 +35,15 @@ export type SessionView = z.output<typeof sessionView>;
 /** A code from an authenticator app, or a recovery code. */
 export const factorCode = z.string().trim().max(40);
 
-export const sessionRoutes = defineRoutes({
+export const sessionRoutes = defineRoutes("session", {
   "POST /api/v1/session": {
     summary: {
       en: "Sign in. Sets an HttpOnly cookie",
       fr: "Se connecter. Dépose un cookie HttpOnly",
     },
-    subject: "session",
     who: "anyone",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({
       login: typedLogin,
       password: z.string().min(1).max(256),
@@ -61,12 +58,9 @@ export const sessionRoutes = defineRoutes({
       en: "Complete a single sign-on after the redirect from the provider",
       fr: "Terminer une authentification unique après la redirection du fournisseur",
     },
-    subject: "session",
     who: "anyone",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     /** `proof` comes from the fragment of the URL that the browser was redirected back to. */
     body: z.strictObject({
       proof: z.string().min(1).max(100),
@@ -80,12 +74,9 @@ export const sessionRoutes = defineRoutes({
       en: "Sign in with the single-use link from a password slip or a mail, to choose a password",
       fr: "Se connecter une fois avec le lien d'une fiche ou d'un e-mail, pour choisir un mot de passe",
     },
-    subject: "session",
     who: "anyone",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     /** `link` is the part of the address behind its `#`. */
     body: z.strictObject({
       link: z.string().max(200),
@@ -99,7 +90,6 @@ export const sessionRoutes = defineRoutes({
       en: "Re-authenticate with my password or an authenticator code, as large amounts and access changes require",
       fr: "Se réauthentifier par mot de passe ou par code d'application, comme l'exigent les gros montants et les changements d'accès",
     },
-    subject: "session",
     who: "person",
     permission: "account",
     freshProof: "in-request",
@@ -113,7 +103,6 @@ export const sessionRoutes = defineRoutes({
       en: "Complete a re-authentication after the redirect from the single sign-on provider",
       fr: "Terminer une réauthentification après la redirection du fournisseur d'authentification unique",
     },
-    subject: "session",
     who: "person",
     permission: "account",
     freshProof: "in-request",
@@ -127,34 +116,23 @@ export const sessionRoutes = defineRoutes({
       en: "The single sign-on services offered on the sign-in page",
       fr: "Les services d'authentification unique proposés sur la page de connexion",
     },
-    subject: "session",
     who: "anyone",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ services: z.array(z.object({ name: z.string(), title: z.string() })) }),
   },
   "GET /api/v1/session": {
     summary: { en: "The current session and its user", fr: "La session en cours et son utilisateur" },
-    subject: "session",
     who: "person",
     permission: "account-or-visit",
     admitsSlip: true,
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: sessionView,
   },
   "DELETE /api/v1/session": {
     summary: { en: "Sign out", fr: "Se déconnecter" },
-    subject: "session",
     who: "person",
     permission: "account-or-visit",
     admitsSlip: true,
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     /** `next` is the URL to open in order to sign out at the sign-in service as well. */
     answer: done.extend({ next: z.string().exactOptional() }),
   },

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { matchedFields, metadataProblems, providerKinds } from "../../../domain/access/identity-provider.ts";
 import { namePattern, type ProviderName } from "../../../domain/ids.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { done, longText, time, version } from "../../../http/schemas/shapes.ts";
 import { adviceCodes } from "../providers/advice-codes.ts";
 
@@ -107,18 +107,14 @@ export const signInTrialView = z
   .meta({ id: "SignInTrial" });
 export type SignInTrialView = z.output<typeof signInTrialView>;
 
-export const signInServiceRoutes = defineRoutes({
+export const signInServiceRoutes = defineRoutes("people", {
   "GET /api/v1/sign-in-services": {
     summary: {
       en: "The configured single sign-on services",
       fr: "Les services d'authentification unique configurés",
     },
-    subject: "people",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ services: z.array(signInServiceView) }),
   },
   "PUT /api/v1/sign-in-services/{service}": {
@@ -126,12 +122,9 @@ export const signInServiceRoutes = defineRoutes({
       en: "Add or change a sign-in service. Omitted fields are kept",
       fr: "Ajouter ou modifier un service de connexion. Les champs omis sont conservés",
     },
-    subject: "people",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     body: z.strictObject({
       kind: z.enum(providerKinds).exactOptional(),
@@ -146,12 +139,9 @@ export const signInServiceRoutes = defineRoutes({
   },
   "DELETE /api/v1/sign-in-services/{service}": {
     summary: { en: "Remove a sign-in service", fr: "Supprimer un service de connexion" },
-    subject: "people",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     answer: done,
   },
@@ -160,12 +150,9 @@ export const signInServiceRoutes = defineRoutes({
       en: "Read a SAML service's metadata from its address now",
       fr: "Relire maintenant les métadonnées d'un service SAML à leur adresse",
     },
-    subject: "people",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     answer: signInServiceView,
   },
@@ -174,12 +161,8 @@ export const signInServiceRoutes = defineRoutes({
       en: "The result of this browser's last test of a sign-in service",
       fr: "Le résultat du dernier test d'un service de connexion par ce navigateur",
     },
-    subject: "people",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     params,
     answer: signInTrialView,
   },

@@ -1,20 +1,17 @@
 // The routes by which an administrator signs a user out, or unlinks them from sign-in services.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { done, typedLogin } from "../../../http/schemas/shapes.ts";
 
-export const userSessionRoutes = defineRoutes({
+export const userSessionRoutes = defineRoutes("people", {
   "DELETE /api/v1/users/{login}/browsers": {
     summary: {
       en: "Sign a user out of all their browsers",
       fr: "Déconnecter une personne de tous ses navigateurs",
     },
-    subject: "people",
     who: "operator",
     permission: "people.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: z.object({ login: typedLogin }),
     answer: done,
   },
@@ -23,12 +20,9 @@ export const userSessionRoutes = defineRoutes({
       en: "Unlink a user's single sign-on accounts so that they can use others, and sign them out",
       fr: "Permettre à une personne d'utiliser un autre compte de ses services de connexion, et la déconnecter",
     },
-    subject: "people",
     who: "operator",
     permission: "roles.give",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: z.object({ login: typedLogin }),
     answer: done,
   },

@@ -1,11 +1,11 @@
 // Routes that return a user's coins at a terminal, or insert coins into a simulated acceptor.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { amount, done, terminalName } from "../../../http/schemas/shapes.ts";
 
 const coin = z.strictObject({ amount });
 
-export const coinRoutes = defineRoutes({
+export const coinRoutes = defineRoutes("screen", {
   "POST /api/v1/terminals/{terminal}/coins": {
     summary: {
       en: "Drop a coin or note into a simulated acceptor; refused where the slot is closed",
@@ -26,12 +26,9 @@ export const coinRoutes = defineRoutes({
       en: "Drop a coin or note into the simulated acceptor; refused where the slot is closed",
       fr: "Insérer une pièce ou un billet dans le monnayeur simulé ; refusé si la fente est fermée",
     },
-    subject: "screen",
     who: "kiosk",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: coin,
     answer: done,
   },
@@ -40,12 +37,9 @@ export const coinRoutes = defineRoutes({
       en: "Return the coins inserted in this session, as far as there is change. The rest stays as credit",
       fr: "Rendre les pièces de cette visite, selon la monnaie disponible ; le reste est du crédit",
     },
-    subject: "screen",
     who: "kiosk",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     answer: done,
   },
 });

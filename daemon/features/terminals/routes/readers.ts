@@ -1,7 +1,7 @@
 // Routes that manage reader profiles, and that add, configure and remove the devices of terminals.
 import { z } from "zod";
 
-import { defineRoutes, note } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { cardNumber, profileName, terminalName } from "../../../http/schemas/shapes.ts";
 
 const done = z.object({ done: z.literal(true) });
@@ -61,7 +61,7 @@ const pluggedInDevice = z
   })
   .meta({ id: "PluggedIn" });
 
-export const readerRoutes = defineRoutes({
+export const readerRoutes = defineRoutes("terminals", {
   "GET /api/v1/discovery/devices": {
     summary: {
       en: "Plugged-in readers and keypads that are not configured yet",
@@ -70,9 +70,6 @@ export const readerRoutes = defineRoutes({
     subject: "printers",
     who: "operator",
     permission: "printers.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ devices: z.array(pluggedInDevice) }),
   },
   "GET /api/v1/reader-profiles": {
@@ -80,12 +77,8 @@ export const readerRoutes = defineRoutes({
       en: "The reader profiles, which describe card number formats",
       fr: "Les profils lecteur, qui décrivent les formats de numéro de carte",
     },
-    subject: "terminals",
     who: "operator",
     permission: "printers.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ profiles: z.array(readerProfile) }),
   },
   "PUT /api/v1/reader-profiles/{profile}": {
@@ -93,24 +86,18 @@ export const readerRoutes = defineRoutes({
       en: "Add or change a reader profile. It applies to its readers immediately",
       fr: "Ajouter ou modifier un profil lecteur. Il s'applique aussitôt à ses lecteurs",
     },
-    subject: "terminals",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: profile,
     body: z.strictObject({ form: cardForm }),
     answer: readerProfile,
   },
   "DELETE /api/v1/reader-profiles/{profile}": {
     summary: { en: "Remove a reader profile", fr: "Retirer un profil lecteur" },
-    subject: "terminals",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: profile,
     answer: done,
   },
@@ -119,12 +106,9 @@ export const readerRoutes = defineRoutes({
       en: "Detect a reader's number format from two taps of a known card. `number`: the card's number, if it is unassigned. `read`: the taps within a minute",
       fr: "Détecter le format de numéro d'un lecteur par deux lectures d'une carte connue. `number` : son numéro, si elle n'est pas attribuée. `read` : le nombre de lectures en une minute",
     },
-    subject: "terminals",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: terminal,
     body: z.strictObject({ number: cardNumber.exactOptional() }),
     answer: z.object({ read: z.int(), forms: z.array(describedForm), sentence: z.string() }),
@@ -134,12 +118,9 @@ export const readerRoutes = defineRoutes({
       en: "Add a plugged-in device or a network reader to a terminal's settings, with immediate effect",
       fr: "Ajouter un appareil branché ou un lecteur réseau aux réglages d'un terminal, avec effet immédiat",
     },
-    subject: "terminals",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: terminal,
     body: z.strictObject({
       ...pluggedInDevice
@@ -161,24 +142,18 @@ export const readerRoutes = defineRoutes({
       en: "Set a device's reader profile; null removes it",
       fr: "Donner un profil lecteur à un appareil ; null : aucun",
     },
-    subject: "terminals",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: device,
     body: z.strictObject({ profile: profileName.nullable() }),
     answer: done,
   },
   "DELETE /api/v1/terminals/{terminal}/devices/{device}": {
     summary: { en: "Remove a device from a terminal", fr: "Retirer un appareil d'un terminal" },
-    subject: "terminals",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: device,
     answer: done,
   },

@@ -1,7 +1,7 @@
 // Routes for the demo controls of a kiosk. They work only if simulated devices are enabled, and only on that
 // kiosk's printers.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { done, printerName, time } from "../../../http/schemas/shapes.ts";
 
 const trouble = z.enum(["jam", "empty", "off"]);
@@ -25,18 +25,14 @@ export const simulationView = z
   .meta({ id: "Simulation" });
 export type SimulationView = z.output<typeof simulationView>;
 
-export const simulationRoutes = defineRoutes({
+export const simulationRoutes = defineRoutes("screen", {
   "GET /api/v1/kiosk/simulation": {
     summary: {
       en: "Simulated cards and printers beside this screen; refused where there are none",
       fr: "Les cartes et imprimantes simulées à côté de cet écran ; refusé s'il n'y en a pas",
     },
-    subject: "screen",
     who: "kiosk",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: simulationView,
   },
   "PUT /api/v1/kiosk/simulation/printers/{printer}": {
@@ -44,12 +40,9 @@ export const simulationRoutes = defineRoutes({
       en: "Simulate a jam, an empty tray or a power-off on a printer. Without `trouble`, clear the fault",
       fr: "Simuler un bourrage, un bac vide ou l'arrêt d'une imprimante. Sans `trouble`, lever la panne",
     },
-    subject: "screen",
     who: "kiosk",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: z.object({ printer: printerName }),
     body: z.strictObject({ trouble: trouble.exactOptional() }),
     answer: done,
@@ -59,12 +52,8 @@ export const simulationRoutes = defineRoutes({
       en: "The picture of a side that came out of a simulated printer",
       fr: "L'image d'une face sortie d'une imprimante simulée",
     },
-    subject: "screen",
     who: "kiosk",
     permission: "none",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     params: z.object({ side: z.string().min(1).max(200) }),
     answer: z.object({
       type: z.enum(["image/png", "image/jpeg"]),

@@ -1,6 +1,6 @@
 // Routes that set up terminals, show their screens, and send them simulated cards and keys.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { cardNumber, done, printerName, terminalName, time, version } from "../../../http/schemas/shapes.ts";
 
 const maxTerminalPrinters = 16;
@@ -48,28 +48,21 @@ export const screenView = z
   .meta({ id: "Screen" });
 export type ScreenView = z.output<typeof screenView>;
 
-export const terminalRoutes = defineRoutes({
+export const terminalRoutes = defineRoutes("terminals", {
   "GET /api/v1/terminals": {
     summary: {
       en: "All terminals, with their devices",
       fr: "Tous les terminaux, avec leurs appareils",
     },
-    subject: "terminals",
     who: "operator",
     permission: "printers.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ terminals: z.array(terminalView) }),
   },
   "PUT /api/v1/terminals/{terminal}": {
     summary: { en: "Add or change a terminal", fr: "Ajouter ou modifier un terminal" },
-    subject: "terminals",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: terminal,
     body: z.strictObject({
       printers: z.array(printerName).min(1).max(maxTerminalPrinters),
@@ -82,23 +75,16 @@ export const terminalRoutes = defineRoutes({
       en: "Remove a terminal and its paired screens",
       fr: "Retirer un terminal et ses écrans associés",
     },
-    subject: "terminals",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: terminal,
     answer: done,
   },
   "GET /api/v1/terminals/{terminal}/screen": {
     summary: { en: "A terminal's current screen", fr: "L'écran actuel d'un terminal" },
-    subject: "terminals",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     params: terminal,
     answer: screenView,
   },
@@ -107,24 +93,17 @@ export const terminalRoutes = defineRoutes({
       en: "A live stream of a terminal's screen",
       fr: "Le flux en direct de l'écran d'un terminal",
     },
-    subject: "terminals",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     params: terminal,
     answer: screenView,
     lines: true,
   },
   "POST /api/v1/terminals/{terminal}/card": {
     summary: { en: "Hold a card to a simulated reader", fr: "Présenter une carte à un lecteur simulé" },
-    subject: "terminals",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: terminal,
     body: z.strictObject({ number: cardNumber }),
     answer: screenView,
@@ -134,12 +113,9 @@ export const terminalRoutes = defineRoutes({
       en: "Press keys: 0 to 9, # or * as on the pad",
       fr: "Appuyer sur des touches : 0 à 9, # ou * comme au clavier",
     },
-    subject: "terminals",
     who: "operator",
     permission: "queues.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: terminal,
     body: z.strictObject({
       keys: z

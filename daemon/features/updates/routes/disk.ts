@@ -1,6 +1,6 @@
 // Encryption of an appliance's disk.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 
 const diskView = z
   .object({
@@ -18,18 +18,14 @@ const diskView = z
   })
   .meta({ id: "Disk" });
 
-export const diskRoutes = defineRoutes({
+export const diskRoutes = defineRoutes("box", {
   "GET /api/v1/box/disk": {
     summary: {
       en: "Where an appliance stores its disk encryption key, and the recovery key until it is deleted",
       fr: "Où un boîtier garde la clé de son disque, et la clé de secours tant qu'elle n'est pas notée",
     },
-    subject: "box",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: diskView,
   },
   "DELETE /api/v1/box/disk/recovery-key": {
@@ -37,12 +33,9 @@ export const diskRoutes = defineRoutes({
       en: "Delete the disk's recovery key from the box, after it has been written down",
       fr: "Supprimer du boîtier la clé de secours du disque, une fois qu'elle est notée",
     },
-    subject: "box",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     audit: { act: "recovery key removed", when: "after" },
     answer: z.object({}),
   },

@@ -1,6 +1,6 @@
 // Updates of an appliance's whole system.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { time } from "../../../http/schemas/shapes.ts";
 
 const release = z.object({ version: z.string(), built: time });
@@ -22,18 +22,14 @@ const updateView = z
   .meta({ id: "Update" });
 export type UpdateView = z.output<typeof updateView>;
 
-export const updateRoutes = defineRoutes({
+export const updateRoutes = defineRoutes("box", {
   "GET /api/v1/update": {
     summary: {
       en: "An appliance's version, and the result of its last update",
       fr: "La version d'un boîtier, et le résultat de sa dernière mise à jour",
     },
-    subject: "box",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: updateView,
   },
   "POST /api/v1/update": {
@@ -41,12 +37,9 @@ export const updateRoutes = defineRoutes({
       en: "Update an appliance with the signed file in the body. It restarts within minutes, and rolls back if the new version fails",
       fr: "Mettre un boîtier à jour : le corps est le fichier signé. Le boîtier redémarre en quelques minutes, et revient de lui-même à l'ancienne version si la nouvelle ne marche pas",
     },
-    subject: "box",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     audit: { act: "update asked", when: "after" },
     answer: release,
     hasOwnLimit: true,

@@ -1,6 +1,6 @@
 // API routes for a budget's members and what they spent: for operators, and for the budget's head.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { moneyOut, time, typedLogin } from "../../../http/schemas/shapes.ts";
 import { budgetParams, budgetView } from "./budgets.ts";
 
@@ -36,7 +36,7 @@ export type BudgetUseView = z.output<typeof budgetUse>;
 
 const changedMember = z.object({ done: z.literal(true), userName: z.string().exactOptional() });
 
-export const budgetMemberRoutes = defineRoutes({
+export const budgetMemberRoutes = defineRoutes("me", {
   "GET /api/v1/budgets/{kind}/{name}/use": {
     summary: {
       en: "A budget's members, who spent what, and its last movements",
@@ -45,9 +45,6 @@ export const budgetMemberRoutes = defineRoutes({
     subject: "books",
     who: "operator",
     permission: "money.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     params: budgetParams,
     query: memberSearch,
     answer: budgetUse,
@@ -57,9 +54,7 @@ export const budgetMemberRoutes = defineRoutes({
     subject: "books",
     who: "operator",
     permission: "prices.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: memberParams,
     answer: changedMember,
   },
@@ -71,20 +66,14 @@ export const budgetMemberRoutes = defineRoutes({
     subject: "books",
     who: "operator",
     permission: "prices.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: memberParams,
     answer: changedMember,
   },
   "GET /api/v1/me/budgets": {
     summary: { en: "The budgets that I manage", fr: "Les budgets dont je suis responsable" },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ budgets: z.array(budgetView) }),
   },
   "GET /api/v1/me/budgets/{kind}/{name}/use": {
@@ -92,35 +81,25 @@ export const budgetMemberRoutes = defineRoutes({
       en: "The members of my budget, who spent what, and its last movements",
       fr: "Les membres de mon budget, les dépenses de chacun et ses derniers mouvements",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     params: budgetParams,
     query: memberSearch,
     answer: budgetUse,
   },
   "PUT /api/v1/me/budgets/{kind}/{name}/members/{login}": {
     summary: { en: "Add a member who may charge my budget", fr: "Ajouter un membre à mon budget" },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: memberParams,
     answer: changedMember,
   },
   "DELETE /api/v1/me/budgets/{kind}/{name}/members/{login}": {
     summary: { en: "Remove a member from my budget", fr: "Retirer un membre de mon budget" },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: memberParams,
     answer: changedMember,
   },

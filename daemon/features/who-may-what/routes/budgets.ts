@@ -3,7 +3,7 @@ import { z } from "zod";
 import { refillWays } from "../../../domain/limits/budget.ts";
 import { spans } from "../../../domain/calendar.ts";
 import { budgetKinds } from "../../../domain/limits/purse.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { amount, done, moneyOut, purse, text, version } from "../../../http/schemas/shapes.ts";
 import { quotaLine } from "./quotas.ts";
 import { optionalPageView, pageQuery } from "../../../http/schemas/lists.ts";
@@ -61,18 +61,14 @@ const convertibleQuota = z.object({
 });
 export type ConvertibleQuotaView = z.output<typeof convertibleQuota>;
 
-export const budgetRoutes = defineRoutes({
+export const budgetRoutes = defineRoutes("books", {
   "GET /api/v1/budgets": {
     summary: {
       en: "All budgets, and the department and activity quotas that are closest to running out",
       fr: "Tous les budgets, et les quotas les plus entamés des départements et des activités",
     },
-    subject: "books",
     who: "operator",
     permission: "reports.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.object(pageQuery),
     answer: z.object({
       ...optionalPageView,
@@ -84,12 +80,8 @@ export const budgetRoutes = defineRoutes({
   },
   "GET /api/v1/budgets/{kind}/{name}": {
     summary: { en: "A budget's balance and terms", fr: "Le solde et les réglages d'un budget" },
-    subject: "books",
     who: "operator",
     permission: "money.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     params: budgetParams,
     answer: budgetView,
   },
@@ -98,12 +90,9 @@ export const budgetRoutes = defineRoutes({
       en: "Create a budget or change its terms. Omitted fields are kept",
       fr: "Ouvrir un budget, ou changer ses réglages. Ce qui est omis reste tel quel",
     },
-    subject: "books",
     who: "operator",
     permission: "prices.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: budgetParams,
     body: z.strictObject({
       pays: z.boolean().exactOptional(),
@@ -123,12 +112,9 @@ export const budgetRoutes = defineRoutes({
   },
   "DELETE /api/v1/budgets/{kind}/{name}": {
     summary: { en: "Remove a budget whose balance is 0", fr: "Supprimer un budget dont le solde est nul" },
-    subject: "books",
     who: "operator",
     permission: "prices.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: budgetParams,
     answer: done,
   },
@@ -137,7 +123,6 @@ export const budgetRoutes = defineRoutes({
       en: "Convert a money quota into a budget that holds its remaining amount",
       fr: "Remplacer un quota en argent par un budget qui paie, avec ce qu'il en reste",
     },
-    subject: "books",
     who: "operator",
     permission: "prices.change",
     freshProof: "never",
@@ -151,7 +136,6 @@ export const budgetRoutes = defineRoutes({
       en: "Allocate money to a budget. A negative amount takes an allocation back",
       fr: "Allouer une somme à un budget. Un montant négatif reprend une allocation",
     },
-    subject: "books",
     who: "operator",
     permission: "money.correct",
     freshProof: "never",

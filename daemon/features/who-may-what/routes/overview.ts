@@ -131,18 +131,14 @@ const exceptions = z
   .meta({ id: "LimitExceptions" });
 export type ExceptionsView = z.output<typeof exceptions>;
 
-export const overviewRoutes = defineRoutes({
+export const overviewRoutes = defineRoutes("people", {
   "GET /api/v1/limits/overview": {
     summary: {
       en: "Each group with its payer, quota, rights, rules and prices, where groups disagree, and who cannot print",
       fr: "Chaque groupe avec son payeur, son quota, ses droits, ses règles et ses prix, les désaccords, et qui ne peut pas imprimer",
     },
-    subject: "people",
     who: "operator",
     permission: "people.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: overviewQuery,
     answer: overview,
   },
@@ -151,12 +147,8 @@ export const overviewRoutes = defineRoutes({
       en: "The people whose own quota or payer replaces those of their groups",
       fr: "Les personnes dont le quota ou le payeur remplace ceux de leurs groupes",
     },
-    subject: "people",
     who: "operator",
     permission: "people.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: exceptionsQuery,
     answer: exceptions,
   },

@@ -1,6 +1,6 @@
 // API routes for who pays for a group or a person, and for the purses that a person has.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { done, purse, purseStanding, text, typedLogin, version } from "../../../http/schemas/shapes.ts";
 import { pageQuery } from "../../../http/schemas/lists.ts";
 
@@ -41,18 +41,14 @@ const pursesView = z
   .meta({ id: "Purses" });
 export type PursesView = z.output<typeof pursesView>;
 
-export const payerRoutes = defineRoutes({
+export const payerRoutes = defineRoutes("people", {
   "GET /api/v1/payers": {
     summary: {
       en: "The payers configured for groups and users",
       fr: "Les payeurs choisis pour des groupes et des personnes",
     },
-    subject: "people",
     who: "operator",
     permission: "prices.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ payers: z.array(payerView) }),
   },
   "PUT /api/v1/payers/{kind}/{name}": {
@@ -60,12 +56,9 @@ export const payerRoutes = defineRoutes({
       en: "Set who pays for a group or a person",
       fr: "Choisir qui paie pour un groupe ou une personne",
     },
-    subject: "people",
     who: "operator",
     permission: "prices.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     body: z.strictObject({ pays, allowsCredit: z.boolean().default(true), version: version.exactOptional() }),
     answer: payerView,
@@ -75,12 +68,9 @@ export const payerRoutes = defineRoutes({
       en: "Remove the payer set for a group or a person",
       fr: "Retirer le payeur d'un groupe ou d'une personne",
     },
-    subject: "people",
     who: "operator",
     permission: "prices.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     answer: done,
   },
@@ -89,12 +79,8 @@ export const payerRoutes = defineRoutes({
       en: "A user's default payer and other available payers",
       fr: "Le payeur par défaut d'une personne, et ses autres payeurs possibles",
     },
-    subject: "people",
     who: "operator",
     permission: "people.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     params: z.object({ login: typedLogin }),
     query: pursesQuery,
     answer: pursesView,
@@ -107,9 +93,6 @@ export const payerRoutes = defineRoutes({
     subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: pursesQuery,
     answer: pursesView,
   },

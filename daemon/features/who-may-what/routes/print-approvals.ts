@@ -1,6 +1,6 @@
 // The routes by which a person asks for the approval of a print, and an approver answers.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { done, jobId, moneyOut, printerName, purse, text, time } from "../../../http/schemas/shapes.ts";
 
 const job = jobId;
@@ -48,18 +48,15 @@ const decision = z.strictObject({
   reason: text.exactOptional(),
 });
 
-export const printApprovalRoutes = defineRoutes({
+export const printApprovalRoutes = defineRoutes("me", {
   "POST /api/v1/me/jobs/{job}/approval": {
     summary: {
       en: "Request the approval that a print rule requires for one of my jobs",
       fr: "Demander l'accord qu'une règle exige pour une de mes impressions",
     },
-    subject: "me",
     who: "person",
     permission: "account-or-visit",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: z.object({ job }),
     body: z.strictObject({ printer: printerName }),
     answer: done,
@@ -69,12 +66,8 @@ export const printApprovalRoutes = defineRoutes({
       en: "The prints that wait for my approval, oldest first",
       fr: "Les impressions qui attendent mon accord, les plus anciennes d'abord",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ requests: z.array(printToApprove) }),
   },
   "POST /api/v1/me/approvals/{job}": {
@@ -82,12 +75,9 @@ export const printApprovalRoutes = defineRoutes({
       en: "Approve or decline somebody's print",
       fr: "Accepter ou refuser l'impression de quelqu'un",
     },
-    subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: z.object({ job }),
     body: decision,
     answer: done,
@@ -100,9 +90,6 @@ export const printApprovalRoutes = defineRoutes({
     subject: "jobs",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ requests: z.array(openPrintApproval) }),
   },
   "POST /api/v1/print-approvals/{job}": {
@@ -113,9 +100,7 @@ export const printApprovalRoutes = defineRoutes({
     subject: "jobs",
     who: "operator",
     permission: "settings.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: z.object({ job }),
     body: decision,
     answer: done,

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { spans } from "../../../domain/calendar.ts";
 import { beyondQuotaChoices, quotaUnits } from "../../../domain/limits/quota.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { done, text, version } from "../../../http/schemas/shapes.ts";
 
 const ownerKind = z.enum(["user", "group", "department", "activity"]);
@@ -59,15 +59,11 @@ export type QuotaLineView = z.output<typeof quotaLine>;
 
 const lines = z.object({ lines: z.array(quotaLine) });
 
-export const quotaRoutes = defineRoutes({
+export const quotaRoutes = defineRoutes("people", {
   "GET /api/v1/quotas": {
     summary: { en: "Every quota", fr: "Tous les quotas" },
-    subject: "people",
     who: "operator",
     permission: "prices.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ quotas: z.array(quotaView) }),
   },
   "GET /api/v1/quotas/{kind}/{name}": {
@@ -75,12 +71,8 @@ export const quotaRoutes = defineRoutes({
       en: "The remaining quotas of a user, department or activity",
       fr: "Ce qu'il reste des quotas d'une personne, d'un département ou d'une activité",
     },
-    subject: "people",
     who: "operator",
     permission: "people.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     params,
     answer: lines,
   },
@@ -89,12 +81,9 @@ export const quotaRoutes = defineRoutes({
       en: "Set a quota. A group's quota applies to each member separately",
       fr: "Fixer un quota. Celui d'un groupe vaut pour chacun de ses membres",
     },
-    subject: "people",
     who: "operator",
     permission: "prices.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     body: z.strictObject({
       ...limits,
@@ -112,23 +101,17 @@ export const quotaRoutes = defineRoutes({
   },
   "DELETE /api/v1/quotas/{kind}/{name}": {
     summary: { en: "Remove a quota", fr: "Retirer un quota" },
-    subject: "people",
     who: "operator",
     permission: "prices.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     answer: done,
   },
   "POST /api/v1/quotas/{kind}/{name}/reset": {
     summary: { en: "Reset a quota's usage to zero", fr: "Remettre à zéro la consommation d'un quota" },
-    subject: "people",
     who: "operator",
     permission: "prices.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params,
     answer: done,
   },
@@ -137,9 +120,6 @@ export const quotaRoutes = defineRoutes({
     subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.strictObject({ activity: text.exactOptional() }),
     answer: lines,
   },
@@ -151,9 +131,6 @@ export const quotaRoutes = defineRoutes({
     subject: "me",
     who: "person",
     permission: "account",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.strictObject({
       search: z.string().max(100).exactOptional(),
       limit: z.coerce.number().int().min(1).max(200).default(50),

@@ -1,7 +1,7 @@
 // Access rights: what the people of a group may do at printers.
 import { z } from "zod";
 import { maxPrintersPerRightChange, printerFunctions } from "../../../domain/limits/access-right.ts";
-import { defineRoutes, note } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { printerName, text, typedLogin } from "../../../http/schemas/shapes.ts";
 
 const ticks = z.partialRecord(z.enum(printerFunctions), z.boolean());
@@ -24,18 +24,14 @@ export const rightsRow = z.object({
 });
 export type RightsRow = z.output<typeof rightsRow>;
 
-export const rightRoutes = defineRoutes({
+export const rightRoutes = defineRoutes("people", {
   "GET /api/v1/rights": {
     summary: {
       en: "Who may do what at which printer: a row for each group, and * for everybody else",
       fr: "Qui peut faire quoi sur quelle imprimante : une ligne par groupe, et * pour tous les autres",
     },
-    subject: "people",
     who: "operator",
     permission: "prices.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     query: z.object({
       printer: z
         .string()
@@ -65,12 +61,8 @@ export const rightRoutes = defineRoutes({
       en: "What a person may do at a printer, or anywhere, and the group that decides it",
       fr: "Ce qu'une personne peut faire sur une imprimante, ou partout, et le groupe qui en décide",
     },
-    subject: "people",
     who: "operator",
     permission: "people.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     params: z.object({ login: typedLogin }),
     query: z.strictObject({ printer: printerName.exactOptional() }),
     answer: z.object({
@@ -96,12 +88,9 @@ export const rightRoutes = defineRoutes({
       en: "Set a group's rights on all printers, a printer group or one printer. null clears a right; `never` overrides every permission",
       fr: "Définir les droits d'un groupe sur toutes les imprimantes, un groupe d'imprimantes ou une seule. null efface un droit ; `never` l'emporte sur toute autorisation",
     },
-    subject: "people",
     who: "operator",
     permission: "prices.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     params: z.object({ group: text }),
     body: z.strictObject({
       ticks: z.partialRecord(z.enum(printerFunctions), z.union([z.boolean().nullable(), z.literal("never")])),

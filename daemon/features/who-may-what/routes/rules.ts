@@ -4,7 +4,7 @@ import { jobSources } from "../../../domain/jobs/job.ts";
 import { maxRules, maxNamesInCondition } from "../../../domain/limits/print-rule.ts";
 import { unrecordedFacts } from "../../../domain/limits/rule-trial.ts";
 import { maxWatermarkMessageLength } from "../../../domain/jobs/watermark.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { hours } from "../../../http/schemas/hours.ts";
 import {
   amount,
@@ -113,18 +113,15 @@ const rulesView = z
   .meta({ id: "PrintRules" });
 export type RulesView = z.output<typeof rulesView>;
 
-export const ruleRoutes = defineRoutes({
+export const ruleRoutes = defineRoutes("prices", {
   "POST /api/v1/rules/trial": {
     summary: {
       en: "Simulate a print rule on recent prints",
       fr: "Simuler une règle d'impression sur les impressions récentes",
     },
-    subject: "prices",
     who: "operator",
     permission: "prices.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({ rule }),
     answer: z.object({
       /** Number of past prints that the rule was tested against. */
@@ -150,12 +147,8 @@ export const ruleRoutes = defineRoutes({
       en: "Print rules in their order, and their earlier versions",
       fr: "Les règles d'impression dans leur ordre, et leurs versions précédentes",
     },
-    subject: "prices",
     who: "operator",
     permission: "prices.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
     answer: z.object({ now: rulesView, before: z.array(rulesView) }),
   },
   "PUT /api/v1/rules": {
@@ -163,12 +156,9 @@ export const ruleRoutes = defineRoutes({
       en: "Replace the ordered list of print rules",
       fr: "Remplacer la liste ordonnée des règles d'impression",
     },
-    subject: "prices",
     who: "operator",
     permission: "prices.change",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     maxBodyBytes: maxSettingsBodyBytes,
     body: z.strictObject({ rules: z.array(rule).max(maxRules), version: version.exactOptional() }),
     answer: rulesView,

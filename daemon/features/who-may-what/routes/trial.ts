@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { maxDocumentPages, maxTicketCopies } from "../../../domain/jobs/document.ts";
 import { stepOutcomes, stepTopics, trialSizes, wayNames } from "../../../domain/jobs/release-step.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import {
   moneyOut,
   printerName,
@@ -66,18 +66,15 @@ const trialView = z
   .meta({ id: "ReleaseTrial" });
 export type TrialView = z.output<typeof trialView>;
 
-export const trialRoutes = defineRoutes({
+export const trialRoutes = defineRoutes("people", {
   "POST /api/v1/limits/trial": {
     summary: {
       en: "Simulate the release of a document by a user, and explain each step",
       fr: "Simuler la libération d'un document par une personne, et expliquer chaque étape",
     },
-    subject: "people",
     who: "operator",
     permission: "people.see",
-    freshProof: "never",
-    approval: "never",
-    repeat: "runs-again",
+    ...usualSafeguards,
     body: z.strictObject({
       login: typedLogin,
       printer: printerName,

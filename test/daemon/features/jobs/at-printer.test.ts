@@ -7,7 +7,7 @@ import { defined } from "../../../../daemon/domain/defined.ts";
 import type { PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
-import { myJobHandlers } from "../../../../daemon/features/jobs/handlers/my-jobs.ts";
+import { handlers } from "../../../../daemon/features/jobs/handlers.ts";
 import {
   currentPresenceCode,
   isValidPresenceCode,
@@ -74,7 +74,7 @@ test("releasing a job from outside the site's network requires the code on the p
       id: `c-${id}`,
       browser: { address },
     };
-    const answer = await myJobHandlers["POST /api/v1/me/jobs/{job}/release"](deps, call as never);
+    const answer = await handlers["POST /api/v1/me/jobs/{job}/release"](deps, call as never);
     return isRefusal(answer) ? answer : "printed";
   };
   const refused = refuse("not-at-printer", { name: "Hall, ground floor" });

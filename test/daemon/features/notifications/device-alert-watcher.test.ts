@@ -11,7 +11,7 @@ import type { BoxId, CommandId } from "../../../../daemon/domain/ids.ts";
 import type { AlertRow } from "../../../../daemon/domain/money/ledger.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { AlertWatch, watchAlerts } from "../../../../daemon/features/notifications/device-alert-watcher.ts";
-import { reportHandlers } from "../../../../daemon/features/reports/handlers/reports.ts";
+import { handlers } from "../../../../daemon/features/reports/handlers.ts";
 import { Fault } from "../../../../daemon/runtime/faults.ts";
 import { type FakeBox, fakeBox } from "../../../fakes/api-box.ts";
 import {
@@ -151,7 +151,7 @@ test("the alert report's totals per printer match the underlying alert lists", a
       query: { from: "2026-03-09", to: "2026-03-09", ...query },
       language: "en",
     };
-    const table = await reportHandlers["GET /api/v1/reports/{report}"](deps, call as never);
+    const table = await handlers["GET /api/v1/reports/{report}"](deps, call as never);
     assert.ok(!isRefusal(table));
     return table;
   };

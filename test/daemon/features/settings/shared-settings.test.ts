@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { money } from "../../../../daemon/domain/money/money.ts";
-import { settingsHandlers } from "../../../../daemon/features/settings/handlers/settings.ts";
+import { handlers } from "../../../../daemon/features/settings/handlers.ts";
 import type { SettingsView } from "../../../../daemon/features/settings/routes/settings.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { box } from "../../state/world.ts";
@@ -12,7 +12,7 @@ const by = { kind: "operator", name: "cli" } as const;
 test("a non-voting box shows the cluster's notification settings but refuses to change them", async () => {
   const { deps, world } = fakeBox();
   const shown = async () => {
-    const { settings } = (await settingsHandlers["GET /api/v1/settings"](deps, {
+    const { settings } = (await handlers["GET /api/v1/settings"](deps, {
       language: "en",
     } as never)) as SettingsView;
     const of = (name: string) => settings.find((setting) => setting.name === name);
@@ -36,7 +36,7 @@ test("a non-voting box shows the cluster's notification settings but refuses to 
     ["200", "cluster"],
   ]);
   const call = { body: { values: { "messages.printed": "none" } }, by, language: "en" };
-  const refused = await settingsHandlers["PATCH /api/v1/settings"].handle(deps, call as never);
+  const refused = await handlers["PATCH /api/v1/settings"].handle(deps, call as never);
   assert.deepEqual("errors" in refused && refused.errors, [
     { field: "messages.printed", detail: "Change this on a main box." },
   ]);
