@@ -84,12 +84,12 @@ function buildOperation(name: string, route: Route, components: Components, lang
     ...buildRequestBody(route, components),
     responses: {
       200: {
-        description: route.lines ? "One JSON value a line" : "Done",
+        description: route.lines ? "One JSON value per line" : "Success",
         content: buildResponseContent(route, components),
       },
       ...buildErrorResponses(route, !name.startsWith("GET ")),
       default: {
-        description: "Whatever else it says no with (RFC 9457)",
+        description: "Any other error (RFC 9457)",
         content: { [problemType]: { schema: referTo("Problem") } },
       },
     },
@@ -101,7 +101,10 @@ const idempotencyKey: Parameter = {
   in: "header",
   required: true,
   schema: { type: "string", minLength: 8, maxLength: 128 },
-  ...note("The same key is the same act.", "La même clé est le même acte."),
+  ...note(
+    "Requests with the same key are executed only once.",
+    "Les requêtes portant la même clé ne sont exécutées qu'une fois.",
+  ),
 };
 
 const passphrase: Parameter = {
@@ -109,7 +112,10 @@ const passphrase: Parameter = {
   in: "header",
   required: false,
   schema: { type: "string" },
-  ...note("Of a sealed file, percent-encoded.", "D'un fichier scellé, en encodage-pourcent."),
+  ...note(
+    "The passphrase of an encrypted file, percent-encoded.",
+    "La phrase secrète d'un fichier chiffré, en encodage-pourcent.",
+  ),
 };
 
 function buildRequestBody({ body, document }: Route, components: Components): Pick<Operation, "requestBody"> {
@@ -203,8 +209,8 @@ const problemSchema: Schema = {
     detail: {
       type: "string",
       ...note(
-        "A sentence for people, in the caller's language",
-        "Une phrase pour les gens, dans la langue de qui appelle",
+        "A human-readable message, in the caller's language",
+        "Un message lisible, dans la langue de l'appelant",
       ),
     },
     code: {
@@ -280,7 +286,7 @@ const securitySchemes = {
   token: {
     type: "http",
     scheme: "bearer",
-    description: "What stands in secrets/api-token in the box's data directory",
+    description: "The content of secrets/api-token in the box's data directory",
   },
   session: cookieScheme(cookieName("session", false), "Set by POST /api/v1/session over HTTP"),
   sessionOverTls: cookieScheme(cookieName("session", true), "Set by POST /api/v1/session over HTTPS"),
@@ -291,7 +297,7 @@ const securitySchemes = {
     in: "header",
     name: csrfHeader,
     description:
-      "Beside a cookie, with whatever changes something: `csrf` of GET /api/v1/session; for a screen any word",
+      "Required with a cookie on every write: `csrf` from GET /api/v1/session, or any value for a kiosk",
   },
 } as const satisfies Record<string, SecurityScheme>;
 

@@ -30,8 +30,8 @@ const support = {
     .record(z.enum(counterFeatures), z.enum([...profileProofs, "unknown"]))
     .meta(
       note(
-        "what is counted apart, each with its evidence; unknown: it is not",
-        "ce qui est compté à part, avec sa preuve ; unknown : ne l'est pas",
+        "the separately counted page types, each with its evidence; unknown: not counted separately",
+        "les types de pages comptés séparément, avec leur preuve ; unknown : non compté séparément",
       ),
     ),
 };
@@ -77,8 +77,8 @@ export const copierView = z
       .enum(copierControls)
       .meta(
         note(
-          "how far it is controlled, as its trial copies showed",
-          "jusqu'où il est contrôlé, d'après ses copies d'essai",
+          "the level of control that the copier's test confirmed",
+          "le niveau de contrôle confirmé par le test du copieur",
         ),
       ),
     ignoreScans: z.boolean().exactOptional(),
@@ -115,7 +115,9 @@ const address = z
   .trim()
   .min(1)
   .max(253)
-  .meta(note("name or address at which it answers SNMP", "nom ou adresse où il répond en SNMP"));
+  .meta(
+    note("the copier's host name or IP address for SNMP", "nom d'hôte ou adresse IP du copieur pour SNMP"),
+  );
 
 export const routes = defineRoutes("printers", {
   ...panelRoutes,
@@ -165,7 +167,7 @@ export const routes = defineRoutes("printers", {
         .exactOptional()
         .meta(
           note(
-            "leave its scan counter out, where copies move it too",
+            "ignore the scan counter, if copies also increase it",
             "ignorer son compteur de numérisations, si les copies le font aussi avancer",
           ),
         ),

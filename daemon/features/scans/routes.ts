@@ -217,7 +217,7 @@ export const routes = defineRoutes("terminals", {
     body: z.strictObject({
       title: optionalText,
       address: optionalText.meta(
-        note("name or address from which it sends", "nom ou adresse d'où il envoie"),
+        note("the scanner's host name or IP address", "nom d'hôte ou adresse IP du scanner"),
       ),
       terminal: z.union([z.literal(""), terminalName]).exactOptional(),
       escl: z.union([z.literal(""), z.url({ protocol: /^https?$/ }).max(253)]).exactOptional(),
@@ -226,7 +226,7 @@ export const routes = defineRoutes("terminals", {
         .string()
         .max(200)
         .exactOptional()
-        .meta(note("with which it signs in by FTP", "avec lequel il se connecte par FTP")),
+        .meta(note("the scanner's FTP password", "mot de passe FTP du scanner")),
       ifax: z.boolean().exactOptional(),
     }),
     answer: scannerView,

@@ -13,7 +13,7 @@ export const ignoredColumns = z
   .array(z.string())
   .meta(
     note(
-      "Filled columns that are left aside, by head or number",
+      "Non-empty columns that are ignored, by header or number",
       "Colonnes remplies qui sont ignorées, par en-tête ou numéro",
     ),
   );

@@ -18,8 +18,8 @@ const searchAndCursor = {
     .exactOptional()
     .meta(
       note(
-        "words that all stand in a row; accents and capitals count for nothing",
-        "des mots qui sont tous dans une ligne ; accents et majuscules ne comptent pas",
+        "words that a row must all contain, ignoring accents and case",
+        "mots qu'une ligne doit tous contenir, sans tenir compte des accents ni de la casse",
       ),
     ),
   after: z
@@ -28,8 +28,8 @@ const searchAndCursor = {
     .exactOptional()
     .meta(
       note(
-        "`next` of the page before, asked with the same sort; nothing else can be read from it",
-        "`next` de la page d'avant, demandée avec le même tri ; rien d'autre ne s'y lit",
+        "opaque cursor: the previous page's `next`, requested with the same sort",
+        "curseur opaque : le `next` de la page précédente, demandée avec le même tri",
       ),
     ),
 };
@@ -54,8 +54,8 @@ export function listQuery<const C extends readonly [string, ...string[]]>(
       .default(defaultSort as never)
       .meta(
         note(
-          "the column to sort by; with a - before it the other way round",
-          "la colonne selon laquelle trier ; avec un - devant, dans l'autre sens",
+          "the column to sort by; a leading - reverses the order",
+          "la colonne de tri ; un - devant inverse l'ordre",
         ),
       ),
     ...searchAndCursor,

@@ -43,7 +43,7 @@ const panelView = z
     secret: z
       .string()
       .exactOptional()
-      .meta(note("only in the answer that made it", "seulement dans la réponse qui l'a créé")),
+      .meta(note("returned only when it is created", "renvoyé seulement à sa création")),
     trial: z.object({ at: time, locked: z.boolean().exactOptional() }).exactOptional(),
     lastRequest: z
       .object({ at: time, outcome: z.enum(panelOutcomes), betterCards: cards.exactOptional() })

@@ -49,8 +49,8 @@ export const topUpRoutes = defineRoutes("people", {
         .optional()
         .meta(
           note(
-            "The box is cut off: it tells the balance as far as it knows, and books it when it is linked again",
-            "Le boîtier est isolé : il dit le solde tel qu'il le connaît, et le reportera une fois relié",
+            "The box is cut off: the balance is its local view, and the payment is booked on reconnection",
+            "Le boîtier est isolé : le solde est sa vue locale, et le paiement sera comptabilisé à la reconnexion",
           ),
         ),
       deferred: z

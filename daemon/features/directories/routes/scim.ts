@@ -45,7 +45,7 @@ export const scimRoutes = defineRoutes("people", {
       attributes: z.array(z.object({ name: z.string(), example: z.string() })),
       unused: z
         .array(z.string())
-        .meta(note("attributes that fill no field", "attributs qui ne remplissent aucun champ")),
+        .meta(note("attributes that are not mapped to any field", "attributs associés à aucun champ")),
     }),
   },
 });

@@ -34,8 +34,8 @@ const problem = z
       .exactOptional()
       .meta(
         note(
-          "SHA-256 of the certificate that the server shows, to be trusted by it",
-          "SHA-256 du certificat que montre le serveur, à reconnaître par elle",
+          "SHA-256 fingerprint of the server's certificate, for pinning",
+          "empreinte SHA-256 du certificat du serveur, pour l'épingler",
         ),
       ),
     server: z
@@ -52,7 +52,7 @@ const refusedPerson = z.object({
     .meta(
       note("row of the list, or login in the directory", "ligne de la liste, ou identifiant dans l'annuaire"),
     ),
-  why: z.string().meta(note("a sentence", "une phrase")),
+  why: z.string().meta(note("the reason, as a message", "le motif, en clair")),
 });
 
 const unreadSheets = z
@@ -74,8 +74,8 @@ const run = z
       .boolean()
       .meta(
         note(
-          "everybody was read, not only those who changed",
-          "tout le monde a été lu, et pas seulement ce qui a changé",
+          "a full synchronisation, not an incremental one",
+          "synchronisation complète, et non incrémentale",
         ),
       ),
     startedAt: time,
@@ -89,8 +89,8 @@ const run = z
       .exactOptional()
       .meta(
         note(
-          "people who left the source and stay here until an administrator says yes",
-          "personnes absentes de l'annuaire, qui restent ici jusqu'à ce qu'un administrateur dise oui",
+          "users missing from the source, kept until an administrator confirms",
+          "personnes absentes de la source, conservées jusqu'à confirmation d'un administrateur",
         ),
       ),
   })
@@ -102,8 +102,8 @@ const pushing = z.object({
     .exactOptional()
     .meta(
       note(
-        "where a client pushes to; absent without a public name",
-        "où un client envoie ; absente sans nom public",
+        "the URL for SCIM clients; absent without a public host name",
+        "l'URL pour les clients SCIM ; absente sans nom d'hôte public",
       ),
     ),
   token: z
@@ -114,8 +114,8 @@ const pushing = z.object({
         .exactOptional()
         .meta(
           note(
-            "absent once its maker is no administrator, which ends the token",
-            "absent si son auteur n'est plus administrateur, ce qui met fin au jeton",
+            "the token's creator; absent if no longer an administrator, which invalidates the token",
+            "l'auteur du jeton ; absent s'il n'est plus administrateur, ce qui invalide le jeton",
           ),
         ),
     })
@@ -131,8 +131,8 @@ export const sourceView = z
       .int()
       .meta(
         note(
-          "of several sources that know one person, the lowest gives a field",
-          "quand plusieurs annuaires connaissent une personne, le plus petit donne le champ",
+          "priority: if several sources supply a user's field, the lowest number wins",
+          "priorité : si plusieurs sources fournissent un champ, le plus petit nombre l'emporte",
         ),
       ),
     domains: z.array(z.string()),
@@ -179,8 +179,8 @@ export const sourcePreview = z
       .boolean()
       .meta(
         note(
-          "so many leave that an administrator has to say yes",
-          "les départs sont si nombreux qu'un administrateur doit dire oui",
+          "so many users would leave that an administrator must confirm",
+          "les départs sont si nombreux qu'un administrateur doit confirmer",
         ),
       ),
     refused: z.array(refusedPerson),
@@ -229,16 +229,16 @@ export const sourceRoutes = defineRoutes("people", {
         )
         .meta(
           note(
-            "filter and attributes of each kind of directory, where a source names no others",
-            "filtre et attributs de chaque type d'annuaire, quand la source n'en nomme pas d'autres",
+            "default filter and attributes for each kind of directory",
+            "filtre et attributs par défaut de chaque type d'annuaire",
           ),
         ),
       cloudPresets: z
         .array(z.object({ name: z.enum(cloudPresets), attributes: z.partialRecord(z.string(), z.string()) }))
-        .meta(note("the same for each cloud", "de même pour chaque cloud")),
+        .meta(note("default attributes for each cloud", "attributs par défaut de chaque cloud")),
       scimAttributes: z
         .partialRecord(z.string(), z.string())
-        .meta(note("the same for SCIM", "de même pour SCIM")),
+        .meta(note("default attributes for SCIM", "attributs par défaut pour SCIM")),
     }),
   },
   "GET /api/v1/sources/{source}": {
@@ -277,8 +277,8 @@ export const sourceRoutes = defineRoutes("people", {
         .exactOptional()
         .meta(
           note(
-            "of the account that reads; for a cloud, the secret or the text of the key file; empty: none",
-            "du compte qui lit ; pour un cloud, le secret ou le texte du fichier de clé ; vide : aucun",
+            "the bind account's password; for a cloud, the secret or the key file's text; empty: none",
+            "mot de passe du compte de lecture ; pour un cloud, le secret ou le texte du fichier de clé ; vide : aucun",
           ),
         ),
       clientKey,
@@ -364,8 +364,8 @@ export const sourceRoutes = defineRoutes("people", {
         .exactOptional()
         .meta(
           note(
-            "the number of leavers that an administrator has seen and says yes to",
-            "le nombre de départs qu'un administrateur a vu et accepte",
+            "the number of departures that the administrator confirms",
+            "le nombre de départs que l'administrateur confirme",
           ),
         ),
     }),

@@ -27,8 +27,8 @@ const webhook = z
       .exactOptional()
       .meta(
         note(
-          "The receiver takes nothing now; all later events wait",
-          "le destinataire ne prend rien ; les événements suivants attendent",
+          "Delivery is failing, and all later events are queued",
+          "l'envoi échoue, et les événements suivants attendent",
         ),
       ),
     /** The most recent deliveries, newest first. */

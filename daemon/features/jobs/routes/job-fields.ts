@@ -15,7 +15,9 @@ export const jobField = z
     /** The field's key, used as its column heading in exported files. It never changes. */
     name,
     title: text,
-    required: z.boolean().meta(note("Jobs print only with a value", "sans valeur, rien ne s'imprime")),
+    required: z
+      .boolean()
+      .meta(note("Jobs print only once this field is filled in", "sans valeur, rien ne s'imprime")),
     choices: z
       .array(value.min(1))
       .min(1)

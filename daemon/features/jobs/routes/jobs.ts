@@ -63,7 +63,7 @@ export const jobView = z
     namedActivity: z.string().exactOptional(),
     fields: jobFieldValues
       .exactOptional()
-      .meta(note("Extra fields, by their names", "champs en plus, par leur nom")),
+      .meta(note("Custom job fields, by name", "champs personnalisés, par nom")),
     format: z.string().exactOptional(),
     bytes: z.int().exactOptional(),
     copies: z.int().exactOptional(),

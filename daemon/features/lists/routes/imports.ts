@@ -19,8 +19,8 @@ const credit = z
   .exactOptional()
   .meta(
     note(
-      "Sums of the people who bring a credit: in the list, and on their accounts before and after",
-      "sommes des personnes qui apportent un crédit : dans la liste, et sur leurs comptes avant et après",
+      "Total credit of the users who have some in the list: as listed, and on their accounts before and after",
+      "crédit total des personnes qui en ont dans la liste : selon la liste, et sur leurs comptes avant et après",
     ),
   );
 
@@ -86,8 +86,8 @@ export const importQuery = z.strictObject({
     .default("list")
     .meta(
       note(
-        "Product of the credit: each person is given it once for each of them",
-        "produit d'où vient le crédit : chaque personne le reçoit une fois pour chacun",
+        "The product that the credit comes from; each user is credited once per product",
+        "produit d'origine du crédit ; chaque personne est créditée une fois par produit",
       ),
     ),
   creditAs,
@@ -116,17 +116,28 @@ const accountsQuery = z.strictObject({
     .exactOptional()
     .meta(
       note(
-        "Fills each budget up to its balance every such period",
-        "ramène chaque budget à son solde à chaque période",
+        "The period after which each budget is refilled to its imported balance",
+        "période au bout de laquelle chaque budget est ramené à son solde importé",
       ),
     ),
 });
 
 const accountCounts = {
   added: z.int(),
-  changed: z.int().meta(note("Known ones that get a budget", "déjà connus, qui reçoivent un budget")),
+  changed: z
+    .int()
+    .meta(
+      note(
+        "Existing departments or activities that get a budget",
+        "départements ou activités existants qui reçoivent un budget",
+      ),
+    ),
   unchanged: z.int(),
-  members: z.int().meta(note("People who join one of them", "personnes rattachées à l'un d'eux")),
+  members: z
+    .int()
+    .meta(
+      note("Users who become members of an imported account", "personnes rattachées à un compte importé"),
+    ),
   unlimited: z.int().meta(note("Accounts without a limit", "comptes sans limite")),
   /** Refused rows, including rows that were only partly imported. */
   refused: z.array(refusedRow),
@@ -303,15 +314,15 @@ export const importRoutes = defineRoutes("people", {
             .exactOptional()
             .meta(
               note(
-                "Departments or activities, where it brought shared accounts",
-                "départements ou activités, s'il apportait des comptes partagés",
+                "Departments or activities, for an import of shared accounts",
+                "départements ou activités, pour un import de comptes partagés",
               ),
             ),
           partial: z
             .boolean()
             .meta(
               note(
-                "It broke off, and a part of the list was taken in",
+                "The import was interrupted after a part of the list",
                 "interrompu : une partie de la liste est importée",
               ),
             ),
@@ -336,8 +347,8 @@ export const importRoutes = defineRoutes("people", {
         .exactOptional()
         .meta(
           note(
-            "Only of this person; the rest can still be taken back",
-            "seulement de cette personne ; le reste peut encore être annulé",
+            "Undo the import for this user only; the rest can still be undone",
+            "annuler l'import pour cette personne seulement ; le reste peut encore être annulé",
           ),
         ),
     }),

@@ -22,7 +22,7 @@ export const readingQuery = {
   logins: z
     .enum(loginOrigins)
     .exactOptional()
-    .meta(note("What missing logins are made from", "avec quoi créer les identifiants qui manquent")),
+    .meta(note("How missing logins are generated", "comment générer les identifiants manquants")),
   same: z
     .string()
     .max(8000)
@@ -31,7 +31,7 @@ export const readingQuery = {
     .exactOptional()
     .meta(
       note(
-        "Whose account a row is, such as `12=lea.martin,13=`. No login: a new person",
+        "Maps rows to existing accounts, such as `12=lea.martin,13=`. No login: a new user",
         "le compte d'une ligne, comme `12=lea.martin,13=`. Sans identifiant : une nouvelle personne",
       ),
     ),
@@ -66,8 +66,8 @@ export const readingAnswer = {
     .exactOptional()
     .meta(
       note(
-        "No column says who the people are: give `columns`",
-        "aucune colonne ne dit qui sont les personnes : donnez `columns`",
+        "No column identifies the users: pass `columns`",
+        "aucune colonne n'identifie les personnes : indiquez `columns`",
       ),
     ),
   /** Ignored columns that seem to say who has left. */
@@ -92,7 +92,7 @@ export const readingAnswer = {
     .exactOptional()
     .meta(
       note(
-        "The first thousand rows with a namesake. A `doubt` is skipped until `same` answers it",
+        "The first thousand rows that match an existing name. A `doubt` is skipped until `same` resolves it",
         "les mille premières lignes qui ont un homonyme. Un `doubt` est ignoré tant que `same` n'y répond pas",
       ),
     ),

@@ -22,10 +22,22 @@ export const newcomerRoutes = defineRoutes("people", {
       ),
     }),
     answer: z.object({
-      login: z.string().meta(note("Empty if the name gives none", "vide si le nom n'en donne pas")),
+      login: z
+        .string()
+        .meta(
+          note(
+            "Empty if no login can be derived from the name",
+            "vide si aucun identifiant ne peut être tiré du nom",
+          ),
+        ),
       numbered: z
         .boolean()
-        .meta(note("Somebody has the login without its number", "quelqu'un a l'identifiant sans son numéro")),
+        .meta(
+          note(
+            "A number was appended because the login is taken",
+            "un numéro a été ajouté car l'identifiant est pris",
+          ),
+        ),
       groups: z.array(z.string()),
       inheritedGroups: z.array(z.string()),
     }),

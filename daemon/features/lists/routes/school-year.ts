@@ -21,8 +21,8 @@ const query = importQuery.extend({
     .exactOptional()
     .meta(
       note(
-        "Last moment of those who are not in the list, ms since 1970; absent: nobody leaves",
-        "dernier moment de ceux qui ne sont pas dans la liste, en ms depuis 1970 ; absent : personne ne part",
+        "When the accounts of unlisted users expire, in ms since 1970; absent: nobody leaves",
+        "expiration des comptes absents de la liste, en ms depuis 1970 ; absent : personne ne part",
       ),
     ),
   amount: positive
@@ -34,7 +34,15 @@ const query = importQuery.extend({
         "crédit de chaque personne de la liste, en dix-millièmes ; avec `until`",
       ),
     ),
-  until: z.iso.date().exactOptional().meta(note("Last day of that credit", "dernier jour de ce crédit")),
+  until: z.iso
+    .date()
+    .exactOptional()
+    .meta(
+      note(
+        "Last day on which the credit of `amount` can be spent",
+        "dernier jour pour dépenser le crédit `amount`",
+      ),
+    ),
   pages: positive
     .max(1e6)
     .exactOptional()

@@ -18,7 +18,10 @@ const body = z.strictObject({
   reset: logins
     .default([])
     .meta(
-      note("Those of them whose password is replaced", "ceux d'entre eux dont le mot de passe est remplacé"),
+      note(
+        "The selected users whose password is replaced",
+        "les personnes choisies dont le mot de passe est remplacé",
+      ),
     ),
   again: z
     .boolean()
@@ -34,8 +37,8 @@ const body = z.strictObject({
     .default(true)
     .meta(
       note(
-        "A slip of paper brings a code for printers to whoever has none",
-        "une fiche apporte un code pour les imprimantes à qui n'en a pas",
+        "Add a printer sign-in code to the slips of users who have none",
+        "ajouter un code pour les imprimantes aux fiches des personnes qui n'en ont pas",
       ),
     ),
 });

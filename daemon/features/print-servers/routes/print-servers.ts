@@ -32,7 +32,7 @@ const printLogAnswer = z.object({
   impressions: z.int(),
   printers: z
     .array(z.string())
-    .meta(note("printers that were added for it", "imprimantes ajoutées pour lui")),
+    .meta(note("printers that the import added", "imprimantes ajoutées par l'import")),
   skipped: z
     .array(
       z.object({
@@ -72,8 +72,8 @@ export const printServerRoutes = defineRoutes("queues", {
         .exactOptional()
         .meta(
           note(
-            "where the box takes LPR; absent: it does not",
-            "là où le boîtier reçoit du LPR ; absent : il n'en reçoit pas",
+            "the box's LPR port; absent if LPR is off",
+            "le port LPR du boîtier ; absent si LPR est désactivé",
           ),
         ),
     }),

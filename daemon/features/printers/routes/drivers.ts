@@ -8,9 +8,7 @@ import { done, printerName } from "../../../http/schemas/shapes.ts";
 
 const driverFields = {
   name: z.string().trim().min(1).max(200),
-  language: z
-    .enum(driverLanguages)
-    .meta(note("format of the files that it writes", "format des fichiers qu'il écrit")),
+  language: z.enum(driverLanguages).meta(note("the driver's output format", "format de sortie du pilote")),
   colors: z
     .enum(driverColors)
     .exactOptional()

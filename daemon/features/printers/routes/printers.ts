@@ -64,13 +64,13 @@ export type RecordedAlertView = z.output<typeof recordedAlert>;
 const authentication = z.enum(["sha256", "sha1", "md5"]);
 
 /** The display name. If it is empty, the name used in addresses is shown. */
-export const title = z.string().meta(note("name for people", "nom affiché"));
+export const title = z.string().meta(note("display name", "nom affiché"));
 export const titleIn = z
   .string()
   .trim()
   .max(64)
   .exactOptional()
-  .meta(note("name for people; empty: the one of its address", "nom affiché ; vide : celui de son adresse"));
+  .meta(note("display name; empty: the name in its URL", "nom affiché ; vide : celui de son adresse"));
 
 export const printerView = z
   .object({
@@ -184,18 +184,16 @@ export const printerRoutes = defineRoutes("printers", {
         .trim()
         .max(200)
         .exactOptional()
-        .meta(note("site where it stands; empty: none", "site où elle se trouve ; vide : aucun")),
+        .meta(note("the printer's site; empty: none", "site où elle se trouve ; vide : aucun")),
       hours: z
         .array(hours)
         .max(maxGroupsOfPrinter)
         .exactOptional()
-        .meta(
-          note("times at which it prints; empty: always", "heures auxquelles elle imprime ; vide : toujours"),
-        ),
+        .meta(note("opening hours; empty: always open", "heures d'ouverture ; vide : toujours ouverte")),
       cleared: z
         .boolean()
         .exactOptional()
-        .meta(note("it prints confidential documents", "elle imprime les documents confidentiels")),
+        .meta(note("may print confidential documents", "peut imprimer les documents confidentiels")),
       groups: z
         .array(z.string().trim().min(1).max(64))
         .max(maxGroupsOfPrinter)
@@ -229,8 +227,8 @@ export const printerRoutes = defineRoutes("printers", {
         .exactOptional()
         .meta(
           note(
-            "code that it wants with each job; with `payers`, people's jobs carry their copier code. No answer tells a code",
-            "code qu'elle exige avec chaque impression ; avec `payers`, celles des personnes portent leur code de copieur. Aucune réponse ne donne un code",
+            "accounting code sent with each job; with `payers`, jobs carry their user's copier code. Codes are never returned",
+            "code comptable envoyé avec chaque impression ; avec `payers`, elles portent le code de copieur de leur auteur. Les codes ne sont jamais renvoyés",
           ),
         ),
       snmp: z
@@ -243,8 +241,8 @@ export const printerRoutes = defineRoutes("printers", {
         .exactOptional()
         .meta(
           note(
-            "as whom it is read by SNMP version 3; without a user as the settings say. No answer tells the passwords",
-            "sous quel nom elle est lue par SNMP version 3 ; sans utilisateur, comme le disent les réglages. Aucune réponse ne dit les mots de passe",
+            "SNMPv3 credentials; without a user, those of the settings apply. Passwords are never returned",
+            "identifiants SNMPv3 ; sans utilisateur, ceux des réglages s'appliquent. Les mots de passe ne sont jamais renvoyés",
           ),
         ),
       kept: z.string().max(10_000).exactOptional(),

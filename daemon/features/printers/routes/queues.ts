@@ -21,8 +21,8 @@ const release = z
   .enum(["manual", "automatic"])
   .meta(
     note(
-      "what a card does for users who leave it to the queue: list their documents, or print them",
-      "effet d'une carte pour qui laisse la file décider : afficher ses documents, ou les imprimer",
+      "what a card tap does for users with no preference: list their jobs, or print them",
+      "effet d'une carte pour les personnes sans préférence : afficher leurs documents, ou les imprimer",
     ),
   );
 
@@ -45,21 +45,21 @@ export const queueView = z
     tell: z.enum(["auto", "held", "completed"]),
     closed: z
       .boolean()
-      .meta(note("takes nothing until it is opened again", "ne prend rien jusqu'à sa réouverture")),
+      .meta(
+        note("accepts no jobs until it is reopened", "n'accepte aucune impression jusqu'à sa réouverture"),
+      ),
     paused: z
       .boolean()
       .meta(
         note(
-          "nothing of it, or nothing that came lately, is printed until it goes on",
-          "rien de ce qu'elle a, ou rien de ce qui vient d'arriver, n'est imprimé avant la reprise",
+          "holds all jobs, or only new ones, until it is resumed",
+          "retient toutes les impressions, ou seulement les nouvelles, jusqu'à la reprise",
         ),
       ),
     driver: queueDriver.exactOptional(),
     raw: z.boolean().exactOptional(),
     default: z.boolean(),
-    defaults: queueDefaults.meta(
-      note("options that its jobs start from", "options par défaut de ses impressions"),
-    ),
+    defaults: queueDefaults.meta(note("default print options", "options par défaut de ses impressions")),
     uri: z.string(),
     /** The same address over TLS, which is the one to give to computers. Absent if the box has no TLS. */
     secureUri: z.string().exactOptional(),
@@ -102,8 +102,8 @@ export const queueRoutes = defineRoutes("queues", {
         .max(maxQueuePrinters)
         .meta(
           note(
-            "several make a direct or tracked queue a pool",
-            "plusieurs font d'une file directe ou enregistrée un pool d'imprimantes",
+            "a direct or tracked queue with several printers is a pool",
+            "une file directe ou enregistrée à plusieurs imprimantes est un pool",
           ),
         ),
       title: titleIn,
@@ -126,7 +126,7 @@ export const queueRoutes = defineRoutes("queues", {
         .exactOptional()
         .meta(
           note(
-            "all options that its jobs start from; empty: none",
+            "the complete set of default print options; empty: none",
             "toutes les options par défaut de ses impressions ; vide : aucune",
           ),
         ),

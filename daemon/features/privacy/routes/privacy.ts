@@ -11,7 +11,7 @@ const retentionFields = {
   history: days.meta(note("Names in the history of jobs", "noms dans l'historique des impressions")),
   log: days.meta(
     note(
-      "Names in the log and in the record of acts",
+      "Names in the log and in the audit trail",
       "noms dans le journal et dans le relevé des modifications",
     ),
   ),

@@ -24,7 +24,9 @@ const lockView = z
           "le nom de la personne, si le blocage en concerne une",
         ),
       ),
-    until: z.int().meta(note("when it ends by itself, in ms since 1970", "sa fin, en ms depuis 1970")),
+    until: z
+      .int()
+      .meta(note("when the lockout expires, in ms since 1970", "fin du blocage, en ms depuis 1970")),
   })
   .meta({ id: "Lock" });
 export type LockView = z.output<typeof lockView>;

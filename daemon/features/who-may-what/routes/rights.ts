@@ -39,8 +39,8 @@ export const rightRoutes = defineRoutes("people", {
         .exactOptional()
         .meta(
           note(
-            "leaves out the cells of all other printers; if it is empty, those of every printer",
-            "omet les cases des autres imprimantes ; vide, celles de toutes les imprimantes",
+            "include per-printer rights for this printer only; empty: for none",
+            "n'inclut les droits par imprimante que pour celle-ci ; vide : pour aucune",
           ),
         ),
     }),
