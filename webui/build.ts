@@ -13,6 +13,9 @@ const sources = [
   "daemon/words/**/*.ts",
   "daemon/features/**/*.{en,fr}.ts",
   "daemon/domain/**/*.ts",
+  "daemon/features/*/routes.ts",
+  "daemon/features/*/routes/**/*.ts",
+  "daemon/http/schemas/*.ts",
   // The manual lists the commands and the settings.
   "daemon/**/{cli.ts,cli/**/*.ts}",
   "config/**/*.ts",

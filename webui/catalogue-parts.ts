@@ -36,16 +36,22 @@ export function splitCatalogueKeys(app: string): {
   readonly first: readonly string[];
   readonly rest: readonly string[];
 } {
-  const main = join(import.meta.dirname, app, "main.tsx");
-  const first = new Set([...collectSources(main, findStaticImports).values()].flatMap(findCatalogueKeys));
-  const prefixes = new Set(
-    [...collectSources(main, findAllImports).values()].flatMap(findCatalogueKeys).map(prefixOf),
+  const first = new Set(
+    [...collectSources(mainOf(app), findStaticImports).values()].flatMap(findCatalogueKeys),
   );
+  const prefixes = new Set(readAppSources(app).flatMap(findCatalogueKeys).map(prefixOf));
   return {
     first: [...first].sort(),
     rest: allKeys.filter((key) => prefixes.has(prefixOf(key)) && !first.has(key)),
   };
 }
+
+const mainOf = (app: string): string => join(import.meta.dirname, app, "main.tsx");
+
+/** Returns the text of every source file of an app. */
+export const readAppSources = (app: string): string[] => [
+  ...collectSources(mainOf(app), findAllImports).values(),
+];
 
 const prefixOf = (key: string): string => key.split(".", 1)[0] ?? key;
 

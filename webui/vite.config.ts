@@ -1,9 +1,10 @@
 // Configures the build of the pages.
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import react from "@vitejs/plugin-react";
 import type { InlineConfig } from "vite";
 import { bundledPackagesPlugin } from "./bundled-packages.ts";
 import { catalogueParts } from "./catalogue-parts.ts";
+import { routeFactsPlugin } from "./route-facts.ts";
 import { weightsPlugin } from "./weights.ts";
 
 const webRoot = import.meta.dirname;
@@ -35,7 +36,13 @@ export const buildConfigOf = (page: (typeof pages)[number]): InlineConfig => ({
   root: webRoot,
   base: "/pages/",
   publicDir: join(webRoot, "shared/public"),
-  plugins: [catalogueParts(), react(), weightsPlugin(), bundledPackagesPlugin(page)],
+  plugins: [
+    catalogueParts(),
+    routeFactsPlugin(dirname(page)),
+    react(),
+    weightsPlugin(),
+    bundledPackagesPlugin(page),
+  ],
   // Replace the daemon's translation catalogues with lazily loaded ones, so that a page downloads only the
   // language in use.
   resolve: { alias: [{ find: /^\.\/catalogues\.ts$/, replacement: join(webRoot, "shared/catalogues.ts") }] },

@@ -195,8 +195,9 @@ const serverAndClientRules: readonly IForbiddenRuleType[] = [
   },
   {
     name: "only-the-feature-list-loads-the-contract",
-    comment: "daemon/contract.ts loads every route. Outside daemon/features.ts, use `import type`.",
-    from: { path: "^(daemon|webui)/", pathNot: "^daemon/features\\.ts$" },
+    comment:
+      "daemon/contract.ts loads every route. Outside daemon/features.ts and the pages' build, use `import type`.",
+    from: { path: "^(daemon|webui)/", pathNot: ["^daemon/features\\.ts$", "^webui/route-facts\\.ts$"] },
     to: { path: "^daemon/contract\\.ts$", ...valuesOnly },
   },
   {

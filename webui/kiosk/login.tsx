@@ -1,7 +1,7 @@
 // Screen for signing in with a login and a password or PIN, or with the password that follows a card.
 import { useForm } from "@mantine/form";
-import { useMutation } from "@tanstack/react-query";
 import { useEffect, useRef } from "react";
+import { useAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
 import { TextEntry } from "./text-entry.tsx";
 import { useWording } from "./wording.ts";
@@ -19,13 +19,13 @@ export default function LoginScreen({ afterCard, done }: LoginScreenProps) {
   const { say } = useWording();
   const form = useForm({ initialValues: { login: "", secret: "" } });
   const texts = form.values;
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: () =>
+  const { mutate, error, isPending } = useAction(
+    () =>
       afterCard
         ? callApi("POST /api/v1/kiosk/unlock", { body: { secret: texts.secret } })
         : callApi("POST /api/v1/kiosk/sign-in", { body: texts }),
-    onSuccess: done,
-  });
+    { onSuccess: done, refetch: false },
+  );
   useIdleTimeout(texts, done);
   return (
     <TextEntry

@@ -2,6 +2,7 @@
 // cookie.
 import { type UseQueryResult, useQuery } from "@tanstack/react-query";
 import { callApi, Problem, setCsrfToken } from "../shared/api.ts";
+import { derivedKey } from "../shared/queries.ts";
 import type { KioskView } from "./screens.ts";
 
 /** Remove the token from the address bar before rendering, so that nobody can read it off the screen. */
@@ -24,7 +25,7 @@ export const isUnbound = (error: unknown): boolean =>
 /** Polls this screen's terminal. The first request redeems the token from the URL, if there is one. */
 export const useBinding = (): UseQueryResult<KioskView> =>
   useQuery({
-    queryKey: ["kiosk"],
+    queryKey: derivedKey("GET /api/v1/kiosk"),
     queryFn: async () => {
       if (token === "") return callApi("GET /api/v1/kiosk");
       const view = await callApi("POST /api/v1/kiosk", { body: { token } });

@@ -3,9 +3,8 @@
 import { UnstyledButton } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconArrowLeft, IconDots, IconPrinter, IconSearch } from "@tabler/icons-react";
-import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
 import { ButtonBar, Heading, KeyBadge, KeyButton, keepFocusProps, ScreenBody } from "./controls.tsx";
 import { usePress } from "./keys.ts";
 import css from "./kiosk.module.css";
@@ -58,10 +57,11 @@ function ActivityPicker({
   const { total = 0, search } = screen;
   const form = useForm({ initialValues: { search: "" } });
   const [isTyping, setTyping] = useState(false);
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: (typed: string) => callApi("POST /api/v1/kiosk/activity", { body: { search: typed } }),
-    onSuccess: () => setTyping(false),
-  });
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/kiosk/activity",
+    (typed: string) => ({ body: { search: typed } }),
+    { onSuccess: () => setTyping(false), refetch: false },
+  );
   // If `screen.text` is not empty, the question asks for the value of a custom job field, and `screen.text`
   // is that field's title. Such a field accepts any typed value.
   const isField = screen.text !== "";

@@ -1,9 +1,8 @@
 // Scan button, shown at terminals that have a scanner.
 import { IconScan } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { callApi } from "../shared/api.ts";
 import { lazyComponent } from "../shared/lazy-component.tsx";
+import { useApi } from "../shared/queries.ts";
 import { KeyButton } from "./controls.tsx";
 import { useWording } from "./wording.ts";
 
@@ -28,9 +27,7 @@ export function ScanButton() {
   const { say } = useWording();
   const [isOpen, setOpen] = useState(false);
   const [dismissed, setDismissed] = useState(dismissedUpload);
-  const { data } = useQuery({
-    queryKey: ["kiosk", "scan"],
-    queryFn: () => callApi("GET /api/v1/kiosk/scan"),
+  const { data } = useApi("GET /api/v1/kiosk/scan", {
     refetchInterval: ({ state }) => (isOpen ? refreshMs : state.data?.uploads ? uploadRefreshMs : false),
     gcTime: 0,
     networkMode: "always",

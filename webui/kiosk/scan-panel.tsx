@@ -8,8 +8,8 @@ import { useEffect, useState } from "react";
 import { createPortal } from "react-dom";
 import type { KioskScanView } from "../../daemon/features/scans/routes.ts";
 import { formatBytes } from "../../daemon/words/format.ts";
-import { useAction } from "../shared/actions.ts";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
+import { setAnswer } from "../shared/queries.ts";
 import { ButtonBar, Heading, KeyButton, keepFocusProps, ScreenBody } from "./controls.tsx";
 import css from "./kiosk.module.css";
 import panel from "./scan-panel.module.css";
@@ -97,13 +97,11 @@ function ScanOptions({ scan, close, begun }: Props & { readonly begun: () => voi
   const [size, setSize] = useState<Size>("any");
   const [to, setTo] = useState<Target>(scan.to ?? targets[0] ?? "portal");
   const client = useQueryClient();
-  const start = useAction(
-    () =>
-      callApi("POST /api/v1/kiosk/scan", {
-        body: { scanner, color, duplex: side === "two-sided", size, to },
-      }),
+  const start = useApiAction(
+    "POST /api/v1/kiosk/scan",
+    { body: { scanner, color, duplex: side === "two-sided", size, to } },
     (updated) => {
-      client.setQueryData(["kiosk", "scan"], updated);
+      setAnswer(client, "GET /api/v1/kiosk/scan", updated);
       begun();
     },
   );
@@ -192,7 +190,7 @@ function OptionGroup<Value extends string>({ options, value, choose, narrow }: O
 
 function ScanProgress({ scan: { pages = 0 } }: Pick<Props, "scan">) {
   const { say } = useWording();
-  const stop = useAction(() => callApi("DELETE /api/v1/kiosk/scan"));
+  const stop = useApiAction("DELETE /api/v1/kiosk/scan", {});
   return (
     <>
       <ScreenBody center>
@@ -218,9 +216,10 @@ function ScanReview({ scan }: Pick<Props, "scan">) {
   const { say, language } = wording;
   const { pages = 0, bytes = 0, price = 0, counted, cutReason: cut, to = "portal", mailBytes } = scan;
   const client = useQueryClient();
-  const decision = useAction(
-    (act: "send" | "discard") => callApi("PUT /api/v1/kiosk/scan", { body: { act } }),
-    (updated) => client.setQueryData(["kiosk", "scan"], updated),
+  const decision = useApiAction(
+    "PUT /api/v1/kiosk/scan",
+    (act: "send" | "discard") => ({ body: { act } }),
+    (updated) => setAnswer(client, "GET /api/v1/kiosk/scan", updated),
   );
   const isTooLarge = to === "mail" && bytes > mailBytes;
   const destination = cut || isTooLarge ? "portal" : to;

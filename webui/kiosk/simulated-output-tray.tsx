@@ -1,10 +1,9 @@
 // Output tray of the simulated printers. Each page slides in as it is printed, and a touch enlarges it.
 import { UnstyledButton } from "@mantine/core";
 import { IconFile } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { SimulationView } from "../../daemon/features/terminals/routes/simulation.ts";
-import { callApi } from "../shared/api.ts";
+import { useApi } from "../shared/queries.ts";
 import { keepFocusProps } from "./controls.tsx";
 import css from "./strip.module.css";
 import { useWording } from "./wording.ts";
@@ -63,9 +62,8 @@ export function OutputTray({ printers }: { readonly printers: SimulationView["pr
 
 function PageImage({ side }: { readonly side: Side }) {
   const { say } = useWording();
-  const { data, isError } = useQuery({
-    queryKey: ["side", side.id],
-    queryFn: () => callApi("GET /api/v1/kiosk/simulation/sides/{side}", { params: { side: side.id } }),
+  const { data, isError } = useApi("GET /api/v1/kiosk/simulation/sides/{side}", {
+    params: { side: side.id },
     // Never refetch, because the image of a printed page does not change.
     staleTime: Number.POSITIVE_INFINITY,
     retry: false,

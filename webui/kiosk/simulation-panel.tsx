@@ -3,9 +3,9 @@
 import { TextInput, UnstyledButton } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { type Icon, IconCheck, IconFileAlert, IconFileOff, IconId, IconPower } from "@tabler/icons-react";
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import type { SimulationView } from "../../daemon/features/terminals/routes/simulation.ts";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
+import { useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { keepFocusProps } from "./controls.tsx";
 import { usePress } from "./keys.ts";
@@ -18,9 +18,7 @@ const refreshMs = 400;
 
 export default function SimulationPanel({ acted }: { readonly acted: () => void }) {
   const { say } = useWording();
-  const { data, error } = useQuery({
-    queryKey: ["simulation"],
-    queryFn: () => callApi("GET /api/v1/kiosk/simulation"),
+  const { data, error } = useApi("GET /api/v1/kiosk/simulation", {
     refetchInterval: refreshMs,
     networkMode: "always",
   });
@@ -47,10 +45,11 @@ function SimulatedCards({
 }) {
   const { say } = useWording();
   const form = useForm({ initialValues: { number: "" } });
-  const { mutate, error } = useMutation({
-    mutationFn: (card: string) => callApi("POST /api/v1/kiosk/card", { body: { number: card } }),
-    onSuccess: acted,
-  });
+  const { mutate, error } = useApiAction(
+    "POST /api/v1/kiosk/card",
+    (card: string) => ({ body: { number: card } }),
+    { onSuccess: acted, refetch: false },
+  );
   const presentCard = (card: string): void => {
     // Release the focus, so that key presses go to the terminal again.
     (document.activeElement as HTMLElement | null)?.blur();
@@ -118,9 +117,11 @@ const coins = [1_000, 2_000, 5_000, 10_000, 20_000, 50_000];
 
 function SimulatedCoins() {
   const { say, money } = useWording();
-  const { mutate, error } = useMutation({
-    mutationFn: (amount: number) => callApi("POST /api/v1/kiosk/coins", { body: { amount } }),
-  });
+  const { mutate, error } = useApiAction(
+    "POST /api/v1/kiosk/coins",
+    (amount: number) => ({ body: { amount } }),
+    { refetch: false },
+  );
   return (
     <fieldset className={css.part}>
       <legend>{say("kiosk.simulation.coins")}</legend>
@@ -141,10 +142,11 @@ const copierFunctions = ["copy", "copy-color", "scan", "fax"] as const;
 /** Buttons of the simulated copier. Each press makes one page. */
 function SimulatedCopier() {
   const { say } = useWording();
-  const { mutate, error } = useMutation({
-    mutationFn: (pressed: (typeof copierFunctions)[number]) =>
-      callApi("POST /api/v1/kiosk/copies", { body: { function: pressed, pages: 1 } }),
-  });
+  const { mutate, error } = useApiAction(
+    "POST /api/v1/kiosk/copies",
+    (pressed: (typeof copierFunctions)[number]) => ({ body: { function: pressed, pages: 1 } }),
+    { refetch: false },
+  );
   return (
     <fieldset className={css.part}>
       <legend>{say("kiosk.simulation.copier")}</legend>
@@ -183,15 +185,14 @@ function SimulatedPrinters({ printers }: { readonly printers: readonly Printer[]
 
 function PrinterFaultButtons({ printer: { name, trouble } }: { readonly printer: Printer }) {
   const { say, printerName } = useWording();
-  const client = useQueryClient();
-  const { mutate } = useMutation({
-    mutationFn: (newTrouble: Printer["trouble"]) =>
-      callApi("PUT /api/v1/kiosk/simulation/printers/{printer}", {
-        params: { printer: name },
-        body: newTrouble === undefined ? {} : { trouble: newTrouble },
-      }),
-    onSettled: () => client.invalidateQueries(),
-  });
+  const { mutate } = useApiAction(
+    "PUT /api/v1/kiosk/simulation/printers/{printer}",
+    (newTrouble: Printer["trouble"]) => ({
+      params: { printer: name },
+      body: newTrouble === undefined ? {} : { trouble: newTrouble },
+    }),
+    { refetch: "awaited" },
+  );
   return (
     <fieldset className={css.printer} aria-label={printerName(name)}>
       <span className={css.name}>{printerName(name)}</span>

@@ -2,8 +2,7 @@
 import { Loader } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconArrowLeft, IconLockOpen } from "@tabler/icons-react";
-import { useMutation } from "@tanstack/react-query";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
 import { ButtonBar, Heading, KeyButton, ProblemBody, ScreenBody } from "./controls.tsx";
 import { useJobWording } from "./job-wording.ts";
 import { usePress } from "./keys.ts";
@@ -14,10 +13,11 @@ export default function SecretScreen({ screen }: { readonly screen: ScreenOf<"se
   const { say, title, problem } = useJobWording();
   const press = usePress();
   const form = useForm({ initialValues: { secret: "" } });
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: () => callApi("POST /api/v1/kiosk/unlock", { body: form.values }),
-    onSettled: () => form.reset(),
-  });
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/kiosk/unlock",
+    { body: form.values },
+    { onSettled: () => form.reset(), refetch: false },
+  );
   if (isPending || screen.busy)
     return (
       <ScreenBody center>

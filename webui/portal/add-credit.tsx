@@ -13,20 +13,19 @@ import {
 } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconCircleCheck } from "@tabler/icons-react";
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { Link } from "wouter";
 import type { MyPaymentView } from "../../daemon/features/payments/routes/payments.ts";
+import { useApiAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
 import { MoneyInput } from "../shared/money-input.tsx";
+import { apiQuery, refetchRoute } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { TransferForm } from "./transfer-form.tsx";
 
-const paymentsQuery = {
-  queryKey: ["me", "payments"],
-  queryFn: () => callApi("GET /api/v1/me/payments"),
-} as const;
+const paymentsQuery = apiQuery("GET /api/v1/me/payments");
 /** Polling interval after a payment. The provider notifies the box within seconds. */
 const pollMs = 2_000;
 const maxPayments = 5;
@@ -89,7 +88,7 @@ function PaymentReturnNotice({
     void callApi("POST /api/v1/me/payments/return").catch(() => undefined);
   }, []);
   useEffect(() => {
-    if (isPaid) void client.invalidateQueries({ queryKey: ["me"], exact: true });
+    if (isPaid) void refetchRoute(client, "GET /api/v1/me");
   }, [isPaid, client]);
   if (!isPaid && !isAwaited) return null;
   return (
@@ -115,13 +114,11 @@ function TopUpForm({ ways, coins }: { readonly ways: readonly PaymentMethod[]; r
   const { contract: selectedContract, amount } = form.values;
   const [isOther, setOther] = useState(false);
   const method = ways.find(({ contract }) => contract === selectedContract) ?? ways[0];
-  const pay = useMutation({
-    mutationFn: (topUpAmount: number) =>
-      callApi("POST /api/v1/me/payments", {
-        body: { contract: method?.contract ?? "", amount: topUpAmount },
-      }),
-    onSuccess: ({ page }) => location.assign(page),
-  });
+  const pay = useApiAction(
+    "POST /api/v1/me/payments",
+    (topUpAmount: number) => ({ body: { contract: method?.contract ?? "", amount: topUpAmount } }),
+    { onSuccess: ({ page }) => location.assign(page), refetch: false },
+  );
   if (!method) return null;
   const isReady = amount !== undefined && amount >= method.least;
   return (

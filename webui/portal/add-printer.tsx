@@ -16,12 +16,11 @@ import {
   Title,
 } from "@mantine/core";
 import { IconArrowLeft } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
-import { callApi } from "../shared/api.ts";
 import { EstablishmentMark } from "../shared/establishment-mark.tsx";
 import { HelpLink } from "../shared/help.tsx";
 import { LanguageChoice } from "../shared/language-choice.tsx";
+import { useApi } from "../shared/queries.ts";
 import { UnreachableNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { type DeviceFiles, DeviceSteps } from "./device-steps.tsx";
@@ -30,11 +29,8 @@ import { detectSystem, deviceSystems, withHostname } from "./systems.ts";
 
 export function AddPrinterPage() {
   const { say } = useWords();
-  const { data, error, refetch } = useQuery({
-    queryKey: ["queue-addresses"],
-    queryFn: () => callApi("GET /api/v1/queues/addresses"),
-  });
-  if (error && !data) return <UnreachableNotice again={() => void refetch()} />;
+  const { data, error } = useApi("GET /api/v1/queues/addresses");
+  if (error && !data) return <UnreachableNotice />;
   return (
     <Center p="md" component="main">
       <Stack w="100%" maw={680} gap="lg">

@@ -1,25 +1,19 @@
 // The prints that wait for the user's approval: a page to answer them, and a link to it above their own jobs.
 import { Button, Card, Group, Skeleton, Stack, Text, TextInput, Title } from "@mantine/core";
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { Link } from "wouter";
 import type { PrintToApprove } from "../../daemon/features/who-may-what/routes/print-approvals.ts";
 import { purseLabel } from "../../daemon/words/purses.ts";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
 import { sanitizeName } from "../shared/names.ts";
+import { useApi } from "../shared/queries.ts";
 import { ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
-import { useToast } from "../shared/toast.tsx";
 import { useWords } from "../shared/words.tsx";
 
 /** Polling interval, because the box sends live events only for the user's own jobs. */
 const refreshMs = 15_000;
 
-const useRequests = () =>
-  useQuery({
-    queryKey: ["me", "approvals"],
-    queryFn: () => callApi("GET /api/v1/me/approvals"),
-    refetchInterval: refreshMs,
-  });
+const useRequests = () => useApi("GET /api/v1/me/approvals", { refetchInterval: refreshMs });
 
 export function ApprovalsLink() {
   const { say } = useWords();
@@ -34,7 +28,7 @@ export function ApprovalsLink() {
 export function ApprovalsPage() {
   const { say } = useWords();
   const { data, error, refetch } = useRequests();
-  if (error && !data) return <UnreachableNotice again={() => void refetch()} />;
+  if (error && !data) return <UnreachableNotice />;
   return (
     <Stack component="section" gap="sm">
       <Title order={1} size="h3">
@@ -51,23 +45,21 @@ export function ApprovalsPage() {
 
 function RequestCard({ request }: { readonly request: PrintToApprove }) {
   const { say, money, when, language } = useWords();
-  const client = useQueryClient();
-  const showToast = useToast();
   const [typed, setTyped] = useState("");
   const { job, number, department, title, impressions, impressionsColor, copies, purse } = request;
   const name = sanitizeName(request.name);
   const reason = typed.trim();
-  const { mutate, error, isPending, variables } = useMutation({
-    mutationFn: (approves: boolean) =>
-      callApi("POST /api/v1/me/approvals/{job}", {
-        params: { job },
-        body: { number, approves, ...(reason === "" ? {} : { reason }) },
-      }),
-    onSuccess: (_, approves) => {
-      showToast({ sentence: say(`print-approval.${approves ? "approved" : "declined"}`, { name }) });
-      return client.invalidateQueries({ queryKey: ["me", "approvals"] });
+  const { mutate, error, isPending, variables } = useApiAction(
+    "POST /api/v1/me/approvals/{job}",
+    (approves: boolean) => ({
+      params: { job },
+      body: { number, approves, ...(reason === "" ? {} : { reason }) },
+    }),
+    {
+      toast: (_, approves) => say(`print-approval.${approves ? "approved" : "declined"}`, { name }),
+      refetch: "awaited",
     },
-  });
+  );
   const facts = [
     say("portal.pages", { n: impressions }),
     impressionsColor > 0 ? say("print-approval.color", { n: impressionsColor }) : say("portal.in-black"),

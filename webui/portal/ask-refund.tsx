@@ -1,11 +1,10 @@
 // Lets a user request a refund for a printed job, and shows the decision.
 import { Anchor, Button, Group, Input, NumberInput, Stack, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { describeDecision, isGranted } from "../../daemon/words/refunds.ts";
-import { useAction } from "../shared/actions.ts";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
+import { useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
@@ -13,10 +12,7 @@ export function RefundRequest({ job, printed }: { readonly job: string; readonly
   const words = useWords();
   const { say } = words;
   const [isOpen, setOpen] = useState(false);
-  const { data } = useQuery({
-    queryKey: ["me", "refund-requests"],
-    queryFn: () => callApi("GET /api/v1/me/refund-requests"),
-  });
+  const { data } = useApi("GET /api/v1/me/refund-requests");
   const request = data?.requests.find((each) => each.job === job);
   if (request) {
     const { decision, pages } = request;
@@ -51,11 +47,9 @@ function RefundRequestForm({ job, printed }: { readonly job: string; readonly pr
     validate: { reason: (reason) => (reason.trim() === "" ? say("pay.refund.why.needed") : null) },
   });
   const { pages } = form.values;
-  const { mutate, error, isPending } = useAction((reason: string) =>
-    callApi("POST /api/v1/me/refund-requests", {
-      body: { job, reason, ...(typeof pages === "number" ? { pages } : {}) },
-    }),
-  );
+  const { mutate, error, isPending } = useApiAction("POST /api/v1/me/refund-requests", (reason: string) => ({
+    body: { job, reason, ...(typeof pages === "number" ? { pages } : {}) },
+  }));
   return (
     <form style={{ width: "100%" }} onSubmit={form.onSubmit(({ reason }) => mutate(reason))}>
       <Stack gap="xs" mt="xs">

@@ -1,22 +1,19 @@
 // Lists the browsers in which the user is signed in, with a sign-out button for each.
 import { Button, Group, Text } from "@mantine/core";
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
+import { useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
 
 export function SignedInBrowsers() {
   const { say, when } = useWords();
-  const client = useQueryClient();
-  const { data } = useQuery({
-    queryKey: ["me", "browsers"],
-    queryFn: () => callApi("GET /api/v1/me/browsers"),
-  });
-  const { mutate, error } = useMutation({
-    mutationFn: (browser: string) => callApi("DELETE /api/v1/me/browsers/{browser}", { params: { browser } }),
-    onSettled: () => client.invalidateQueries({ queryKey: ["me", "browsers"] }),
-  });
+  const { data } = useApi("GET /api/v1/me/browsers");
+  const { mutate, error } = useApiAction(
+    "DELETE /api/v1/me/browsers/{browser}",
+    (browser: string) => ({ params: { browser } }),
+    { refetch: "awaited" },
+  );
   return (
     <CollapsibleSection title={say("portal.mine.browsers")}>
       {data?.browsers.map(({ id, address, agent, createdAt, current }) => (

@@ -2,14 +2,15 @@
 // still released separately, and has its own result.
 import { ActionIcon, Button, Group, Paper, Stack, Text } from "@mantine/core";
 import { IconTrash } from "@tabler/icons-react";
-import { keepPreviousData, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useRef } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { priceOrOfferedText } from "../../daemon/words/offered-pages.ts";
+import { useAction } from "../shared/actions.ts";
 import { OfferNotice } from "../shared/offer-notice.tsx";
 import { effectText } from "../../daemon/words/rule-effect.ts";
 import { callApi, newIdempotencyKey, Problem } from "../shared/api.ts";
 import { LongSelect } from "../shared/long-select.tsx";
+import { useApi } from "../shared/queries.ts";
 import { ErrorAlert, ProblemNotice, StatusBadge, toneOfPrinter } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import {
@@ -31,7 +32,6 @@ interface Props {
 export function BulkPrintBar({ jobs, remove, done }: Props) {
   const words = useWords();
   const { say, money, printerName } = words;
-  const client = useQueryClient();
   const selectedPrinter = useChosenPrinter();
   const { data } = useQuote(jobs);
   // One idempotency key per job and price, so that a retry after a lost response resumes without printing
@@ -39,8 +39,8 @@ export function BulkPrintBar({ jobs, remove, done }: Props) {
   const keys = useRef(new Map<string, string>());
   const places = data?.places.map(withoutRefusedJobs);
   const place = places?.find(({ printer }) => printer === selectedPrinter);
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: async (quote: NonNullable<typeof place>) => {
+  const { mutate, error, isPending } = useAction(
+    async (quote: NonNullable<typeof place>) => {
       let firstRefusal: Problem | undefined;
       for (const { id, price, effect = "none" } of quote.jobs) {
         const releaseId = `${id} ${quote.printer} ${price} ${effect}`;
@@ -49,7 +49,7 @@ export function BulkPrintBar({ jobs, remove, done }: Props) {
         const body = { printer: quote.printer, shown: price, effect, ...scannedCodeOf(quote.printer) };
         await callApi("POST /api/v1/me/jobs/{job}/release", {
           params: { job: id },
-          body: body as never,
+          body,
           key,
         }).catch((error) => {
           if (!(error instanceof Problem)) throw error;
@@ -64,9 +64,8 @@ export function BulkPrintBar({ jobs, remove, done }: Props) {
       // A refusal does not stop the other jobs from printing. Throwing here keeps the refused job selected.
       if (firstRefusal) throw firstRefusal;
     },
-    onSuccess: done,
-    onSettled: () => client.invalidateQueries({ queryKey: ["me"] }),
-  });
+    { onSuccess: done, refetch: "awaited" },
+  );
   return (
     <Paper
       className={classes.bar}
@@ -187,11 +186,7 @@ function MissingCredit({ place, print }: { readonly place: Place; readonly print
 function useQuote(jobs: readonly MyJobView[]) {
   const ids = jobs.map(({ id }) => id).join(",");
   const prices = jobs.map(({ price, purse }) => `${price} ${purse}`).join(",");
-  return useQuery({
-    queryKey: ["me", "jobs", "quote", ids, prices],
-    queryFn: () => callApi("GET /api/v1/me/quote", { query: { jobs: ids } }),
-    placeholderData: keepPreviousData,
-  });
+  return useApi("GET /api/v1/me/quote", { query: { jobs: ids }, dependsOn: prices, keepsPrevious: true });
 }
 
 /** Describes what print rules do to the selected jobs, one line per effect. */

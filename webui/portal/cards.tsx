@@ -3,9 +3,10 @@
 import { Alert, Button, Group, Select, Stack, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconCreditCard, IconNfc } from "@tabler/icons-react";
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
+import { useAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
+import { useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
@@ -34,18 +35,14 @@ const sendCardChange = (change: CardChange): Promise<unknown> => {
 
 export function MyCards() {
   const { say } = useWords();
-  const client = useQueryClient();
-  const { data } = useQuery({
-    queryKey: ["me", "cards"],
-    queryFn: () => callApi("GET /api/v1/me/cards"),
+  const { data } = useApi("GET /api/v1/me/cards", {
     refetchInterval: ({ state }) => (state.data?.reading ? pollMs : false),
   });
   const form = useForm({ initialValues: { number: "" } });
   const { number } = form.values;
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: sendCardChange,
+  const { mutate, error, isPending } = useAction(sendCardChange, {
     onSuccess: () => form.setFieldValue("number", ""),
-    onSettled: () => client.invalidateQueries({ queryKey: ["me", "cards"] }),
+    refetch: "awaited",
   });
   return (
     <CollapsibleSection title={say("portal.cards")}>

@@ -2,11 +2,13 @@
 // picks a file.
 import { Button, Group, Loader, Skeleton, Stack, Text, UnstyledButton } from "@mantine/core";
 import { IconArrowLeft, IconCloud, IconFile, IconFolder } from "@tabler/icons-react";
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { formatBytes } from "../../daemon/words/format.ts";
+import { useApiAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
 import { isolateName } from "../shared/names.ts";
+import { derivedKey, refetchAfterChange, useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
@@ -17,11 +19,9 @@ const cloudNames = { nextcloud: "Nextcloud" } as const;
 /** Polling interval while the user signs in on the cloud storage service's own page. */
 const pollMs = 2_000;
 
-const queryKey = ["me", "clouds"];
-
 export function CloudFiles() {
   const { say } = useWords();
-  const { data } = useQuery({ queryKey, queryFn: () => callApi("GET /api/v1/me/clouds") });
+  const { data } = useApi("GET /api/v1/me/clouds");
   return data?.clouds.map(({ kind, login }) => (
     <CollapsibleSection key={kind} title={say("cloud.title", { cloud: cloudNames[kind] })}>
       {login === undefined ? <CloudSignIn kind={kind} /> : <CloudBrowser kind={kind} login={login} />}
@@ -34,18 +34,16 @@ export function CloudSignIn({ kind, purpose }: { readonly kind: CloudKind; reado
   const { say } = useWords();
   const client = useQueryClient();
   const params = { cloud: kind };
-  const begin = useMutation({
-    mutationFn: () => callApi("POST /api/v1/me/clouds/{cloud}/sign-in", { params }),
-  });
+  const begin = useApiAction("POST /api/v1/me/clouds/{cloud}/sign-in", { params }, { refetch: false });
   const ticket = begin.data?.ticket;
   const permission = useQuery({
-    queryKey: ["cloud-permission", ticket],
+    queryKey: derivedKey("POST /api/v1/me/clouds/{cloud}/permission", ticket),
     queryFn: async () => {
       const response = await callApi("POST /api/v1/me/clouds/{cloud}/permission", {
         params,
         body: { ticket: ticket ?? "" },
       });
-      if (response.given) await client.invalidateQueries({ queryKey });
+      if (response.given) await refetchAfterChange(client, "me");
       return response;
     },
     enabled: ticket !== undefined,
@@ -84,23 +82,23 @@ export function CloudSignIn({ kind, purpose }: { readonly kind: CloudKind; reado
 
 function CloudBrowser({ kind, login }: { readonly kind: CloudKind; readonly login: string }) {
   const { say, language } = useWords();
-  const client = useQueryClient();
   const params = { cloud: kind };
   const [path, setPath] = useState<readonly string[]>([]);
-  const { data, error } = useQuery({
-    queryKey: ["cloud-folder", kind, path],
-    queryFn: () => callApi("POST /api/v1/me/clouds/{cloud}/folder", { params, body: { path: [...path] } }),
+  const { data, error } = useApi("POST /api/v1/me/clouds/{cloud}/folder", {
+    params,
+    body: { path: [...path] },
     retry: false,
   });
-  const send = useMutation({
-    mutationFn: (name: string) =>
-      callApi("POST /api/v1/me/clouds/{cloud}/documents", { params, body: { path: [...path, name] } }),
-    onSuccess: () => client.invalidateQueries({ queryKey: ["me", "jobs"] }),
-  });
-  const disconnect = useMutation({
-    mutationFn: () => callApi("DELETE /api/v1/me/clouds/{cloud}/permission", { params }),
-    onSuccess: () => client.invalidateQueries({ queryKey }),
-  });
+  const send = useApiAction(
+    "POST /api/v1/me/clouds/{cloud}/documents",
+    (name: string) => ({ params, body: { path: [...path, name] } }),
+    { refetch: "awaited" },
+  );
+  const disconnect = useApiAction(
+    "DELETE /api/v1/me/clouds/{cloud}/permission",
+    { params },
+    { refetch: "awaited" },
+  );
   return (
     <>
       {path.length > 0 && (

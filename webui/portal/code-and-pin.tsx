@@ -3,9 +3,10 @@
 import { Alert, Button, Group, PasswordInput, Stack, Text } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconKey } from "@tabler/icons-react";
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useQueryClient } from "@tanstack/react-query";
 import type { MeView } from "../../daemon/features/people/routes/me.ts";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
+import { setAnswer } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
@@ -22,11 +23,7 @@ export function CodeAndPin({ me }: { readonly me: MeView }) {
 
 function CodeGenerator({ me }: { readonly me: MeView }) {
   const { say } = useWords();
-  const client = useQueryClient();
-  const { mutate, data, error, isPending } = useMutation({
-    mutationFn: () => callApi("POST /api/v1/me/code", { body: {} } as never),
-    onSettled: () => client.invalidateQueries({ queryKey: ["me"], exact: true }),
-  });
+  const { mutate, data, error, isPending } = useApiAction("POST /api/v1/me/code", {}, { refetch: "awaited" });
   return (
     <Stack gap="xs">
       <Group justify="space-between" wrap="nowrap">
@@ -62,13 +59,17 @@ function PinForm({ me }: { readonly me: MeView }) {
   const client = useQueryClient();
   const form = useForm({ initialValues: { pin: "" } });
   const { pin } = form.values;
-  const { mutate, error, isPending, isSuccess } = useMutation({
-    mutationFn: () => callApi("PUT /api/v1/me/pin", { body: { pin } }),
-    onSuccess: (updated) => {
-      client.setQueryData(["me"], updated);
-      form.setFieldValue("pin", "");
+  const { mutate, error, isPending, isSuccess } = useApiAction(
+    "PUT /api/v1/me/pin",
+    { body: { pin } },
+    {
+      onSuccess: (updated) => {
+        setAnswer(client, "GET /api/v1/me", updated);
+        form.setFieldValue("pin", "");
+      },
+      refetch: false,
     },
-  });
+  );
   return (
     <form onSubmit={form.onSubmit(() => mutate())}>
       <Stack gap="xs">

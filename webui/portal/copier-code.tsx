@@ -1,17 +1,13 @@
 // Shows the user's code for copiers that manage their own codes. It appears only if the site has such
 // copiers.
 import { Group, Paper, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
-import { callApi } from "../shared/api.ts";
+import { useApi } from "../shared/queries.ts";
 import { useWords } from "../shared/words.tsx";
 
 /** Shows the user's personal digits to type at a copier: either a single code, or an id with its PIN. */
 export function CopierCode() {
   const { say } = useWords();
-  const { data: { code, department } = {} } = useQuery({
-    queryKey: ["copier-code"],
-    queryFn: () => callApi("GET /api/v1/me/copier-code"),
-  });
+  const { data: { code, department } = {} } = useApi("GET /api/v1/me/copier-code");
   if (code === undefined && department === undefined) return null;
   return (
     <Paper withBorder p="md">

@@ -1,13 +1,10 @@
 // People who may print the user's documents, on the account page.
-import { useQuery } from "@tanstack/react-query";
 import { callApi } from "../shared/api.ts";
 import { Delegations } from "../shared/delegations.tsx";
+import { useApi } from "../shared/queries.ts";
 
 export function MyDelegations() {
-  const { data } = useQuery({
-    queryKey: ["me", "delegations"],
-    queryFn: () => callApi("GET /api/v1/me/delegations"),
-  });
+  const { data } = useApi("GET /api/v1/me/delegations");
   return (
     <Delegations
       delegations={data}

@@ -1,10 +1,9 @@
 // Instructions for adding a queue on one operating system: the values to copy, a profile, or a script.
 import { Anchor, Button, Group, List, Stack, Text } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
-import { callApi } from "../shared/api.ts";
 import { CopyField } from "../shared/copy-field.tsx";
 import { lazyComponent } from "../shared/lazy-component.tsx";
+import { useApi } from "../shared/queries.ts";
 import { useWords } from "../shared/words.tsx";
 import classes from "./devices.module.css";
 import { type DeviceSystem, detectSystem, listSetupValues } from "./systems.ts";
@@ -94,7 +93,7 @@ const strictSystems: readonly DeviceSystem[] = ["windows", "chromeos"];
 
 function CertificateHint({ system, uri }: Pick<StepsProps, "system" | "uri">) {
   const { say } = useWords();
-  const { data } = useQuery({ queryKey: ["trust"], queryFn: () => callApi("GET /api/v1/trust") });
+  const { data } = useApi("GET /api/v1/trust");
   if (data?.source !== "own" || !uri.startsWith("ipps") || !strictSystems.includes(system)) return null;
   return (
     <Text size="sm">

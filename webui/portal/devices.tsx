@@ -2,9 +2,9 @@
 // the device's operating system, and lets the user revoke the URI.
 import { Accordion, Alert, Anchor, Button, Card, Group, Select, Stack, Text, Title } from "@mantine/core";
 import { IconKey } from "@tabler/icons-react";
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
+import { useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { DeviceSteps } from "./device-steps.tsx";
@@ -55,14 +55,11 @@ export function MyDevices({ queues }: { readonly queues: readonly Queue[] }) {
 
 function SystemSetup({ system, queue }: { readonly system: DeviceSystem; readonly queue: string }) {
   const { say } = useWords();
-  const client = useQueryClient();
-  const { mutate, data, error, isPending } = useMutation({
-    mutationFn: () =>
-      callApi("POST /api/v1/me/addresses", {
-        body: { queue: queue as never, device: say(`trust.${system}`) },
-      }),
-    onSuccess: () => client.invalidateQueries({ queryKey: ["me", "addresses"] }),
-  });
+  const { mutate, data, error, isPending } = useApiAction(
+    "POST /api/v1/me/addresses",
+    { body: { queue, device: say(`trust.${system}`) } },
+    { refetch: "awaited" },
+  );
   if (!data)
     return (
       <Stack gap="xs" align="flex-start">
@@ -89,14 +86,13 @@ function SystemSetup({ system, queue }: { readonly system: DeviceSystem; readonl
 
 function RegisteredDevices() {
   const { say, when } = useWords();
-  const client = useQueryClient();
-  const queryKey = ["me", "addresses"];
-  const { data } = useQuery({ queryKey, queryFn: () => callApi("GET /api/v1/me/addresses") });
-  const { mutate, error } = useMutation({
-    mutationFn: (address: string) =>
-      callApi("DELETE /api/v1/me/addresses/{address}", { params: { address } }),
-    onSettled: () => client.invalidateQueries({ queryKey }),
-  });
+
+  const { data } = useApi("GET /api/v1/me/addresses");
+  const { mutate, error } = useApiAction(
+    "DELETE /api/v1/me/addresses/{address}",
+    (address: string) => ({ params: { address } }),
+    { refetch: "awaited" },
+  );
   if (!data || data.addresses.length === 0) return null;
   return (
     <Stack gap="sm">

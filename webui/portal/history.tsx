@@ -15,17 +15,19 @@ import {
 } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconDownload, IconSearch } from "@tabler/icons-react";
-import { keepPreviousData, useInfiniteQuery, useMutation } from "@tanstack/react-query";
+import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { Link, useSearchParams } from "wouter";
 import type { MyEndedJobView, MyStatementRow } from "../../daemon/features/jobs/routes/my-history.ts";
 import { firstPartOf } from "../../daemon/words/index.ts";
 import { reviewSentence } from "../../daemon/words/reasons.ts";
 import { movementLabelOf } from "../../daemon/words/movement-label.ts";
+import { useAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
 import { downloadCsv } from "../shared/download.ts";
 import { EmptyState } from "../shared/empty.tsx";
 import { PriceLines } from "../shared/price-lines.tsx";
+import { derivedKey } from "../shared/queries.ts";
 import { ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
 import { useWords, type Words } from "../shared/words.tsx";
 import { RefundRequest } from "./ask-refund.tsx";
@@ -76,8 +78,8 @@ function JobHistory() {
     ...(search === "" ? {} : { search }),
     ...(outcome === "all" ? {} : { printed: outcome === "printed" }),
   };
-  const { data, error, refetch, hasNextPage, fetchNextPage, isFetchingNextPage } = useInfiniteQuery({
-    queryKey: ["me", "history", filter],
+  const { data, error, hasNextPage, fetchNextPage, isFetchingNextPage } = useInfiniteQuery({
+    queryKey: derivedKey("GET /api/v1/me/history", filter),
     queryFn: ({ pageParam }) =>
       callApi("GET /api/v1/me/history", {
         query: { ...filter, ...(pageParam === "" ? {} : { before: pageParam }), limit: pageSize },
@@ -86,7 +88,7 @@ function JobHistory() {
     getNextPageParam: ({ jobs }) => (jobs.length < pageSize ? undefined : jobs.at(-1)?.id),
     placeholderData: keepPreviousData,
   });
-  if (error && !data) return <UnreachableNotice again={() => void refetch()} />;
+  if (error && !data) return <UnreachableNotice />;
   const jobs = data?.pages.flatMap((page) => page.jobs);
   return (
     <>
@@ -229,8 +231,8 @@ function JobDetails({ job }: { readonly job: MyEndedJobView }) {
 function Statement() {
   const words = useWords();
   const { say } = words;
-  const { data, error, refetch, hasNextPage, fetchNextPage, isFetchingNextPage } = useInfiniteQuery({
-    queryKey: ["me", "statement"],
+  const { data, error, hasNextPage, fetchNextPage, isFetchingNextPage } = useInfiniteQuery({
+    queryKey: derivedKey("GET /api/v1/me/statement"),
     queryFn: ({ pageParam }) =>
       callApi("GET /api/v1/me/statement", {
         query: { ...(pageParam === "" ? {} : { before: pageParam }), limit: pageSize },
@@ -238,7 +240,7 @@ function Statement() {
     initialPageParam: "",
     getNextPageParam: ({ rows }) => (rows.length < pageSize ? undefined : rows.at(-1)?.id),
   });
-  if (error && !data) return <UnreachableNotice again={() => void refetch()} />;
+  if (error && !data) return <UnreachableNotice />;
   const rows = data?.pages.flatMap((page) => page.rows);
   return (
     <>
@@ -270,9 +272,9 @@ interface CsvDownloadButtonProps {
 function CsvDownloadButton({ name, file }: CsvDownloadButtonProps) {
   const { say } = useWords();
   const [loaded, setLoaded] = useState(0);
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: () => file(setLoaded),
+  const { mutate, error, isPending } = useAction(() => file(setLoaded), {
     onSuccess: (text) => downloadCsv(`${name}.csv`, text),
+    refetch: false,
   });
   return (
     <>

@@ -1,24 +1,21 @@
 // Form for a waiting job's custom fields, as defined by the administrator.
 import { Button, Select, Stack, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
-import { useMutation, useQueryClient } from "@tanstack/react-query";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
 export function JobFields({ job }: { readonly job: MyJobView }) {
   const { say } = useWords();
-  const client = useQueryClient();
   // The form holds only the fields that the user changed, so the others follow the job.
   const form = useForm<{ typed: Record<string, string> }>({ initialValues: { typed: {} } });
   const { typed } = form.values;
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: () =>
-      callApi("PATCH /api/v1/me/jobs/{job}", { params: { job: job.id }, body: { fields: typed } }),
-    onSuccess: () => form.reset(),
-    onSettled: () => client.invalidateQueries({ queryKey: ["me"] }),
-  });
+  const { mutate, error, isPending } = useApiAction(
+    "PATCH /api/v1/me/jobs/{job}",
+    { params: { job: job.id }, body: { fields: typed } },
+    { onSuccess: () => form.reset(), refetch: "awaited" },
+  );
   const { extras = [] } = job;
   const textOf = (name: string): string => typed[name] ?? job.fields?.[name] ?? "";
   const setField = (name: string, value: string): void =>

@@ -1,9 +1,8 @@
 // Print options of a waiting job. Each change is saved and repriced immediately.
 import { Input, NumberInput, SegmentedControl, Select, SimpleGrid, Stack, Switch } from "@mantine/core";
-import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { JobFields } from "./job-fields.tsx";
@@ -19,16 +18,17 @@ type JobChange = Partial<Pick<MyJobView, "color" | "sides" | "layout" | "finishi
 
 export function JobOptions({ job }: { readonly job: MyJobView }) {
   const { say } = useWords();
-  const client = useQueryClient();
   /** The copies field's text while it is being edited. If it is left empty, the saved value returns. */
   const [typed, setTyped] = useState<number | string>();
-  const { mutate, error } = useMutation({
-    mutationFn: (body: JobChange) =>
-      callApi("PATCH /api/v1/me/jobs/{job}", { params: { job: job.id }, body }),
-    onSettled: () => client.invalidateQueries({ queryKey: ["me", "jobs"] }),
-    // Send a job's option changes to the box one at a time, so that the later of two quick taps wins.
-    scope: { id: job.id },
-  });
+  const { mutate, error } = useApiAction(
+    "PATCH /api/v1/me/jobs/{job}",
+    (body: JobChange) => ({ params: { job: job.id }, body }),
+    {
+      refetch: "awaited",
+      // Send a job's option changes to the box one at a time, so that the later of two quick taps wins.
+      scope: { id: job.id },
+    },
+  );
   return (
     <Stack gap="sm">
       {(job.documentPages ?? 1) > 1 && <PagePicker job={job} set={(pages) => mutate({ pages })} />}

@@ -2,30 +2,27 @@
 // confirmed.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconInfoCircle } from "@tabler/icons-react";
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
+import { useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { AddCreditLink } from "./to-add-credit.tsx";
 
 /** Returns the user's notifications, newest first. */
 export const useMessages = () => {
-  const { data } = useQuery({
-    queryKey: ["me", "messages"],
-    queryFn: () => callApi("GET /api/v1/me/messages"),
-  });
+  const { data } = useApi("GET /api/v1/me/messages");
   return data?.messages.toReversed() ?? [];
 };
 
 /** Shows the user's notifications: all of them, or only those that the user must confirm having read. */
 export function Messages({ all }: { readonly all: boolean }) {
   const { say } = useWords();
-  const client = useQueryClient();
   const messages = useMessages();
-  const { mutate, error } = useMutation({
-    mutationFn: (message: string) => callApi("DELETE /api/v1/me/messages/{message}", { params: { message } }),
-    onSettled: () => client.invalidateQueries({ queryKey: ["me", "messages"] }),
-  });
+  const { mutate, error } = useApiAction(
+    "DELETE /api/v1/me/messages/{message}",
+    (message: string) => ({ params: { message } }),
+    { refetch: "awaited" },
+  );
   const visible = messages.filter(({ notice }) => all || notice === "confirm");
   return (
     <section role="status" aria-label={say("portal.messages")}>

@@ -1,9 +1,8 @@
 // The statements of closed months, for the head of a budget. Renders nothing for anybody else.
 import { Group, Select, Text } from "@mantine/core";
-import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { formatMonth } from "../../daemon/words/format.ts";
-import { callApi } from "../shared/api.ts";
+import { useApi } from "../shared/queries.ts";
 import { StatementLinks } from "../shared/statement-links.tsx";
 import { useWords } from "../shared/words.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
@@ -11,10 +10,9 @@ import { CollapsibleSection } from "./collapsible-section.tsx";
 export function MyBudgetStatements() {
   const { say, money, language } = useWords();
   const [month, setMonth] = useState<string | null>(null);
-  const { data } = useQuery({
-    queryKey: ["me", "budget-statements", month],
-    queryFn: () => callApi("GET /api/v1/me/budget-statements", { query: month ? { month } : {} }),
-    placeholderData: keepPreviousData,
+  const { data } = useApi("GET /api/v1/me/budget-statements", {
+    query: month ? { month } : {},
+    keepsPrevious: true,
   });
   if (!data?.month || (month === null && data.statements.length === 0)) return null;
   return (

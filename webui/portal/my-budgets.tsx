@@ -1,20 +1,16 @@
 // The budgets of which the user is the head: their balances, their members and what these spent.
 import { Card, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { Fragment } from "react";
-import { callApi } from "../shared/api.ts";
 import { BudgetBalance } from "../shared/budget-balance.tsx";
 import { BudgetUse } from "../shared/budget-use.tsx";
+import { useApi } from "../shared/queries.ts";
 import { useWords } from "../shared/words.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
 import { ProofDialog } from "./proof-dialog.ts";
 
 export function MyBudgets() {
   const { say } = useWords();
-  const { data } = useQuery({
-    queryKey: ["me", "budgets"],
-    queryFn: () => callApi("GET /api/v1/me/budgets"),
-  });
+  const { data } = useApi("GET /api/v1/me/budgets");
   return data?.budgets.map((budget) => (
     <Fragment key={budget.purse}>
       <Card

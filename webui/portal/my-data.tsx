@@ -1,17 +1,14 @@
 // Lets users download all of their personal data as one file.
 import { Button, Group, Text } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
-import { apiUrl, callApi } from "../shared/api.ts";
+import { apiUrl } from "../shared/api.ts";
+import { useApi } from "../shared/queries.ts";
 import { useWords } from "../shared/words.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
 
 export function MyData() {
   const { say } = useWords();
-  const { data } = useQuery({
-    queryKey: ["me", "privacy"],
-    queryFn: () => callApi("GET /api/v1/me/privacy"),
-  });
+  const { data } = useApi("GET /api/v1/me/privacy");
   return (
     <CollapsibleSection title={say("portal.data")}>
       <Text size="sm" c="dimmed">

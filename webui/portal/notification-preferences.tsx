@@ -1,7 +1,9 @@
 // Notification preferences: for each event, whether it is ignored, shown, or must be confirmed.
 import { Checkbox, Select, Text } from "@mantine/core";
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQueryClient } from "@tanstack/react-query";
+import { useApiAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
+import { setAnswer, useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
@@ -13,13 +15,10 @@ type NoticeChoices = Parameters<typeof callApi<"PUT /api/v1/me/notices">>[1]["bo
 export function NotificationSettings() {
   const { say } = useWords();
   const client = useQueryClient();
-  const { data } = useQuery({
-    queryKey: ["me", "notices"],
-    queryFn: () => callApi("GET /api/v1/me/notices"),
-  });
-  const { mutate, error } = useMutation({
-    mutationFn: (body: NoticeChoices) => callApi("PUT /api/v1/me/notices", { body }),
-    onSuccess: (updated) => client.setQueryData(["me", "notices"], updated),
+  const { data } = useApi("GET /api/v1/me/notices");
+  const { mutate, error } = useApiAction("PUT /api/v1/me/notices", (body: NoticeChoices) => ({ body }), {
+    onSuccess: (updated) => setAnswer(client, "GET /api/v1/me/notices", updated),
+    refetch: false,
   });
   return (
     <CollapsibleSection title={say("portal.notices")}>

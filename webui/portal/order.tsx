@@ -16,17 +16,17 @@ import { useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import type { MyOrderView } from "../../daemon/features/print-room/routes.ts";
 import { payerLabel } from "../../daemon/words/purses.ts";
-import { useAction } from "../shared/actions.ts";
+import { useApiAction } from "../shared/actions.ts";
 import { isWhollyOffered } from "../../daemon/words/offered-pages.ts";
 import { OfferNotice } from "../shared/offer-notice.tsx";
+import { apiQuery, useApi } from "../shared/queries.ts";
 import { PayAnywayButton } from "./pay-anyway.tsx";
-import { callApi } from "../shared/api.ts";
 import { ErrorAlert, ProblemNotice, StatusBadge } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { PayerSelect, type Purse } from "./payer-select.tsx";
 import { AddCreditLink } from "./to-add-credit.tsx";
 
-const ordersQuery = { queryKey: ["me", "orders"], queryFn: () => callApi("GET /api/v1/me/orders") } as const;
+const ordersQuery = apiQuery("GET /api/v1/me/orders");
 
 /** Link that opens the order form, shown only if the print room accepts orders. */
 export function PrintRoomLink({ job }: { readonly job: MyJobView }) {
@@ -72,9 +72,9 @@ function OrderForm({ job, papers, bindings, cancel }: OrderFormProps) {
   const filledFields = Object.fromEntries(
     Object.entries({ paper, binding, due, note: note.trim() }).filter(([, text]) => text !== ""),
   );
-  const { mutate, error, isPending } = useAction(() =>
-    callApi("POST /api/v1/me/orders", { body: { job: job.id, copies: Number(copies), ...filledFields } }),
-  );
+  const { mutate, error, isPending } = useApiAction("POST /api/v1/me/orders", {
+    body: { job: job.id, copies: Number(copies), ...filledFields },
+  });
   const refusal = useOrderRefusal(job, Number(copies));
   return (
     <form onSubmit={form.onSubmit(() => mutate())}>
@@ -126,9 +126,9 @@ function OrderForm({ job, papers, bindings, cancel }: OrderFormProps) {
 
 /** Asks why an order of so many copies would be refused. */
 function useOrderRefusal({ id, color }: MyJobView, copies: number): string | undefined {
-  const { data } = useQuery({
-    queryKey: ["me", "jobs", "order-trial", id, color, copies],
-    queryFn: () => callApi("GET /api/v1/me/order-trial", { query: { job: id, copies } }),
+  const { data } = useApi("GET /api/v1/me/order-trial", {
+    query: { job: id, copies },
+    dependsOn: color,
     enabled: copies >= 1,
   });
   return data?.refusal?.sentence;
@@ -154,12 +154,12 @@ function OrderStatus({ order, job }: { readonly order: MyOrderView; readonly job
   const due = { price: (price ?? 0) - (offer?.use.amount ?? 0), offer };
   const refusal = order.refusals?.find((each) => each.purse === (purse ?? "credit"));
   // Send the payer that is shown, so that no other can pay. The offer is known only for the preset payer.
-  const { mutate, error, isPending } = useAction(
-    (accepted: { readonly price?: number; readonly shown?: number }) =>
-      callApi("PUT /api/v1/me/orders/{order}", {
-        params: { order: id },
-        body: { ...accepted, ...(purse ? { purse } : {}) },
-      }),
+  const { mutate, error, isPending } = useApiAction(
+    "PUT /api/v1/me/orders/{order}",
+    (accepted: { readonly price?: number; readonly shown?: number }) => ({
+      params: { order: id },
+      body: { ...accepted, ...(purse ? { purse } : {}) },
+    }),
   );
   return (
     <Stack gap="xs">

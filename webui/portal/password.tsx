@@ -1,25 +1,23 @@
 // Form that changes the user's password. It requires the current one.
 import { Button, Group, PasswordInput, Stack, Text } from "@mantine/core";
 import { useForm } from "@mantine/form";
-import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
 
 export function PasswordForm() {
   const { say } = useWords();
-  const client = useQueryClient();
   const form = useForm({ initialValues: { currentPassword: "", password: "" } });
   const { currentPassword, password } = form.values;
-  const { mutate, error, isPending, isSuccess } = useMutation({
-    mutationFn: () => callApi("PUT /api/v1/me/password", { body: { before: currentPassword, password } }),
-    onSuccess: () => {
-      form.setFieldValue("password", "");
-      void client.invalidateQueries({ queryKey: ["me", "browsers"] });
+  const { mutate, error, isPending, isSuccess } = useApiAction(
+    "PUT /api/v1/me/password",
+    { body: { before: currentPassword, password } },
+    {
+      onSuccess: () => form.setFieldValue("password", ""),
+      onSettled: () => form.setFieldValue("currentPassword", ""),
     },
-    onSettled: () => form.setFieldValue("currentPassword", ""),
-  });
+  );
   return (
     <CollapsibleSection title={say("portal.mine.password")}>
       <form onSubmit={form.onSubmit(() => mutate())}>

@@ -1,13 +1,12 @@
 // Shows who pays for a job or an order, and lets its owner choose another payer.
 import { Text } from "@mantine/core";
-import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import type { PursesView } from "../../daemon/features/who-may-what/routes/payers.ts";
 import { payerLabel } from "../../daemon/words/purses.ts";
-import { useAction } from "../shared/actions.ts";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
 import { LongSelect } from "../shared/long-select.tsx";
+import { useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
@@ -26,11 +25,11 @@ interface Props {
 export function PayerSelect({ purses: listed, value, choose, hasMore, isBusy = false }: Props) {
   const [typed, setTyped] = useState("");
   const search = typed.trim().slice(0, 64);
-  const { data: found } = useQuery({
-    queryKey: ["me", "purses", "search", search],
-    queryFn: ({ signal }) => callApi("GET /api/v1/me/purses", { query: { search }, signal }),
+  const { data: found } = useApi("GET /api/v1/me/purses", {
+    query: { search },
+    isAbortable: true,
     enabled: search !== "",
-    placeholderData: keepPreviousData,
+    keepsPrevious: true,
   });
   const purses = [
     ...new Map([...listed, ...(found?.purses ?? [])].map((each) => [each.purse, each])).values(),
@@ -57,9 +56,10 @@ export function PayerSelect({ purses: listed, value, choose, hasMore, isBusy = f
 
 /** The choice is saved with the job, so that it also holds at a terminal. */
 export function JobPayer({ job, value }: { readonly job: MyJobView; readonly value: Purse | undefined }) {
-  const { mutate, error, isPending } = useAction((purse: Purse) =>
-    callApi("PATCH /api/v1/me/jobs/{job}", { params: { job: job.id }, body: { purse } }),
-  );
+  const { mutate, error, isPending } = useApiAction("PATCH /api/v1/me/jobs/{job}", (purse: Purse) => ({
+    params: { job: job.id },
+    body: { purse },
+  }));
   return (
     <>
       <PayerSelect

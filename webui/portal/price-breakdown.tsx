@@ -1,9 +1,8 @@
 // Itemises a waiting job's price, so that its owner can check it and see what would lower it.
 import { Skeleton } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
-import { callApi } from "../shared/api.ts";
 import { PriceLines } from "../shared/price-lines.tsx";
+import { useApi } from "../shared/queries.ts";
 
 interface Props {
   readonly job: MyJobView;
@@ -17,9 +16,9 @@ interface Props {
  * the breakdown of each listed job.
  */
 export function PriceBreakdown({ job: { places: _, ...job }, printer, price }: Props) {
-  const { data, isPending } = useQuery({
-    queryKey: ["why", job, price],
-    queryFn: () => callApi("GET /api/v1/me/quote", { query: { jobs: job.id } }),
+  const { data, isPending } = useApi("GET /api/v1/me/quote", {
+    query: { jobs: job.id },
+    dependsOn: [job, price],
     staleTime: "static",
   });
   if (isPending) return <Skeleton h={22} />;

@@ -2,23 +2,22 @@
 // confirmation.
 import { Button, Select, Stack, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
-import { keepPreviousData, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
+import { useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { JobFields } from "./job-fields.tsx";
 
 export function PrintQuestions({ job }: { readonly job: MyJobView }) {
   const { say } = useWords();
-  const client = useQueryClient();
   const { activities, agree, fields } = job.asked ?? {};
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: (body: { activity: string } | { agreed: true }) =>
-      callApi("PATCH /api/v1/me/jobs/{job}", { params: { job: job.id }, body }),
-    onSettled: () => client.invalidateQueries({ queryKey: ["me"] }),
-  });
+  const { mutate, error, isPending } = useApiAction(
+    "PATCH /api/v1/me/jobs/{job}",
+    (body: { activity: string } | { agreed: true }) => ({ params: { job: job.id }, body }),
+    { refetch: "awaited" },
+  );
   return (
     <Stack gap="sm">
       {activities ? (
@@ -51,10 +50,9 @@ function ActivitySelect({ choose, isChoosing }: ActivitySelectProps) {
   const { say } = useWords();
   const [typed, setTyped] = useState("");
   const [search] = useDebouncedValue(typed, 150);
-  const { data } = useQuery({
-    queryKey: ["me", "activities", search],
-    queryFn: () => callApi("GET /api/v1/me/activities", { query: search === "" ? {} : { search } }),
-    placeholderData: keepPreviousData,
+  const { data } = useApi("GET /api/v1/me/activities", {
+    query: search === "" ? {} : { search },
+    keepsPrevious: true,
   });
   return (
     <Select

@@ -1,12 +1,11 @@
 // Portal page that lists the printers with their prices, and the URIs to print to.
 import { Card, Group, Skeleton, Stack, Text, TextInput, Title } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { foldForSearch } from "../../daemon/words/index.ts";
 import { reasonSentence } from "../../daemon/words/reasons.ts";
-import { callApi } from "../shared/api.ts";
 import { CopyField } from "../shared/copy-field.tsx";
 import { EmptyState } from "../shared/empty.tsx";
+import { useApi } from "../shared/queries.ts";
 import { StatusBadge, toneOfPrinter, UnreachableNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { MyDevices } from "./devices.tsx";
@@ -16,12 +15,9 @@ const maxShown = 20;
 
 export function MyPrintersPage() {
   const { say, money, language } = useWords();
-  const { data, error, refetch } = useQuery({
-    queryKey: ["me", "printers"],
-    queryFn: () => callApi("GET /api/v1/me/printers"),
-  });
+  const { data, error } = useApi("GET /api/v1/me/printers");
   const [search, setSearch] = useState("");
-  if (error && !data) return <UnreachableNotice again={() => void refetch()} />;
+  if (error && !data) return <UnreachableNotice />;
   const words = foldForSearch(search).split(" ");
   const found = (data?.printers ?? []).filter(({ name, title = "", makeModel = "" }) =>
     words.every((word) => foldForSearch(`${name} ${title} ${makeModel}`).includes(word)),

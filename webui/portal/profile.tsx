@@ -1,11 +1,12 @@
 // The user's profile: name, email address, language, and whether a card releases jobs automatically.
 import { Button, Group, Select, Switch, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useQueryClient } from "@tanstack/react-query";
 import type { MeView } from "../../daemon/features/people/routes/me.ts";
 import { type OwnField, ownFields, personFields } from "../../daemon/words/person-fields.ts";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
 import { LanguageChoice } from "../shared/language-choice.tsx";
+import { setAnswer } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
@@ -13,14 +14,15 @@ import { CollapsibleSection } from "./collapsible-section.tsx";
 export function Profile({ me }: { readonly me: MeView }) {
   const { say } = useWords();
   const client = useQueryClient();
-  const change = useMutation({
-    mutationFn: (
+  const change = useApiAction(
+    "PATCH /api/v1/me",
+    (
       body: Partial<Pick<MeView, "release" | "titlesHidden" | "moreTime" | OwnField>> & {
         language?: "fr" | "en";
       },
-    ) => callApi("PATCH /api/v1/me", { body }),
-    onSuccess: (updated: MeView) => client.setQueryData(["me"], updated),
-  });
+    ) => ({ body }),
+    { onSuccess: (updated: MeView) => setAnswer(client, "GET /api/v1/me", updated), refetch: false },
+  );
   return (
     <CollapsibleSection title={say("portal.mine")}>
       <Text c="dimmed" size="sm" dir="auto">

@@ -1,9 +1,9 @@
 // Switch for push notifications on this device. Browsers allow them only in a secure context.
 import { Switch } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { useAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
+import { useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
@@ -16,7 +16,7 @@ export function PushNotifications() {
 
 function PushSwitch() {
   const { say } = useWords();
-  const { data } = useQuery({ queryKey: ["me", "push"], queryFn: () => callApi("GET /api/v1/me/push") });
+  const { data } = useApi("GET /api/v1/me/push");
   const [endpoint, setEndpoint] = useState<string>();
   useEffect(() => {
     void getSubscription().then((found) => setEndpoint(found?.endpoint));

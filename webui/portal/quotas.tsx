@@ -1,14 +1,10 @@
 // Shows how much is left of each of the user's quotas.
 import { Card, Stack } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
-import { callApi } from "../shared/api.ts";
+import { useApi } from "../shared/queries.ts";
 import { QuotaBar } from "../shared/quota-bar.tsx";
 
 export function MyQuotas() {
-  const { data } = useQuery({
-    queryKey: ["me", "quotas"],
-    queryFn: () => callApi("GET /api/v1/me/quotas", { query: {} }),
-  });
+  const { data } = useApi("GET /api/v1/me/quotas");
   if (!data || data.lines.length === 0) return null;
   return (
     <Card bg="var(--quoin-card)" shadow="sm" p="md">

@@ -1,22 +1,18 @@
 // Printable receipt for a charge or a top-up. The rest of the page is hidden when it is printed.
 import { Button, Card, Group, Skeleton, Stack, Table, Text, Title } from "@mantine/core";
 import { IconArrowLeft, IconPrinter } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import type { ReceiptView } from "../../daemon/features/credit/routes/receipts.ts";
 import { formatPercent } from "../../daemon/words/format.ts";
-import { callApi } from "../shared/api.ts";
 import { PriceLines } from "../shared/price-lines.tsx";
+import { useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import classes from "./portal.module.css";
 
 export function ReceiptPage({ of }: { readonly of: string }) {
   const { say } = useWords();
-  const { data, error } = useQuery({
-    queryKey: ["me", "receipt", of],
-    queryFn: () => callApi("GET /api/v1/me/receipt", { query: { of } }),
-  });
+  const { data, error } = useApi("GET /api/v1/me/receipt", { query: { of } });
   return (
     <Stack component="section" gap="sm">
       <Group justify="space-between" className={classes.unprinted}>

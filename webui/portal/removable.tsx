@@ -2,7 +2,7 @@
 // deletion after ten seconds.
 import { Button, Card, Group, Text } from "@mantine/core";
 import { IconArrowBackUp } from "@tabler/icons-react";
-import { useAction } from "../shared/actions.ts";
+import { useAction, useApiAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
 import { isolateName } from "../shared/names.ts";
 import { ProblemNotice } from "../shared/states.tsx";
@@ -20,9 +20,7 @@ export const useDeleteJobs = () =>
 /** Shows a waiting job, or an undo button in its place while its deletion is pending. */
 export function DeletableJob({ job, chosen }: Pick<JobCardProps, "job" | "chosen">) {
   const deletion = useDeleteJobs();
-  const restoration = useAction(() =>
-    callApi("POST /api/v1/me/jobs/{job}/keep", { params: { job: job.id } }),
-  );
+  const restoration = useApiAction("POST /api/v1/me/jobs/{job}/keep", { params: { job: job.id } });
   return (
     <>
       <ProblemNotice error={deletion.error ?? restoration.error} />

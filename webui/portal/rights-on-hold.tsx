@@ -1,8 +1,7 @@
 // Tells a user that some of their rights are on hold, and what they can do about it.
 import { Alert, Button, Stack, Text } from "@mantine/core";
 import type { MeView } from "../../daemon/features/people/routes/me.ts";
-import { useAction } from "../shared/actions.ts";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
@@ -10,7 +9,7 @@ type Kinds = NonNullable<MeView["untrusted"]>;
 
 export function MyRightsOnHold({ untrusted }: { readonly untrusted: Kinds }) {
   const { say } = useWords();
-  const { mutate, error, isPending } = useAction(() => callApi("POST /api/v1/me/confirmation", {}));
+  const { mutate, error, isPending } = useApiAction("POST /api/v1/me/confirmation", {});
   const hasAny = (...kinds: Kinds): boolean => kinds.some((kind) => untrusted.includes(kind));
   // Whoever signs in with such a credential can vouch for nothing.
   const needsAdministrator = hasAny("password", "email", "logins");

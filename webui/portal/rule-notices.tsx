@@ -1,10 +1,9 @@
 // Shows how print rules and access rights affect a job. It offers to keep the job in colour, to print it in
 // black, or to use a cheaper printer.
 import { Button, Group, Stack, Text } from "@mantine/core";
-import { useMutation, useQueryClient } from "@tanstack/react-query";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { priceOrOfferedText } from "../../daemon/words/offered-pages.ts";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords, type Words } from "../shared/words.tsx";
 import type { PrinterPlace } from "./printer-choice.tsx";
@@ -21,11 +20,7 @@ function useColorChange(
   { id }: MyJobView,
   body: { readonly asSent: true } | { readonly color: "monochrome" },
 ) {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: () => callApi("PATCH /api/v1/me/jobs/{job}", { params: { job: id }, body }),
-    onSettled: () => client.invalidateQueries({ queryKey: ["me", "jobs"] }),
-  });
+  return useApiAction("PATCH /api/v1/me/jobs/{job}", { params: { job: id }, body }, { refetch: "awaited" });
 }
 
 const inBlackLabel = ({ say, money }: Words, price: number): string =>
@@ -58,13 +53,12 @@ export function PrintInBlackOffer({
 export function ApprovalNotice({ job, place }: Omit<Props, "move">) {
   const words = useWords();
   const { printer, approval } = place;
-  const client = useQueryClient();
   const inBlack = useColorChange(job, { color: "monochrome" });
-  const ask = useMutation({
-    mutationFn: () =>
-      callApi("POST /api/v1/me/jobs/{job}/approval", { params: { job: job.id }, body: { printer } }),
-    onSettled: () => client.invalidateQueries({ queryKey: ["me"] }),
-  });
+  const ask = useApiAction(
+    "POST /api/v1/me/jobs/{job}/approval",
+    { params: { job: job.id }, body: { printer } },
+    { refetch: "awaited" },
+  );
   return (
     <Stack gap="sm">
       <Text size="sm" role="status">

@@ -10,30 +10,25 @@ import {
   TextInput,
   Title,
 } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { type ChangeEvent, useState } from "react";
-import type { Contract } from "../../daemon/contract.ts";
-import type { ClientAnswer } from "../../daemon/http/route.ts";
-import { useAction } from "../shared/actions.ts";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
+import type { Answer } from "../shared/api.ts";
+import { useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { CloudSignIn } from "./cloud-files.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
 
-type Preferences = ClientAnswer<Contract["GET /api/v1/me/scanning"]>;
+type Preferences = Answer<"GET /api/v1/me/scanning">;
 type Choice = "searchable" | "dropsBlankPages" | "turnsPages" | "prefersCloud";
-
-/** Below the key of the clouds, so that a sign-in to Nextcloud refreshes it. */
-const queryKey = ["me", "clouds", "scanning"];
 
 export function ScanSettings() {
   const { say } = useWords();
-  const { data } = useQuery({ queryKey, queryFn: () => callApi("GET /api/v1/me/scanning") });
-  const choose = useAction((body: Partial<Record<Choice, boolean>>) =>
-    callApi("PUT /api/v1/me/scanning", { body }),
-  );
-  const disconnect = useAction(() => callApi("DELETE /api/v1/me/scanning/cloud"));
+  const { data } = useApi("GET /api/v1/me/scanning");
+  const choose = useApiAction("PUT /api/v1/me/scanning", (body: Partial<Record<Choice, boolean>>) => ({
+    body,
+  }));
+  const disconnect = useApiAction("DELETE /api/v1/me/scanning/cloud", {});
   if (!data) return null;
   const { cloud, recognition, nextcloud } = data;
   const offersCloud = cloud !== undefined || nextcloud !== "off" || data.cloudServers.length > 0;
@@ -123,11 +118,9 @@ function FolderForm({
   const { say } = useWords();
   const [values, setValues] = useState({ path: "Scans", url: "", login: "", password: "" });
   const { path, ...account } = values;
-  const { mutate, error, isPending } = useAction(() =>
-    callApi("PUT /api/v1/me/scanning/cloud", {
-      body: { folder: isNextcloud ? { kind: "nextcloud", path } : { kind: "webdav", ...account } },
-    }),
-  );
+  const { mutate, error, isPending } = useApiAction("PUT /api/v1/me/scanning/cloud", {
+    body: { folder: isNextcloud ? { kind: "nextcloud", path } : { kind: "webdav", ...account } },
+  });
   const bindField = (field: keyof typeof values) => ({
     label: say(`portal.scanning.${field}`),
     required: true,

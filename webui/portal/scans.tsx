@@ -1,31 +1,24 @@
 // Lists the user's scans, to download, mail or save to their folder, and unclaimed scans that may be theirs.
 import { Button, Card, Group, Stack, Text, TextInput, Title } from "@mantine/core";
 import { IconCloud, IconDownload, IconFolder, IconMail, IconScan, IconSend } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { Contract } from "../../daemon/contract.ts";
 import type { ScanView } from "../../daemon/features/scans/routes.ts";
-import type { ClientAnswer } from "../../daemon/http/route.ts";
 import { formatBytes } from "../../daemon/words/format.ts";
-import { useAction } from "../shared/actions.ts";
-import { apiUrl, callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
+import { type Answer, apiUrl, callApi } from "../shared/api.ts";
+import { useApi } from "../shared/queries.ts";
 import { RecognitionNote } from "../shared/recognition-note.tsx";
 import { ProblemNotice, StatusBadge } from "../shared/states.tsx";
-import { useToast } from "../shared/toast.tsx";
 import { useWords } from "../shared/words.tsx";
 
 /** Polling interval, because the box sends live events for jobs but not for scans. */
 const refreshMs = 10_000;
 
-type MyScans = ClientAnswer<Contract["GET /api/v1/me/scans"]>;
+type MyScans = Answer<"GET /api/v1/me/scans">;
 
 export function MyScansSection() {
   const { say } = useWords();
-  const { data } = useQuery({
-    queryKey: ["me", "scans"],
-    queryFn: () => callApi("GET /api/v1/me/scans"),
-    refetchInterval: refreshMs,
-  });
+  const { data } = useApi("GET /api/v1/me/scans", { refetchInterval: refreshMs });
   if (!data || data.scans.length + data.unclaimed.length === 0) return null;
   return (
     <Stack component="section" gap="sm" mt="md">
@@ -44,7 +37,7 @@ export function MyScansSection() {
 
 function UnclaimedScan({ scan: { id, scanner, at } }: { readonly scan: ScanView }) {
   const { say, when } = useWords();
-  const claim = useAction(() => callApi("POST /api/v1/me/scans/{scan}/claim", { params: { scan: id } }));
+  const claim = useApiAction("POST /api/v1/me/scans/{scan}/claim", { params: { scan: id } });
   return (
     <Card bg="var(--quoin-card)" p="sm" withBorder>
       <Group justify="space-between" wrap="nowrap">
@@ -120,9 +113,10 @@ function ScanActions({ scan, mine }: { readonly scan: ScanView; readonly mine: M
   const { targets, mailBytes, recipients } = mine;
   const { say, language } = useWords();
   const params = { scan: id };
-  const send = useAction((target: "mail" | "folder" | "cloud") =>
-    callApi("PUT /api/v1/me/scans/{scan}", { params, body: { to: target } }),
-  );
+  const send = useApiAction("PUT /api/v1/me/scans/{scan}", (target: "mail" | "folder" | "cloud") => ({
+    params,
+    body: { to: target },
+  }));
   const isBeingSent = (target: string): boolean => nextAt !== undefined && to === target;
   const [isAddressing, setAddressing] = useState(false);
   const isTooLarge = bytes > mailBytes;
@@ -199,8 +193,9 @@ interface RecipientFormProps {
 function RecipientForm({ id, allowed, done }: RecipientFormProps) {
   const { say } = useWords();
   const [address, setAddress] = useState("");
-  const { mutate, error, isPending } = useAction(
-    () => callApi("PUT /api/v1/me/scans/{scan}", { params: { scan: id }, body: { to: "mail", address } }),
+  const { mutate, error, isPending } = useApiAction(
+    "PUT /api/v1/me/scans/{scan}",
+    { params: { scan: id }, body: { to: "mail", address } },
     done,
   );
   return (
@@ -236,14 +231,15 @@ function RecipientForm({ id, allowed, done }: RecipientFormProps) {
 function DeleteScanButton({ id, name }: Pick<ScanView, "id" | "name">) {
   const { say } = useWords();
   const params = { scan: id };
-  const showToast = useToast();
-  const { mutate, isPending } = useAction(
-    () => callApi("DELETE /api/v1/me/scans/{scan}", { params }),
-    () =>
-      showToast({
+  const { mutate, isPending } = useApiAction(
+    "DELETE /api/v1/me/scans/{scan}",
+    { params },
+    {
+      toast: () => ({
         sentence: say("portal.deleted", { title: name }),
         undo: () => callApi("POST /api/v1/me/scans/{scan}/keep", { params }),
       }),
+    },
   );
   return (
     <Button variant="subtle" color="gray" loading={isPending} onClick={() => mutate()}>

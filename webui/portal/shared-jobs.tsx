@@ -1,7 +1,6 @@
 // Lists other people's jobs that the user may print by delegation, grouped by owner.
 import { Text } from "@mantine/core";
-import { keepPreviousData, useQuery } from "@tanstack/react-query";
-import { callApi } from "../shared/api.ts";
+import { useApi } from "../shared/queries.ts";
 import { useWords } from "../shared/words.tsx";
 import { JobSearch, MoreJobs, useJobPages } from "./job-pages.tsx";
 import { JobCard } from "./waiting-job-card.tsx";
@@ -17,10 +16,10 @@ const refreshMs = 30_000;
 export function SharedJobs({ alone }: { readonly alone: boolean }) {
   const { say } = useWords();
   const pages = useJobPages();
-  const { data } = useQuery({
-    queryKey: ["me", "shared-jobs", pages.query],
-    queryFn: ({ signal }) => callApi("GET /api/v1/me/shared-jobs", { query: pages.query, signal }),
-    placeholderData: keepPreviousData,
+  const { data } = useApi("GET /api/v1/me/shared-jobs", {
+    query: pages.query,
+    isAbortable: true,
+    keepsPrevious: true,
     refetchInterval: refreshMs,
   });
   return (

@@ -1,17 +1,13 @@
 // Button that leads to the top-up page. It is shown only if online payment is available.
 import { Button } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { Link } from "wouter";
-import { callApi } from "../shared/api.ts";
+import { useApi } from "../shared/queries.ts";
 import { useWords } from "../shared/words.tsx";
 
 export function AddCreditLink({ otherwise = null }: { readonly otherwise?: ReactNode }) {
   const { say } = useWords();
-  const { data } = useQuery({
-    queryKey: ["me", "payments"],
-    queryFn: () => callApi("GET /api/v1/me/payments"),
-  });
+  const { data } = useApi("GET /api/v1/me/payments");
   if (!data) return null;
   if (data.ways.length === 0) return otherwise;
   return (

@@ -2,8 +2,7 @@
 import { Button, Group, Stack, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { useState } from "react";
-import { useIdempotentAction } from "../shared/actions.ts";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
 import { MoneyInput } from "../shared/money-input.tsx";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
@@ -20,8 +19,9 @@ export function TransferForm() {
   });
   // The amount field keeps its own text, so it is mounted anew after each transfer.
   const [transferCount, setTransferCount] = useState(0);
-  const transfer = useIdempotentAction(
-    (body: { to: string; amount: number }, key) => callApi("POST /api/v1/me/transfers", { body, key }),
+  const transfer = useApiAction(
+    "POST /api/v1/me/transfers",
+    (body: { to: string; amount: number }) => ({ body }),
     () => {
       form.reset();
       setTransferCount(transferCount + 1);

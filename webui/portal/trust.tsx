@@ -15,13 +15,12 @@ import {
   Title,
 } from "@mantine/core";
 import { IconArrowLeft, IconDownload } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { callApi } from "../shared/api.ts";
 import { EstablishmentMark } from "../shared/establishment-mark.tsx";
 import { Fingerprint } from "../shared/fingerprint.tsx";
 import { HelpLink } from "../shared/help.tsx";
 import { LanguageChoice } from "../shared/language-choice.tsx";
+import { useApi } from "../shared/queries.ts";
 import { UnreachableNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { trustHelp } from "./help.ts";
@@ -45,11 +44,8 @@ const desktopFirefoxPattern = /^(?!.*Android).*Firefox\//;
 
 export function TrustPage() {
   const { say } = useWords();
-  const { data, error, refetch } = useQuery({
-    queryKey: ["trust"],
-    queryFn: () => callApi("GET /api/v1/trust"),
-  });
-  if (error && !data) return <UnreachableNotice again={() => void refetch()} />;
+  const { data, error } = useApi("GET /api/v1/trust");
+  if (error && !data) return <UnreachableNotice />;
   return (
     <Center p="md" component="main">
       <Stack w="100%" maw={680} gap="lg">

@@ -1,18 +1,14 @@
 // Lists unclaimed jobs that were sent from this device, so that the signed-in user can claim them.
 import { Button, Card, Group, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
-import { useAction } from "../shared/actions.ts";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
+import { useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
 export function UnclaimedJobs() {
   const { say, when } = useWords();
-  const { data } = useQuery({
-    queryKey: ["me", "unclaimed"],
-    queryFn: () => callApi("GET /api/v1/me/unclaimed"),
-  });
-  const claim = useAction((job: string) => callApi("POST /api/v1/me/unclaimed/{job}", { params: { job } }));
+  const { data } = useApi("GET /api/v1/me/unclaimed");
+  const claim = useApiAction("POST /api/v1/me/unclaimed/{job}", (job: string) => ({ params: { job } }));
   return (
     <>
       {data?.jobs.map(({ id, createdAt, impressions }) => (

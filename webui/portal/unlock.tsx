@@ -1,25 +1,20 @@
 // Form for the password or PIN of a locked document. The secret is not stored.
 import { Button, Group, PasswordInput, Stack, Text } from "@mantine/core";
 import { useForm } from "@mantine/form";
-import { useMutation, useQueryClient } from "@tanstack/react-query";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
 export function UnlockForm({ job }: { readonly job: MyJobView & Required<Pick<MyJobView, "lock">> }) {
   const { say } = useWords();
-  const client = useQueryClient();
   const form = useForm({ initialValues: { secret: "" } });
   const { secret } = form.values;
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: () =>
-      callApi("POST /api/v1/me/jobs/{job}/unlock", { params: { job: job.id }, body: { secret } }),
-    onSettled: () => {
-      form.setFieldValue("secret", "");
-      void client.invalidateQueries({ queryKey: ["me"] });
-    },
-  });
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/me/jobs/{job}/unlock",
+    { params: { job: job.id }, body: { secret } },
+    { onSettled: () => form.setFieldValue("secret", "") },
+  );
   return (
     <form onSubmit={form.onSubmit(() => mutate())}>
       <Stack gap="sm">

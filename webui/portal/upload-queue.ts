@@ -4,6 +4,7 @@ import type { QueryClient } from "@tanstack/react-query";
 import { useSyncExternalStore } from "react";
 import { apiUrl, Problem } from "../shared/api.ts";
 import { sanitizeName, truncateText } from "../shared/names.ts";
+import { refetchAfterChange } from "../shared/queries.ts";
 import { sendFile } from "../shared/send-file.ts";
 import { meQuery } from "./me-query.ts";
 import { toUploadable } from "./picture.ts";
@@ -130,6 +131,6 @@ async function uploadNext(client: QueryClient): Promise<void> {
   current = undefined;
   if (uploads.all.some((upload) => upload.key === key && upload.state.is === "sends"))
     setUploadState(key, finalState);
-  void client.invalidateQueries({ queryKey: ["me"] });
+  void refetchAfterChange(client, "me");
   void uploadNext(client);
 }

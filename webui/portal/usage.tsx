@@ -2,10 +2,9 @@
 // paper used.
 import { Group, SegmentedControl, Skeleton, Text } from "@mantine/core";
 import { IconLeaf } from "@tabler/icons-react";
-import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { formatDecimal } from "../../daemon/words/format.ts";
-import { callApi } from "../shared/api.ts";
+import { useApi } from "../shared/queries.ts";
 import { useWords } from "../shared/words.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
 import classes from "./use.module.css";
@@ -20,11 +19,7 @@ type Services = Readonly<
 export function Usage() {
   const { say, money } = useWords();
   const [period, setPeriod] = useState<Period>("days");
-  const { data } = useQuery({
-    queryKey: ["me", "use", period],
-    queryFn: () => callApi("GET /api/v1/me/use", { query: { period } }),
-    placeholderData: keepPreviousData,
-  });
+  const { data } = useApi("GET /api/v1/me/use", { query: { period }, keepsPrevious: true });
   return (
     <CollapsibleSection title={say("portal.use.title")} open>
       <SegmentedControl

@@ -2,9 +2,10 @@
 // desk.
 import { Alert, Button, Stack, Text } from "@mantine/core";
 import { IconCircleCheck } from "@tabler/icons-react";
-import { useMutation, useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
+import { useApiAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
+import { useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { VoucherForm } from "./voucher.tsx";
@@ -16,16 +17,12 @@ export function VisitPayment({ missing }: { readonly missing: number }) {
   const { say, money } = useWords();
   const [hasReturned] = useState(() => new URLSearchParams(location.search).get("paid") === "back");
   const [hasVoucher, setVoucher] = useState(false);
-  const { data } = useQuery({
-    queryKey: ["me", "payments"],
-    queryFn: () => callApi("GET /api/v1/me/payments"),
-    refetchInterval: hasReturned ? pollMs : false,
-  });
-  const pay = useMutation({
-    mutationFn: (way: { readonly contract: string; readonly amount: number }) =>
-      callApi("POST /api/v1/me/payments", { body: way as never }),
-    onSuccess: ({ page }) => location.assign(page),
-  });
+  const { data } = useApi("GET /api/v1/me/payments", { refetchInterval: hasReturned ? pollMs : false });
+  const pay = useApiAction(
+    "POST /api/v1/me/payments",
+    (way: { readonly contract: string; readonly amount: number }) => ({ body: way }),
+    { onSuccess: ({ page }) => location.assign(page), refetch: false },
+  );
   useEffect(() => {
     if (hasReturned) void callApi("POST /api/v1/me/payments/return").catch(() => undefined);
   }, [hasReturned]);

@@ -1,15 +1,12 @@
 // Lets a visitor turn the credit left after printing into a voucher.
 import { Button, Card, Stack, Text } from "@mantine/core";
-import { useIdempotentAction } from "../shared/actions.ts";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
 export function LeftoverCredit({ spendable }: { readonly spendable: number }) {
   const { say, money } = useWords();
-  const createVoucher = useIdempotentAction((_: undefined, key) =>
-    callApi("POST /api/v1/me/visit/voucher", { key }),
-  );
+  const createVoucher = useApiAction("POST /api/v1/me/visit/voucher", (_: undefined) => ({}));
   if (spendable === 0 && !createVoucher.data) return <Text ta="center">{say("visit.hint")}</Text>;
   return (
     <Card bg="var(--quoin-card)" shadow="sm" p="md" ta="center" component="section">

@@ -2,11 +2,12 @@
 // document at once.
 import { Anchor, Button, Card, Center, FileButton, Group, Stack, Text, Title } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQueryClient } from "@tanstack/react-query";
 import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
 import { EstablishmentMark } from "../shared/establishment-mark.tsx";
 import { LanguageChoice } from "../shared/language-choice.tsx";
+import { useApi } from "../shared/queries.ts";
 import { ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { buildAcceptAttribute } from "./upload-button.tsx";
@@ -15,18 +16,15 @@ import { queueUploads } from "./upload-queue.ts";
 export function VisitStartPage({ entered }: { readonly entered: (session: SessionView) => void }) {
   const { say } = useWords();
   const client = useQueryClient();
-  const { data, error, refetch } = useQuery({
-    queryKey: ["visits"],
-    queryFn: () => callApi("GET /api/v1/visits"),
-  });
-  const begin = useMutation({
-    mutationFn: (_files: readonly File[]) => callApi("POST /api/v1/visits"),
+  const { data, error } = useApi("GET /api/v1/visits");
+  const begin = useApiAction("POST /api/v1/visits", (_files: readonly File[]) => ({}), {
     onSuccess: (session, files) => {
       entered(session);
       void queueUploads(files, client);
     },
+    refetch: false,
   });
-  if (error && !data) return <UnreachableNotice again={() => void refetch()} />;
+  if (error && !data) return <UnreachableNotice />;
   return (
     <Center mih="100dvh" p="md" component="main">
       <Stack w="100%" maw={420} gap="lg">

@@ -2,13 +2,13 @@
 // options, and the code with which the visitor prints the documents.
 import { ActionIcon, Box, Card, Group, NumberInput, Skeleton, Stack, Text, Title } from "@mantine/core";
 import { IconTrash } from "@tabler/icons-react";
-import { keepPreviousData, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { formatTime } from "../../daemon/words/format.ts";
-import { useAction } from "../shared/actions.ts";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
 import { EstablishmentMark } from "../shared/establishment-mark.tsx";
 import { LanguageChoice } from "../shared/language-choice.tsx";
+import { useApi } from "../shared/queries.ts";
 import { useSession } from "../shared/session.tsx";
 import { PageSpinner, ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
 import { useWords, useZone } from "../shared/words.tsx";
@@ -33,12 +33,9 @@ const maxCopies = 99;
 function VisitDocuments() {
   const { say } = useWords();
   const { data: me } = useQuery(meQuery);
-  const { data, error, refetch } = useQuery({
-    queryKey: ["me", "jobs"],
-    queryFn: () => callApi("GET /api/v1/me/jobs"),
-  });
+  const { data, error } = useApi("GET /api/v1/me/jobs");
   const picker = useFilePicker(me);
-  if (error && !data) return <UnreachableNotice again={() => void refetch()} />;
+  if (error && !data) return <UnreachableNotice />;
   const waiting = data?.jobs.filter(({ held }) => held) ?? [];
   return (
     <Box component="main" maw={480} mx="auto" p="md">
@@ -71,10 +68,11 @@ function DocumentCard({ job }: { readonly job: MyJobView }) {
   const { say, money } = useWords();
   const printer = useChosenPrinter();
   const place = job.places.find((each) => each.printer === printer) ?? job.places[0];
-  const change = useAction((copies: number) =>
-    callApi("PATCH /api/v1/me/jobs/{job}", { params: { job: job.id }, body: { copies } }),
-  );
-  const remove = useAction(() => callApi("DELETE /api/v1/me/jobs/{job}", { params: { job: job.id } }));
+  const change = useApiAction("PATCH /api/v1/me/jobs/{job}", (copies: number) => ({
+    params: { job: job.id },
+    body: { copies },
+  }));
+  const remove = useApiAction("DELETE /api/v1/me/jobs/{job}", { params: { job: job.id } });
   const isInspected = job.impressions !== undefined || job.sentence !== undefined;
   return (
     <Card bg="var(--quoin-card)" p="sm" withBorder component="article">
@@ -142,16 +140,13 @@ function AmountDue({ jobs }: { readonly jobs: readonly MyJobView[] }) {
   const selectedPrinter = useChosenPrinter();
   const ids = jobs.flatMap(({ id, impressions }) => (impressions === undefined ? [] : [id])).join(",");
   const prices = jobs.map(({ places }) => places.map(({ price }) => price).join("/")).join(",");
-  const { data } = useQuery({
-    queryKey: ["me", "jobs", "quote", ids, prices],
-    queryFn: () => callApi("GET /api/v1/me/quote", { query: { jobs: ids } }),
-    placeholderData: keepPreviousData,
+  const { data } = useApi("GET /api/v1/me/quote", {
+    query: { jobs: ids },
+    dependsOn: prices,
+    keepsPrevious: true,
     enabled: ids !== "",
   });
-  const { data: visit } = useQuery({
-    queryKey: ["me", "visit"],
-    queryFn: () => callApi("GET /api/v1/me/visit"),
-  });
+  const { data: visit } = useApi("GET /api/v1/me/visit");
   const place = data?.places.find(({ printer }) => printer === selectedPrinter) ?? data?.places[0];
   if (!place || !visit) return null;
   // A guest is not asked to pay for documents that would be refused anyway.

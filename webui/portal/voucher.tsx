@@ -2,16 +2,16 @@
 import { Alert, Button, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconCircleCheck } from "@tabler/icons-react";
-import { useIdempotentAction } from "../shared/actions.ts";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
 export function VoucherForm() {
   const { say, money } = useWords();
   const form = useForm({ initialValues: { code: "" } });
-  const { mutate, data, error, isPending } = useIdempotentAction(
-    (typed: string, key) => callApi("POST /api/v1/me/vouchers", { body: { code: typed }, key }),
+  const { mutate, data, error, isPending } = useApiAction(
+    "POST /api/v1/me/vouchers",
+    (typed: string) => ({ body: { code: typed } }),
     () => form.reset(),
   );
   return (

@@ -1,18 +1,16 @@
 // Card of one waiting job, with its options, printer, price and print button.
 import { ActionIcon, Box, Button, Card, Checkbox, Group, Stack, Text } from "@mantine/core";
 import { IconAdjustments, IconPlayerStop, IconTrash } from "@tabler/icons-react";
-import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { useRef, useState } from "react";
+import { useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { priceOrOfferedText } from "../../daemon/words/offered-pages.ts";
-import { useAction } from "../shared/actions.ts";
-import { callApi, newIdempotencyKey, Problem } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
+import { Problem } from "../shared/api.ts";
 import { lazySection } from "../shared/lazy-section.tsx";
 import { LongSelect } from "../shared/long-select.tsx";
 import { sanitizeName } from "../shared/names.ts";
 import { OfferNotice } from "../shared/offer-notice.tsx";
 import { ProblemNotice, StatusBadge, toneOfPrinter } from "../shared/states.tsx";
-import { useToast } from "../shared/toast.tsx";
 import { useWords } from "../shared/words.tsx";
 import {
   formatPrinterLabel,
@@ -272,32 +270,27 @@ function ReleaseButton({
 }: JobReleaseProps & { readonly choice: ReturnType<typeof useJobPrinter> }) {
   const words = useWords();
   const { say, printerName } = words;
-  const client = useQueryClient();
-  const showToast = useToast();
   const { place, wanted: selectedPrinter, choose } = choice;
-  // One idempotency key per click, so that a retry after a lost response does not print twice.
-  const key = useRef(newIdempotencyKey());
+
   const priceText = (price: number): string => priceOrOfferedText(words, { price, offer: place?.offer });
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: (request: { printer: string; shown: number; effect: string; instead?: string }) =>
-      callApi("POST /api/v1/me/jobs/{job}/release", {
-        params: { job: job.id },
-        body: { ...request, ...scannedCodeOf(request.printer) } as never,
-        key: key.current,
-      }),
-    onSuccess: ({ impressions, reserved }, { printer }) =>
-      showToast({
-        sentence: say("portal.printing", {
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/me/jobs/{job}/release",
+    (request: { printer: string; shown: number; effect: string; instead?: string }) => ({
+      params: { job: job.id },
+      body: { ...request, ...scannedCodeOf(request.printer) },
+    }),
+    {
+      toast: ({ impressions, reserved }, { printer }) =>
+        say("portal.printing", {
           n: impressions,
           printer: printerName(printer),
           price: priceText(reserved),
         }),
-      }),
-    onError: (error) => {
-      if (error instanceof Problem) key.current = newIdempotencyKey();
+
+      refetch: "awaited",
+      retries: false,
     },
-    onSettled: () => client.invalidateQueries({ queryKey: ["me"] }),
-  });
+  );
   if (job.lock) return <UnlockForm job={{ ...job, lock: job.lock }} />;
   if (place?.inBlack !== undefined)
     return <PrintInBlackOffer job={job} sentence={place.sentence} price={place.inBlack} />;
@@ -409,11 +402,11 @@ function OtherPrinterChoice({ job, wanted, place, choose }: OtherPrinterChoicePr
 /** Status of a job that is printing, with a button to stop it. */
 function PrintingStatus({ job }: { readonly job: MyJobView }) {
   const { say, printerName } = useWords();
-  const showToast = useToast();
   // Report the outcome in a toast, because the job disappears from the list when it ends.
-  const { mutate, error, isPending } = useAction(
-    () => callApi("POST /api/v1/me/jobs/{job}/stop", { params: { job: job.id } }),
-    ({ sentence = "" }) => showToast({ sentence }),
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/me/jobs/{job}/stop",
+    { params: { job: job.id } },
+    { toast: ({ sentence = "" }) => sentence },
   );
   const isStopped = job.state === "processing-stopped";
   return (

@@ -1,11 +1,11 @@
 // The portal's list of waiting jobs. Users upload documents here and print them, singly or together, on the
 // printer selected at the top.
 import { Card, Checkbox, Group, Skeleton, Stack, Text, Title } from "@mantine/core";
-import { keepPreviousData, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQueryClient } from "@tanstack/react-query";
 import { type DragEvent, useState } from "react";
 import type { MeView } from "../../daemon/features/people/routes/me.ts";
-import { callApi } from "../shared/api.ts";
 import { lazySection } from "../shared/lazy-section.tsx";
+import { useApi } from "../shared/queries.ts";
 import { ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { BulkPrintBar } from "./bulk-print-bar.tsx";
@@ -29,17 +29,17 @@ const SharedJobs = lazySection(() => import("./shared-jobs.tsx").then((file) => 
 export function WaitingJobs({ me }: { readonly me: MeView | undefined }) {
   const { say } = useWords();
   const pages = useJobPages();
-  const { data, error, isPlaceholderData, refetch } = useQuery({
-    queryKey: ["me", "jobs", "page", pages.query],
-    queryFn: ({ signal }) => callApi("GET /api/v1/me/jobs", { query: pages.query, signal }),
-    placeholderData: keepPreviousData,
+  const { data, error, isPlaceholderData } = useApi("GET /api/v1/me/jobs", {
+    query: pages.query,
+    isAbortable: true,
+    keepsPrevious: true,
   });
   const dropProps = useFileDrop();
   const picker = useFilePicker(me);
   const uploads = useUploads();
   const [selectedIds, setSelectedIds] = useState<ReadonlySet<string>>(new Set());
   const deletion = useDeleteJobs();
-  if (error && !data) return <UnreachableNotice again={() => void refetch()} />;
+  if (error && !data) return <UnreachableNotice />;
   const isEmpty = data?.jobs.length === 0 && pages.query.search === undefined && !isPlaceholderData;
   const choosable =
     data?.jobs.filter(

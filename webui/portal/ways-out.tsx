@@ -1,8 +1,8 @@
 // Says what a job lacks at a printer, with a button for each change after which it would print.
 import { Button, Stack, Text } from "@mantine/core";
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import type { MyJobView, WayView } from "../../daemon/features/jobs/routes/my-jobs.ts";
-import { callApi } from "../shared/api.ts";
+import { useApiAction } from "../shared/actions.ts";
+import { useApi } from "../shared/queries.ts";
 import { ErrorAlert, ProblemNotice } from "../shared/states.tsx";
 import { type PrinterPlace, wrappingButtonProps } from "./printer-choice.tsx";
 import { AddCreditLink } from "./to-add-credit.tsx";
@@ -25,19 +25,18 @@ export function Shortage({ job, place, fixed }: Props) {
 }
 
 export function WaysOut({ job, place, fixed }: Props) {
-  const client = useQueryClient();
   const params = { job: job.id };
-  const { data } = useQuery({
-    queryKey: ["me", "jobs", "ways", job.id, place, job.impressions, job.color],
-    queryFn: () =>
-      callApi("GET /api/v1/me/jobs/{job}/ways", { params, query: { printer: place.printer } as never }),
+  const { data } = useApi("GET /api/v1/me/jobs/{job}/ways", {
+    params,
+    query: { printer: place.printer },
+    dependsOn: [place, job.impressions, job.color],
     enabled: !fixed,
   });
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: (body: WayView["change"]) =>
-      callApi("PATCH /api/v1/me/jobs/{job}", { params, body: body as never }),
-    onSettled: () => client.invalidateQueries({ queryKey: ["me", "jobs"] }),
-  });
+  const { mutate, error, isPending } = useApiAction(
+    "PATCH /api/v1/me/jobs/{job}",
+    (body: NonNullable<WayView["change"]>) => ({ params, body }),
+    { refetch: "awaited" },
+  );
   if (!data?.ways.length) return null;
   return (
     <Stack gap="xs">

@@ -1,7 +1,7 @@
 // The page behind the QR code of a slip, or the link of a mail. It signs in only after a press, because mail
 // filters and camera apps open links by themselves.
 import { Anchor, Button, Stack, Text, Title } from "@mantine/core";
-import { useMutation } from "@tanstack/react-query";
+import { useAction } from "../shared/actions.ts";
 import { callApi, Problem } from "../shared/api.ts";
 import { EntryCard } from "../shared/entry-card.tsx";
 import { CodeStep } from "../shared/sign-in-steps.tsx";
@@ -16,9 +16,9 @@ const openPortal = (): void => location.replace("/my");
 
 export function WelcomePage() {
   const { say } = useWords();
-  const { mutate, error, isPending, isSuccess } = useMutation({
-    mutationFn: () => signIn({}),
+  const { mutate, error, isPending, isSuccess } = useAction(() => signIn({}), {
     onSuccess: openPortal,
+    refetch: false,
   });
   const code = error instanceof Problem ? error.code : undefined;
   return (

@@ -1,55 +1,115 @@
-// Mutation hooks for changing data on the box. Both refetch all queries afterwards; `useIdempotentAction`
-// also retries until it gets a response.
-import { type QueryClient, type UseMutationResult, useMutation, useQueryClient } from "@tanstack/react-query";
-import { useRef } from "react";
-import { newIdempotencyKey, Problem, UnreachableError } from "./api.ts";
+// Sends what a user asks for to the box, reports it, and refetches what it may have changed.
+import { type UseMutationResult, useMutation, useQueryClient } from "@tanstack/react-query";
+import { createContext, useContext, useRef } from "react";
+import type { RouteName } from "../../daemon/contract.ts";
+import {
+  type Answer,
+  type ApiInput,
+  type Exact,
+  newIdempotencyKey,
+  Problem,
+  type RequestParts,
+  sendRequest,
+  UnreachableError,
+} from "./api.ts";
+import { refetchAfterChange } from "./queries.ts";
+import { routeTable } from "./route-table.ts";
 
-/** Returns a mutation that refetches all queries when it ends, whether it succeeded or not. */
-export function useAction<Input = void, Result = unknown>(
-  run: (input: Input) => Promise<Result>,
-  onSuccess?: (result: Result, input: Input) => void,
-): UseMutationResult<Result, Error, Input> {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: run,
-    onSuccess: (result, input) => onSuccess?.(result, input),
-    onSettled: () => void client.invalidateQueries(),
-  });
+export interface Toast {
+  readonly sentence: string;
+  /** Undoes the action. Omit it if the action cannot be undone. */
+  readonly undo?: (() => Promise<unknown>) | undefined;
 }
 
-/** Refetches everything that the page shows, and resolves when the fresh data is there. */
-export async function refetchAll(client: QueryClient): Promise<void> {
-  await client.invalidateQueries();
-  // A change notification from the box might have cancelled the refetch and started another one.
-  await client.refetchQueries({ fetchStatus: "fetching" }, { cancelRefetch: false });
+export const ToastContext = createContext<(toast: Toast) => void>(() => undefined);
+/** Returns a function that shows a toast, with an optional undo. */
+export const useToast = (): ((toast: Toast) => void) => useContext(ToastContext);
+
+export type Action<Input = void, Result = unknown> = UseMutationResult<Result, Error, Input> & {
+  readonly route?: RouteName;
+};
+
+interface Options<Input, Result> {
+  readonly onSuccess?: ((result: Result, input: Input) => void) | undefined;
+  readonly onError?: (error: Error) => void;
+  readonly onSettled?: () => void;
+  /** The sentence that reports a success, and how to undo it. */
+  readonly toast?: (result: Result, input: Input) => string | Toast;
+  /**
+   * `false` for a trial or a preview, which changes nothing. With `"awaited"`, the action stays pending until
+   * the page shows its effect.
+   */
+  readonly refetch?: false | "awaited";
+  /** Retries with one idempotency key while the box is unreachable. A route that moves money does so unasked. */
+  readonly retries?: boolean;
+  /** Actions of one scope are sent one at a time. */
+  readonly scope?: { readonly id: string };
 }
+
+/** The options, or `onSuccess` alone. */
+type Afterwards<Input, Result> = Options<Input, Result> | Options<Input, Result>["onSuccess"];
+
+type Request<N extends RouteName, Input, Sent> =
+  | (ApiInput<N> & { readonly call?: never })
+  | ((input: Input) => Sent & NoInfer<Exact<Sent, ApiInput<N>>>);
+
+/** An action that calls one route. `request` is its input, or builds that from the argument of `mutate`. */
+export function useApiAction<N extends RouteName, Sent extends ApiInput<N>, Input = void>(
+  route: N,
+  request: Request<N, Input, Sent>,
+  afterwards?: Afterwards<NoInfer<Input>, Answer<N>>,
+): Action<Input, Answer<N>> {
+  const send = (input: Input, key: string): Promise<Answer<N>> => {
+    const parts = (typeof request === "function" ? request(input) : request) as RequestParts;
+    return sendRequest(route, takesKey(route) ? { ...parts, key } : parts);
+  };
+  return { ...useAction(send, afterwards, route), route };
+}
+
+const takesKey = (route: RouteName | undefined): boolean => routeTable[route ?? ""]?.repeat === "by-key";
 
 /** Retry for about a minute, which is enough for a box to restart. */
 const maxRetries = 20;
-const retryDelayMs = 3_000;
+const retryOptions = {
+  retry: (failures: number, error: Error) => error instanceof UnreachableError && failures < maxRetries,
+  retryDelay: 3_000,
+  networkMode: "always",
+} as const;
 
 /**
- * Returns a mutation for actions that move money. It retries with one idempotency key while the box is
- * unreachable, so the action happens only once.
+ * An action of any kind, such as several requests or an upload. `run` gets an idempotency key, which changes
+ * only once the box has answered. The page is refetched after a failure too.
  */
-export function useIdempotentAction<Input, Result>(
+export function useAction<Input = void, Result = unknown>(
   run: (input: Input, key: string) => Promise<Result>,
-  onSuccess?: (result: Result, input: Input) => void,
-): UseMutationResult<Result, Error, Input> {
+  afterwards: Afterwards<Input, Result> = {},
+  route?: RouteName,
+): Action<Input, Result> {
+  const options: Options<Input, Result> =
+    typeof afterwards === "function" ? { onSuccess: afterwards } : afterwards;
+  const { refetch, scope, retries = takesKey(route) } = options;
   const client = useQueryClient();
-  const key = useRef(newIdempotencyKey());
+  const showToast = useToast();
+  const key = useRef<string>(undefined);
   return useMutation({
-    mutationFn: (input: Input) => run(input, key.current),
-    retry: (failures, error) => error instanceof UnreachableError && failures < maxRetries,
-    retryDelay: retryDelayMs,
-    networkMode: "always",
+    mutationFn: (input: Input) => run(input, (key.current ??= newIdempotencyKey())),
+    ...(retries && retryOptions),
+    ...(scope && { scope }),
     onSuccess: (result, input) => {
-      key.current = newIdempotencyKey();
-      onSuccess?.(result, input);
+      key.current = undefined;
+      options.onSuccess?.(result, input);
+      const toast = options.toast?.(result, input);
+      if (toast !== undefined) showToast(typeof toast === "string" ? { sentence: toast } : toast);
     },
     onError: (error) => {
-      if (error instanceof Problem) key.current = newIdempotencyKey();
+      if (error instanceof Problem) key.current = undefined;
+      options.onError?.(error);
     },
-    onSettled: () => void client.invalidateQueries(),
+    onSettled: async () => {
+      options.onSettled?.();
+      if (refetch === false) return;
+      const refetched = refetchAfterChange(client, route && routeTable[route]?.subject);
+      if (refetch === "awaited") await refetched;
+    },
   });
 }

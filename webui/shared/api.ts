@@ -52,26 +52,44 @@ export const apiHeaders = (): Record<string, string> => ({
  */
 export const firstRevision = (): number | undefined => initialRevision;
 
-type Options<N extends RouteName> = ClientInput<Contract[N]> & {
+export type ApiInput<N extends RouteName> = ClientInput<Contract[N]>;
+export type Answer<N extends RouteName> = ClientAnswer<Contract[N]>;
+export type Body<N extends RouteName> = NonNullable<FieldOf<ApiInput<N>, "body">>;
+
+/** An argument that may be left out if the route needs no input. */
+export type OptionalIfEmpty<Input, Options> = object extends Input ? [options?: Options] : [options: Options];
+
+type FieldOf<Shape, Name> = Shape extends unknown ? (Name extends keyof Shape ? Shape[Name] : never) : never;
+
+/** Forbids fields that `Shape` lacks. TypeScript does so for an argument, but not for what a callback returns. */
+export type Exact<Value, Shape> = [Shape] extends [never]
+  ? undefined
+  : Value extends string | number | boolean | readonly unknown[]
+    ? unknown
+    : { [Name in keyof Value]: string extends Name ? unknown : Exact<Value[Name], FieldOf<Shape, Name>> };
+
+export interface RequestParts {
+  readonly params?: Readonly<Record<string, string>> | undefined;
+  readonly query?: Readonly<Record<string, string | number | boolean | undefined>> | undefined;
+  readonly body?: unknown;
   readonly key?: string;
   readonly signal?: AbortSignal;
-};
+}
 
 /**
  * Calls an API route. Throws {@link Problem} if the box refuses, and {@link UnreachableError} if it does not
  * respond.
  */
-export async function callApi<N extends RouteName>(
+export const callApi = <N extends RouteName>(
   name: N,
-  ...[options]: object extends Options<N> ? [options?: Options<N>] : [options: Options<N>]
-): Promise<ClientAnswer<Contract[N]>> {
-  const { params, query, body, key, signal } = (options ?? {}) as {
-    params?: Record<string, string>;
-    query?: Record<string, string | number | boolean | undefined>;
-    body?: unknown;
-    key?: string;
-    signal?: AbortSignal;
-  };
+  ...[options]: OptionalIfEmpty<ApiInput<N>, ApiInput<N> & Pick<RequestParts, "key" | "signal">>
+): Promise<Answer<N>> => sendRequest(name, options ?? {});
+
+/** {@link callApi} for the hooks, whose own types have checked the input. */
+export async function sendRequest<N extends RouteName>(
+  name: N,
+  { params, query, body, key, signal }: RequestParts,
+): Promise<Answer<N>> {
   const [method = "GET"] = name.split(" ");
   return withProof(async () => {
     const response = await fetch(apiUrl(name, params, query), {
@@ -88,7 +106,7 @@ export async function callApi<N extends RouteName>(
       throw new UnreachableError("no answer", { cause });
     });
     initialRevision ??= Number(response.headers.get("quoin-revision") ?? Number.NaN);
-    return (await readApiResponse(response)) as ClientAnswer<Contract[N]>;
+    return (await readApiResponse(response)) as Answer<N>;
   });
 }
 
@@ -107,8 +125,8 @@ export async function readApiResponse(response: Response): Promise<unknown> {
 /** Builds the URL of a route from its parameters and its query; undefined values are left out. */
 export function apiUrl(
   name: RouteName,
-  params: Readonly<Record<string, string>> = {},
-  query: Readonly<Record<string, string | number | boolean | undefined>> = {},
+  params: RequestParts["params"] = {},
+  query: RequestParts["query"] = {},
 ): string {
   const path = (name.split(" ")[1] ?? "").replaceAll(/\{(\w+)\}/g, (_, paramName: string) =>
     encodeURIComponent(params[paramName] ?? ""),

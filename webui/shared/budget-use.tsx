@@ -2,7 +2,6 @@
 import { ActionIcon, Button, Group, Stack, Text, TextInput, Title } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconX } from "@tabler/icons-react";
-import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import type { BudgetUseView } from "../../daemon/features/who-may-what/routes/budget-members.ts";
 import type { BudgetView } from "../../daemon/features/who-may-what/routes/budgets.ts";
@@ -10,8 +9,8 @@ import { formatDay } from "../../daemon/words/format.ts";
 import { formatRecent } from "../../daemon/words/recent.ts";
 import { useAction } from "./actions.ts";
 import { callApi } from "./api.ts";
+import { useApi } from "./queries.ts";
 import { ProblemNotice } from "./states.tsx";
-import { useToast } from "./toast.tsx";
 import { useWords, useZone } from "./words.tsx";
 
 interface Props {
@@ -22,10 +21,7 @@ interface Props {
 }
 
 export const useBudgetUse = ({ kind, name }: BudgetView, routes: Props["routes"]) =>
-  useQuery({
-    queryKey: ["budget-use", routes, kind, name],
-    queryFn: () => callApi(`GET ${routes}/{kind}/{name}/use`, { params: { kind, name } }),
-  });
+  useApi(`GET ${routes}/{kind}/{name}/use`, { params: { kind, name } });
 
 export function BudgetSpenders({ use: { since, spenders } }: { readonly use: BudgetUseView }) {
   const { say, money, language } = useWords();
@@ -104,12 +100,12 @@ const firstMemberCount = 40;
 /** Searches at the box, which also finds the members that its first answer left out. */
 function useMemberSearch({ kind, name }: BudgetView, routes: Props["routes"], typed: string) {
   const [search] = useDebouncedValue(typed.trim(), 250);
-  const { data, error } = useQuery({
-    queryKey: ["budget-use", routes, kind, name, search],
-    queryFn: ({ signal }) =>
-      callApi(`GET ${routes}/{kind}/{name}/use`, { params: { kind, name }, query: { search }, signal }),
+  const { data, error } = useApi(`GET ${routes}/{kind}/{name}/use`, {
+    params: { kind, name },
+    query: { search },
+    isAbortable: true,
     enabled: search !== "",
-    placeholderData: keepPreviousData,
+    keepsPrevious: true,
   });
   return { found: search === "" ? undefined : data, error };
 }
@@ -121,7 +117,6 @@ export function BudgetMembers({
   use,
 }: Props & { readonly use: BudgetUseView }) {
   const { say } = useWords();
-  const showToast = useToast();
   const [typed, setTyped] = useState("");
   const [showsAll, setShowsAll] = useState(false);
   const [search, setSearch] = useState("");
@@ -132,21 +127,17 @@ export function BudgetMembers({
     callApi(`${method} ${routes}/{kind}/{name}/members/{login}`, {
       params: { kind: budget.kind, name: budget.name, login },
     });
-  const add = useAction(
-    (login: string) => send("PUT", login),
-    ({ userName }, login) => {
-      setTyped("");
-      showToast({ sentence: say("budget.member.added", { login: userName ?? login, name: budget.title }) });
-    },
-  );
-  const remove = useAction(
-    ({ login }: BudgetUseView["members"][number]) => send("DELETE", login),
-    (_, { login, name }) =>
-      showToast({
-        sentence: say("budget.member.removed", { login: name, name: budget.title }),
-        undo: () => add.mutateAsync(login),
-      }),
-  );
+  const add = useAction((login: string) => send("PUT", login), {
+    onSuccess: () => setTyped(""),
+    toast: ({ userName }, login) =>
+      say("budget.member.added", { login: userName ?? login, name: budget.title }),
+  });
+  const remove = useAction(({ login }: BudgetUseView["members"][number]) => send("DELETE", login), {
+    toast: (_, { login, name }) => ({
+      sentence: say("budget.member.removed", { login: name, name: budget.title }),
+      undo: () => add.mutateAsync(login),
+    }),
+  });
   return (
     <Part title={say("budget.members")}>
       {(search !== "" || use.hasMoreMembers || use.members.length > firstMemberCount) && (

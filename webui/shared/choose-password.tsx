@@ -2,8 +2,7 @@
 import { Anchor, Button, PasswordInput, Stack, Text, Title } from "@mantine/core";
 import { useState } from "react";
 import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
-import { useAction } from "./actions.ts";
-import { callApi } from "./api.ts";
+import { useApiAction } from "./actions.ts";
 import { EntryCard } from "./entry-card.tsx";
 import { ProblemNotice } from "./states.tsx";
 import { useWords } from "./words.tsx";
@@ -18,9 +17,9 @@ export function ChoosePasswordPage({ session: { name, login }, signOut }: Props)
   const [password, setPassword] = useState("");
   const [repeated, setRepeated] = useState("");
   const [differs, setDiffers] = useState(false);
-  const { mutate, error, isPending, isSuccess } = useAction(() =>
-    callApi("PUT /api/v1/me/password", { body: { password } }),
-  );
+  const { mutate, error, isPending, isSuccess } = useApiAction("PUT /api/v1/me/password", {
+    body: { password },
+  });
   const field = {
     autoComplete: "new-password",
     size: "md",

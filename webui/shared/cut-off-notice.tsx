@@ -1,13 +1,12 @@
 // Banner shown on every page while the box is cut off or shut out from its cluster. It says what still works.
 import { IconPlugConnectedX } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
-import { callApi } from "./api.ts";
 import classes from "./cut-off-notice.module.css";
+import { useApi } from "./queries.ts";
 import { useWords } from "./words.tsx";
 
 export function CutOffNotice() {
   const { say, moment } = useWords();
-  const { data } = useQuery({ queryKey: ["outage"], queryFn: () => callApi("GET /api/v1/outage") });
+  const { data } = useApi("GET /api/v1/outage");
   const { since, shutOut } = data ?? {};
   const sentence = shutOut
     ? say("page.shut-out", { why: say(`page.shut-out.${shutOut}`) })

@@ -1,18 +1,16 @@
 // Shows the establishment's logo and name, or Quoin's if the administrator has set none.
 import { useQuery } from "@tanstack/react-query";
-import type { EstablishmentView } from "../../daemon/features/settings/routes/establishment.ts";
-import { callApi } from "./api.ts";
+import type { EstablishmentView } from "../../daemon/features/system/routes/establishment.ts";
 import classes from "./establishment-mark.module.css";
 import { Logo } from "./logo.tsx";
+import { apiQuery } from "./queries.ts";
 
 /** Query for the name and the logo. It needs no session. */
-export const establishmentQuery = {
-  queryKey: ["establishment"],
-  queryFn: () => callApi("GET /api/v1/establishment"),
+export const establishmentQuery = apiQuery("GET /api/v1/establishment", {
   staleTime: 60_000,
   // The name hardly ever changes, so it is not fetched again at every change of the box's state.
   meta: { isCostly: () => true },
-};
+});
 
 interface MarkProps {
   /** The logo's height in pixels. The name takes its size from the surrounding text. */

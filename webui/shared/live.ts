@@ -2,6 +2,7 @@
 import { type Query, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { firstRevision } from "./api.ts";
+import { refetchRoute } from "./queries.ts";
 
 /** Throttle for refetches, because a busy box changes ten times a second. */
 const throttleMs = 800;
@@ -70,7 +71,7 @@ export function useLiveUpdates(): boolean {
         timer = setTimeout(connect, backoffMs[Math.min(failures, backoffMs.length) - 1]);
         // After the second failed connection, refetch the session, to tell whether the user was signed out
         // elsewhere or the box is just restarting.
-        if (failures === 2) void client.invalidateQueries({ queryKey: ["session"] });
+        if (failures === 2) void refetchRoute(client, "GET /api/v1/session");
       };
     };
     connect();

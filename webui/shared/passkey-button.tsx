@@ -1,16 +1,15 @@
 // The button that asks for a passkey, at sign-in and in the proof dialog.
 import { Button, Stack } from "@mantine/core";
 import { IconFingerprint } from "@tabler/icons-react";
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
+import { useAction } from "./actions.ts";
 import { callApi } from "./api.ts";
+import { apiQuery } from "./queries.ts";
 import { ErrorAlert, ProblemNotice } from "./states.tsx";
 import { PasskeyError, signWithPasskey } from "./webauthn.ts";
 import { useWords } from "./words.tsx";
 
-export const passkeysQuery = {
-  queryKey: ["me", "second-factor", "passkeys"],
-  queryFn: () => callApi("GET /api/v1/me/passkeys"),
-};
+export const passkeysQuery = apiQuery("GET /api/v1/me/passkeys");
 
 export function PasskeyProblem({ error }: { readonly error: unknown }) {
   const { say } = useWords();
@@ -30,7 +29,7 @@ interface PasskeyButtonProps<T> {
 
 export function PasskeyButton<T>({ ask, done, variant }: PasskeyButtonProps<T>) {
   const { say } = useWords();
-  const { mutate, error, isPending } = useMutation({ mutationFn: ask, onSuccess: done });
+  const { mutate, error, isPending } = useAction(ask, { onSuccess: done, refetch: false });
   return (
     <>
       <Button

@@ -1,9 +1,10 @@
 // The signed-in user's passkeys: the list, and the forms that add, rename and remove one.
 import { ActionIcon, Button, Group, Stack, Text, TextInput } from "@mantine/core";
 import { IconPencil, IconTrash } from "@tabler/icons-react";
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { PasskeyList } from "../../daemon/features/sign-in/routes/passkey-shapes.ts";
+import { useAction, useApiAction } from "./actions.ts";
 import { callApi } from "./api.ts";
 import { PasskeyProblem, passkeysQuery } from "./passkey-button.tsx";
 import { ProblemNotice } from "./states.tsx";
@@ -59,9 +60,9 @@ interface NameFormProps {
 function NameForm({ initial, action, save }: NameFormProps) {
   const { say } = useWords();
   const [name, setName] = useState(initial);
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: () => save(name),
+  const { mutate, error, isPending } = useAction(() => save(name), {
     onSuccess: () => setName(""),
+    refetch: false,
   });
   return (
     <form
@@ -106,10 +107,11 @@ function PasskeyRow({
 }: PasskeyRowProps) {
   const { say, when } = useWords();
   const [step, setStep] = useState<"rename" | "remove">();
-  const remove = useMutation({
-    mutationFn: () => callApi("POST /api/v1/me/passkeys/remove", { body: { id } }),
-    onSuccess: () => changed(),
-  });
+  const remove = useApiAction(
+    "POST /api/v1/me/passkeys/remove",
+    { body: { id } },
+    { onSuccess: () => changed(), refetch: false },
+  );
   const rename = async (newName: string): Promise<void> => {
     await callApi("POST /api/v1/me/passkeys/rename", { body: { id, name: newName } });
     setStep(undefined);

@@ -1,8 +1,7 @@
 // Dialog that asks for a fresh proof, before a large amount is moved or somebody is given access.
 import { Button, Group, Modal, PasswordInput, Stack, Text } from "@mantine/core";
-import { useMutation } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
-import { callApi } from "./api.ts";
+import { useApiAction } from "./actions.ts";
 import { PasskeyProofButton } from "./passkey-button.tsx";
 import { addProver } from "./reauthentication.ts";
 import { ServiceProofButtons } from "./service-proof-buttons.tsx";
@@ -47,11 +46,11 @@ export function ProofDialog() {
 function PasswordForm({ proven }: { readonly proven: () => void }) {
   const { say } = useWords();
   const [secret, setSecret] = useState("");
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: () => callApi("POST /api/v1/session/proof", { body: { secret } }),
-    onSuccess: proven,
-    onError: () => setSecret(""),
-  });
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/session/proof",
+    { body: { secret } },
+    { onSuccess: proven, onError: () => setSecret(""), refetch: false },
+  );
   return (
     <form
       onSubmit={(event) => {

@@ -1,10 +1,10 @@
 // Self-registration, if the settings allow it: users enter their email address, then the code that is mailed
 // to them.
 import { Anchor, Button, Center, Group, Modal, PasswordInput, Stack, Text, TextInput } from "@mantine/core";
-import { useMutation, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
-import { callApi } from "./api.ts";
+import { useApiAction } from "./actions.ts";
+import { useApi } from "./queries.ts";
 import { ProblemNotice } from "./states.tsx";
 import { useWords } from "./words.tsx";
 
@@ -15,10 +15,7 @@ interface Props {
 export function Registration({ entered }: Props) {
   const { say } = useWords();
   const [opened, setOpened] = useState(false);
-  const { data } = useQuery({
-    queryKey: ["registration"],
-    queryFn: () => callApi("GET /api/v1/registration"),
-  });
+  const { data } = useApi("GET /api/v1/registration");
   if (!data?.open) return null;
   return (
     <Center>
@@ -67,10 +64,11 @@ function DetailsForm({
 }) {
   const { say } = useWords();
   const [details, setDetails] = useState({ name: "", email: "", login: "" });
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: () => callApi("POST /api/v1/registration", { body: details }),
-    onSuccess: ({ token }) => sent({ token, ...details }),
-  });
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/registration",
+    { body: details },
+    { onSuccess: ({ token }) => sent({ token, ...details }), refetch: false },
+  );
   const bindField = (key: keyof typeof details) => ({
     value: details[key],
     onChange: (event: { currentTarget: HTMLInputElement }) =>
@@ -130,13 +128,11 @@ function ConfirmationForm({
   const { say } = useWords();
   const [code, setCode] = useState("");
   const [password, setPassword] = useState("");
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: () =>
-      callApi("POST /api/v1/registration/confirmation", {
-        body: { token: sent.token, code: code.trim(), password },
-      }),
-    onSuccess: entered,
-  });
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/registration/confirmation",
+    { body: { token: sent.token, code: code.trim(), password } },
+    { onSuccess: entered, refetch: false },
+  );
   return (
     <form
       onSubmit={(event) => {

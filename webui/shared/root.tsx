@@ -14,6 +14,7 @@ import { type ReactNode, StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import { Problem, setRequestLanguage, UnreachableError } from "./api.ts";
 import { trackCatalogueLoading } from "./catalogues.ts";
+import { refetchRoute } from "./queries.ts";
 import { theme } from "./theme.ts";
 import { type Catalogues, getInitialLanguage, loadCataloguePart, WordsProvider } from "./words.tsx";
 
@@ -23,7 +24,7 @@ import { type Catalogues, getInitialLanguage, loadCataloguePart, WordsProvider }
  */
 const recheckSession = (error: unknown): void => {
   if (error instanceof Problem && (error.status === 401 || error.status === 403))
-    void client.invalidateQueries({ queryKey: ["session"] });
+    void refetchRoute(client, "GET /api/v1/session");
 };
 
 const client: QueryClient = new QueryClient({
@@ -71,7 +72,7 @@ const prefetchWaitMs = 400;
 export async function renderApp(
   page: ReactNode,
   catalogues: Catalogues,
-  queries: readonly FetchQueryOptions[] = [],
+  queries: readonly Pick<FetchQueryOptions, "queryKey" | "queryFn">[] = [],
   { isLazy = false } = {},
 ): Promise<void> {
   const language = getInitialLanguage();

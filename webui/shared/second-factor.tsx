@@ -1,16 +1,15 @@
 // The signed-in user's second factor: a code from an authenticator app or a passkey, given after the password.
 import { Alert, Button, Group, Stack, Text, TextInput } from "@mantine/core";
 import { IconKey } from "@tabler/icons-react";
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
-import { callApi } from "./api.ts";
+import { useApiAction } from "./actions.ts";
 import { CopyField } from "./copy-field.tsx";
 import { Passkeys } from "./passkeys.tsx";
 import Code from "./qr-code.tsx";
+import { refetchRoute, useApi } from "./queries.ts";
 import { ProblemNotice } from "./states.tsx";
 import { useWords } from "./words.tsx";
-
-const secondFactorKey = ["me", "second-factor"];
 
 /**
  * Sets up and manages the user's second factor. `done` is extra content, shown below the recovery codes once
@@ -19,10 +18,7 @@ const secondFactorKey = ["me", "second-factor"];
 export function SecondFactor({ done }: { readonly done?: ReactNode }) {
   const { say } = useWords();
   const client = useQueryClient();
-  const { data } = useQuery({
-    queryKey: secondFactorKey,
-    queryFn: () => callApi("GET /api/v1/me/second-factor"),
-  });
+  const { data } = useApi("GET /api/v1/me/second-factor");
   const [recovery, setRecovery] = useState<readonly string[]>();
   const {
     mutate: begin,
@@ -30,14 +26,13 @@ export function SecondFactor({ done }: { readonly done?: ReactNode }) {
     isPending,
     error,
     reset,
-  } = useMutation({
-    mutationFn: () => callApi("POST /api/v1/me/second-factor", { body: {} } as never),
-  });
+  } = useApiAction("POST /api/v1/me/second-factor", {}, { refetch: false });
   if (!data) return null;
   const showChange = (codes?: readonly string[]): void => {
     setRecovery(codes);
     reset();
-    void client.invalidateQueries({ queryKey: secondFactorKey });
+    void refetchRoute(client, "GET /api/v1/me/second-factor");
+    void refetchRoute(client, "GET /api/v1/me/passkeys");
   };
   if (recovery) return <RecoveryCodes codes={recovery}>{done}</RecoveryCodes>;
   if (newSecret) return <AuthenticatorSetup {...newSecret} isOn={data.app} done={showChange} />;
@@ -68,14 +63,11 @@ function AuthenticatorSetup({ secret, address, isOn, done }: AuthenticatorSetupP
   const { say } = useWords();
   const [code, setCode] = useState("");
   const [oldCode, setOldCode] = useState("");
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: () =>
-      callApi("PUT /api/v1/me/second-factor", {
-        body: { secret, code, ...(isOn ? { before: oldCode } : {}) },
-      }),
-    onSuccess: ({ recovery }) => done(recovery),
-    onError: () => setCode(""),
-  });
+  const { mutate, error, isPending } = useApiAction(
+    "PUT /api/v1/me/second-factor",
+    { body: { secret, code, ...(isOn ? { before: oldCode } : {}) } },
+    { onSuccess: ({ recovery }) => done(recovery), onError: () => setCode(""), refetch: false },
+  );
   return (
     <form
       onSubmit={(event) => {
@@ -146,13 +138,12 @@ function RecoveryCodes({
 /** Form that turns the second factor off. It requires a valid code. */
 function DisableForm() {
   const { say } = useWords();
-  const client = useQueryClient();
   const [code, setCode] = useState("");
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: () => callApi("POST /api/v1/me/second-factor/remove", { body: { code } }),
-    onSuccess: () => client.invalidateQueries({ queryKey: secondFactorKey }),
-    onError: () => setCode(""),
-  });
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/me/second-factor/remove",
+    { body: { code } },
+    { onError: () => setCode(""), refetch: "awaited" },
+  );
   return (
     <form
       onSubmit={(event) => {

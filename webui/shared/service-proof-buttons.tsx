@@ -1,22 +1,20 @@
 // Buttons of the proof dialog for users who sign in through a sign-in service.
 import { Button, Stack } from "@mantine/core";
-import { useMutation, useQuery } from "@tanstack/react-query";
 import { useEffect } from "react";
-import { callApi } from "./api.ts";
+import { useApiAction } from "./actions.ts";
+import { useApi } from "./queries.ts";
 import { awaitServiceProof } from "./service-proof.ts";
 import { ProblemNotice } from "./states.tsx";
 import { useWords } from "./words.tsx";
 
 export function ServiceProofButtons({ proven }: { readonly proven: () => void }) {
   const { say } = useWords();
-  const { data } = useQuery({
-    queryKey: ["proof-services"],
-    queryFn: () => callApi("GET /api/v1/session/services"),
-  });
-  const { mutate, error } = useMutation({
-    mutationFn: (proof: string) => callApi("POST /api/v1/session/proof/entry", { body: { proof } }),
-    onSuccess: proven,
-  });
+  const { data } = useApi("GET /api/v1/session/services");
+  const { mutate, error } = useApiAction(
+    "POST /api/v1/session/proof/entry",
+    (proof: string) => ({ body: { proof } }),
+    { onSuccess: proven, refetch: false },
+  );
   useEffect(() => awaitServiceProof(mutate), [mutate]);
   if (!data?.services.length) return null;
   return (

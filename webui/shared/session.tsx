@@ -17,6 +17,7 @@ import { callApi, Problem, setCsrfToken } from "./api.ts";
 import { CutOffNotice } from "./cut-off-notice.tsx";
 import { lazyComponent } from "./lazy-component.tsx";
 import { useLiveUpdates } from "./live.ts";
+import { derivedKey } from "./queries.ts";
 import { SignInPage } from "./sign-in.tsx";
 import { PageSpinner, UnreachableNotice } from "./states.tsx";
 import { CurrencyContext, languages, PrinterTitlesContext, TimeZoneContext, useWords } from "./words.tsx";
@@ -26,10 +27,11 @@ const ChoosePasswordPage = lazyComponent(() =>
 );
 
 const SessionContext = createContext<SessionView | undefined>(undefined);
-const sessionKey = ["session"];
+const sessionKey = derivedKey("GET /api/v1/session");
 /** Filter that matches every query except those of the session. */
 const nonSessionQueries = {
-  predicate: ({ queryKey }: { queryKey: readonly unknown[] }) => queryKey[0] !== sessionKey[0],
+  predicate: ({ queryKey }: { queryKey: readonly unknown[] }) =>
+    !String(queryKey[0]).startsWith("GET /api/v1/session"),
 };
 
 /** Query for the current session. Its data is null if nobody is signed in. */
@@ -66,7 +68,7 @@ interface SignedInProps {
  */
 export function SignedIn({ why, start: Start, expectsRestarts = false, children }: SignedInProps) {
   const client = useQueryClient();
-  const { data, error, isPending, refetch } = useQuery(sessionQuery);
+  const { data, error, isPending } = useQuery(sessionQuery);
   const [lastSession, setLastSession] = useState<SessionView>();
   // Somebody who arrives from a sign-in service must not land in a session that another person left open.
   const [isArriving, setIsArriving] = useState(
@@ -76,7 +78,7 @@ export function SignedIn({ why, start: Start, expectsRestarts = false, children 
   if (data?.mustChangePassword && !isArriving) return <ChoosePasswordPage session={data} signOut={signOut} />;
   if (data && data !== lastSession && !data.mustChangePassword) setLastSession(data);
   if (isPending) return <PageSpinner />;
-  if (error && !lastSession) return <UnreachableNotice again={() => void refetch()} />;
+  if (error && !lastSession) return <UnreachableNotice />;
   const current = data ?? lastSession;
   const enter = (session: SessionView): void => {
     setCsrfToken(session.csrf);

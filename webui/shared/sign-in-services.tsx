@@ -1,17 +1,13 @@
 // Buttons for signing in through each single sign-on service.
 import { Button, Divider, Stack } from "@mantine/core";
 import { IconLogin2 } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
-import { callApi } from "./api.ts";
+import { useApi } from "./queries.ts";
 import { saveReturnUrl } from "./sign-in-return.ts";
 import { useWords } from "./words.tsx";
 
 export function SignInServiceButtons() {
   const { say } = useWords();
-  const { data } = useQuery({
-    queryKey: ["session", "services"],
-    queryFn: () => callApi("GET /api/v1/session/services"),
-  });
+  const { data } = useApi("GET /api/v1/session/services");
   if (!data || data.services.length === 0) return null;
   const purpose = location.pathname.startsWith("/admin") ? "admin" : "portal";
   return (

@@ -1,9 +1,9 @@
 // Later steps of signing in: the return from a single sign-on service, and the second factor.
 import { Anchor, Button, Center, Loader, Stack, Text, TextInput, Title } from "@mantine/core";
-import { useMutation } from "@tanstack/react-query";
 import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
 import type { Assertion } from "../../daemon/features/sign-in/routes/passkey-shapes.ts";
 import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
+import { useAction } from "./actions.ts";
 import { callApi, Problem } from "./api.ts";
 import { PasskeyButton } from "./passkey-button.tsx";
 import { consumeSignInResult, restoreReturnUrl } from "./sign-in-return.ts";
@@ -28,7 +28,7 @@ export function SignInReturnStep({ entered, children }: SignInReturnStepProps) {
   const proof = result?.proof;
   const openSession = (answer: FactorAnswer) =>
     callApi("POST /api/v1/session/entry", { body: { proof: proof ?? "", ...answer } });
-  const { mutate, error } = useMutation({ mutationFn: () => openSession({}), onSuccess: entered });
+  const { mutate, error } = useAction(() => openSession({}), { onSuccess: entered, refetch: false });
   const begin = useEffectEvent(() => {
     if (proof !== undefined) mutate();
   });
@@ -77,10 +77,10 @@ export function CodeStep({ asked, send, entered }: CodeProps) {
   const { app, passkey, hosts } = asked.with;
   const { say } = useWords();
   const [code, setCode] = useState("");
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: () => send({ code }),
+  const { mutate, error, isPending } = useAction(() => send({ code }), {
     onSuccess: entered,
     onError: () => setCode(""),
+    refetch: false,
   });
   return (
     <form

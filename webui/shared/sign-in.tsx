@@ -12,9 +12,9 @@ import {
   Title,
 } from "@mantine/core";
 import { IconCircleCheck, IconDoorExit } from "@tabler/icons-react";
-import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
+import { useApiAction } from "./actions.ts";
 import { callApi, Problem } from "./api.ts";
 import { EstablishmentMark } from "./establishment-mark.tsx";
 import { HelpLink } from "./help.tsx";
@@ -97,13 +97,17 @@ function SignInForm({
   const { say } = useWords();
   const [login, setLogin] = useState(initialLogin);
   const [password, setPassword] = useState("");
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: () => callApi("POST /api/v1/session", { body: { login, password } }),
-    onSuccess: entered,
-    onError: (signInError) => {
-      if (!needsCode(signInError)) setPassword("");
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/session",
+    { body: { login, password } },
+    {
+      onSuccess: entered,
+      onError: (signInError) => {
+        if (!needsCode(signInError)) setPassword("");
+      },
+      refetch: false,
     },
-  });
+  );
   if (needsCode(error))
     return (
       <CodeStep

@@ -9,6 +9,7 @@ import {
   IconHourglass,
   IconPlugConnectedX,
 } from "@tabler/icons-react";
+import { useQueryClient } from "@tanstack/react-query";
 import {
   type ComponentType,
   createContext,
@@ -37,8 +38,12 @@ const retryMs = 3_000;
 /**
  * Notice that the box is unreachable. It retries automatically, without a reload that would lose typed input.
  */
-export function UnreachableNotice({ again }: { readonly again: () => void }) {
+export function UnreachableNotice(props: { readonly again?: () => void }) {
   const { say } = useWords();
+  const client = useQueryClient();
+  const refetchFailed = (): void =>
+    void client.refetchQueries({ type: "active", predicate: ({ state }) => state.error !== null });
+  const { again = refetchFailed } = props;
   const retry = useEffectEvent(again);
   useEffect(() => {
     const timer = setInterval(() => retry(), retryMs);
@@ -56,6 +61,11 @@ export function UnreachableNotice({ again }: { readonly again: () => void }) {
       </Alert>
     </Center>
   );
+}
+
+/** Notice for data that could not be loaded, because the box is unreachable or refused the request. */
+export function LoadError({ error }: { readonly error: unknown }) {
+  return error instanceof UnreachableError ? <UnreachableNotice /> : <ProblemNotice error={error} />;
 }
 
 /** The console provides a component that links a refusal to the setting that it asks for. */

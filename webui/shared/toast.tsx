@@ -1,24 +1,15 @@
 // Toast that reports an action and offers its undo, used instead of asking for confirmation beforehand.
 import { CloseButton } from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { createContext, type ReactNode, useContext, useEffect, useEffectEvent, useState } from "react";
+import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
+import { type Toast, ToastContext } from "./actions.ts";
 import { ProblemNotice } from "./states.tsx";
 import classes from "./toast.module.css";
 import { useWords } from "./words.tsx";
 
-interface Toast {
-  readonly sentence: string;
-  /** Undoes the action. Omit it if the action cannot be undone. */
-  readonly undo?: (() => Promise<unknown>) | undefined;
-}
-
 /** How long a toast stays, and so how long an action can be undone. */
 export const undoWithinS = 10;
 const undoKey = "undo";
-
-const ToastContext = createContext<(toast: Toast) => void>(() => undefined);
-/** Returns a function that shows a toast, with an optional undo. */
-export const useToast = (): ((toast: Toast) => void) => useContext(ToastContext);
 
 /** Provider for {@link useToast}. It shows only the latest toast. */
 export function ToastProvider({ children }: { readonly children: ReactNode }) {

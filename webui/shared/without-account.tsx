@@ -1,13 +1,12 @@
 // Links to the pages that need no account: adding a printer and, if the settings allow it, printing as a
 // visitor.
 import { Anchor, Stack } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
-import { callApi } from "./api.ts";
+import { useApi } from "./queries.ts";
 import { useWords } from "./words.tsx";
 
 export function PublicLinks() {
   const { say } = useWords();
-  const { data } = useQuery({ queryKey: ["visits"], queryFn: () => callApi("GET /api/v1/visits") });
+  const { data } = useApi("GET /api/v1/visits");
   return (
     <Stack align="center" gap="xs">
       {data?.open && <Anchor href="/guest">{say("visit.title")}</Anchor>}

@@ -13,15 +13,13 @@ import {
 } from "@mantine/core";
 import { type UseFormReturnType, useForm } from "@mantine/form";
 import { IconAlertTriangle, IconKey } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { NightlyBackupView } from "../../../daemon/features/backup/routes/nightly-backup.ts";
 import { formatBytes } from "../../../daemon/words/format.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { useApiAction } from "../../shared/actions.ts";
+import { useApi } from "../../shared/queries.ts";
+import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { Section } from "../parts/section.tsx";
 
 /** Polling interval while a backup is running. */
@@ -29,14 +27,12 @@ const refreshMs = 3_000;
 
 export function NightlyBackup() {
   const { say } = useWords();
-  const { data, error, refetch } = useQuery({
-    queryKey: ["nightly-backup"],
-    queryFn: () => callApi("GET /api/v1/nightly-backup"),
+  const { data, error } = useApi("GET /api/v1/nightly-backup", {
     refetchInterval: ({ state }) =>
       state.data?.running || awaitsFirstBackup(state.data) ? refreshMs : false,
   });
   const [key, setKey] = useState<string>();
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return (
     <Section title={say("backup.nightly")} id="nightly">
       {data && <BackupStatus backup={data} />}
@@ -141,10 +137,7 @@ function ScheduleForm({
     ...credentials,
     ...(passphrase.trim() === "" ? {} : { passphrase }),
   };
-  const save = useAction(
-    () => callApi("PUT /api/v1/nightly-backup", { body }),
-    ({ key }) => drawn(key),
-  );
+  const save = useApiAction("PUT /api/v1/nightly-backup", { body }, ({ key }) => drawn(key));
   return (
     <form
       onSubmit={form.onSubmit(() => {
@@ -227,8 +220,8 @@ interface ScheduleButtonsProps {
 
 function ScheduleButtons({ isRunning, isPaused, stopped }: ScheduleButtonsProps) {
   const { say } = useWords();
-  const run = useAction(() => callApi("POST /api/v1/nightly-backup/run"));
-  const stop = useAction(() => callApi("DELETE /api/v1/nightly-backup"), stopped);
+  const run = useApiAction("POST /api/v1/nightly-backup/run", {});
+  const stop = useApiAction("DELETE /api/v1/nightly-backup", {}, stopped);
   return (
     <>
       {!isPaused && (

@@ -5,8 +5,7 @@ import { useForm } from "@mantine/form";
 import { IconAlertTriangle } from "@tabler/icons-react";
 import type { RestoreView } from "../../../daemon/features/backup/routes/restore.ts";
 import { formatBytes, formatMoney } from "../../../daemon/words/format.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { Fingerprint } from "../../shared/fingerprint.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -118,11 +117,12 @@ function RestoreConfirmation({
   const { say } = useWords();
   const form = useForm({ initialValues: { name: "", password: "" } });
   const { name, password } = form.values;
-  const start = useAction(
-    () => callApi("POST /api/v1/restore/start", { body: { id, name, password } }),
+  const start = useApiAction(
+    "POST /api/v1/restore/start",
+    { body: { id, name, password } },
     ({ startedAt }) => restarts(startedAt),
   );
-  const discard = useAction(() => callApi("DELETE /api/v1/restore"));
+  const discard = useApiAction("DELETE /api/v1/restore", {});
   const ready = name.trim().toLowerCase() === confirm.toLowerCase() && password !== "";
   return (
     <form

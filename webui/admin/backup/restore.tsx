@@ -16,8 +16,9 @@ import { IconAlertTriangle, IconCircleCheck, IconFileImport } from "@tabler/icon
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useAction } from "../../shared/actions.ts";
-import { apiUrl, callApi, UnreachableError } from "../../shared/api.ts";
+import { apiUrl, UnreachableError } from "../../shared/api.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
+import { useApi } from "../../shared/queries.ts";
 import { sendFile } from "../../shared/send-file.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -28,7 +29,7 @@ import { BackupPreview } from "./restore-preview.tsx";
 
 export function RestoreSection() {
   const { say } = useWords();
-  const { data } = useQuery({ queryKey: ["restore"], queryFn: () => callApi("GET /api/v1/restore") });
+  const { data } = useApi("GET /api/v1/restore");
   const [since, setSince] = useState<number>();
   const isRestarting = useRestarting(since);
   const uploadedBackup = data?.brought;

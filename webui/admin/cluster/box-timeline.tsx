@@ -1,8 +1,7 @@
 // Timeline of the events and changes of one box, newest first.
-import { useQuery } from "@tanstack/react-query";
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
-import type { StatusView } from "../../../daemon/features/diagnosis/routes/status.ts";
-import { callApi } from "../../shared/api.ts";
+import type { StatusView } from "../../../daemon/features/system/routes/status.ts";
+import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
@@ -26,14 +25,12 @@ const maxChanges = 20;
 
 export function BoxTimeline({ box, status }: Props) {
   const words = useWords();
-  const { say, language } = words;
+  const { say } = words;
   // Audit rows do not say on which box a setting was changed, so in a cluster the timeline shows only the
   // rows that name this box.
   const search = box && box.role !== "alone" ? { search: box.name } : {};
-  const { data, error } = useQuery({
-    queryKey: ["box-changes", search, language],
-    queryFn: () =>
-      callApi("GET /api/v1/audit/changes", { query: { thing: "boxes", limit: maxChanges, ...search } }),
+  const { data, error } = useApi("GET /api/v1/audit/changes", {
+    query: { thing: "boxes", limit: maxChanges, ...search },
     enabled: usePermissions()("audit.see") && box !== undefined,
     meta: { isCostly: () => true },
   });

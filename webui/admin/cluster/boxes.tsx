@@ -3,8 +3,8 @@ import { Button, Skeleton, Stack } from "@mantine/core";
 import { IconList, IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ClusterView } from "../../../daemon/features/cluster/routes.ts";
+import { LoadError } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { BoxPanel } from "./box-panel.tsx";
 import { HeldPayments } from "./held-payments.tsx";
@@ -18,8 +18,8 @@ import { Redirect, useSearchParams } from "wouter";
 import { useRestartNotice } from "./restart-notice.tsx";
 
 export function BoxesPage() {
-  const { say, language } = useWords();
-  const { data: cluster, error, refetch } = useQuery(clusterQuery(language));
+  const { say } = useWords();
+  const { data: cluster, error } = useQuery(clusterQuery);
   const selection = useBoxSelection();
   const { notice, isWaiting, follow } = useRestartNotice(cluster);
   const [search] = useSearchParams();
@@ -28,7 +28,7 @@ export function BoxesPage() {
     return (
       <Redirect to={recordUrlOf(open, cluster) + (selection.act ? `?act=${selection.act}` : "")} replace />
     );
-  if (error && !cluster) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !cluster) return <LoadError error={error} />;
   const mayAddBox = cluster?.role === "voter";
   return (
     <>

@@ -2,8 +2,7 @@
 import { TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { useWords } from "../../shared/words.tsx";
 import { BoxActionForm } from "./action-form.tsx";
 import type { BoxActionProps } from "./action-props.ts";
@@ -12,9 +11,8 @@ import { SettingLink } from "../parts/setting-link.tsx";
 /** Explains the founding of a cluster, with the button that does it. */
 export function FoundClusterForm({ back, restarts }: BoxActionProps) {
   const { say } = useWords();
-  const mutation = useAction(
-    () => callApi("POST /api/v1/cluster"),
-    ({ startedAt }) => restarts({ act: "begin", since: startedAt }),
+  const mutation = useApiAction("POST /api/v1/cluster", {}, ({ startedAt }) =>
+    restarts({ act: "begin", since: startedAt }),
   );
   return (
     <BoxActionForm
@@ -37,9 +35,8 @@ export function LeaveClusterForm({ box, back, restarts }: BoxActionProps & { rea
   const { say } = useWords();
   const form = useForm({ initialValues: { typed: "" } });
   const { typed } = form.values;
-  const mutation = useAction(
-    () => callApi("DELETE /api/v1/cluster/membership"),
-    ({ startedAt }) => restarts({ act: "leave", since: startedAt }),
+  const mutation = useApiAction("DELETE /api/v1/cluster/membership", {}, ({ startedAt }) =>
+    restarts({ act: "leave", since: startedAt }),
   );
   return (
     <BoxActionForm

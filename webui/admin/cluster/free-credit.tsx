@@ -3,9 +3,7 @@
 import { TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { useToast } from "../../shared/toast.tsx";
+import { useApiAction } from "../../shared/actions.ts";
 import { useWords } from "../../shared/words.tsx";
 import { BoxActionForm } from "./action-form.tsx";
 import type { BoxActionProps } from "./action-props.ts";
@@ -13,20 +11,13 @@ import { heldCreditOf } from "./status.ts";
 
 export function FreeCreditForm({ box, back }: BoxActionProps & { readonly box: ClusterBoxView }) {
   const { say, money } = useWords();
-  const showToast = useToast();
   const form = useForm({ initialValues: { reason: "" } });
   const { reason } = form.values;
   const { id, name } = box;
-  const mutation = useAction(
-    () =>
-      callApi("DELETE /api/v1/cluster/boxes/{box}/holdings", {
-        params: { box: id },
-        query: { reason: reason.trim() },
-      }),
-    ({ freed }) => {
-      back();
-      showToast({ sentence: say("boxes.free.done", { name, amount: money(freed) }) });
-    },
+  const mutation = useApiAction(
+    "DELETE /api/v1/cluster/boxes/{box}/holdings",
+    { params: { box: id }, query: { reason: reason.trim() } },
+    { onSuccess: back, toast: ({ freed }) => say("boxes.free.done", { name, amount: money(freed) }) },
   );
   const amount = money(heldCreditOf(box));
   return (

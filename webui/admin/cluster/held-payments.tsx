@@ -5,10 +5,8 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Link } from "wouter";
 import type { HeldPaymentView } from "../../../daemon/features/cluster/routes.ts";
-import { useIdempotentAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
 import { accountUrl } from "../parts/urls.ts";
@@ -32,15 +30,14 @@ export function HeldPayments() {
 
 function HeldPayment({ payment }: { readonly payment: HeldPaymentView }) {
   const { say, money, date } = useWords();
-  const showToast = useToast();
   const [isDismissing, setDismissing] = useState(false);
   const { id, payer, box, at, receipt } = payment;
   const amount = money(payment.amount);
   const name = payer ? payer.name || payer.login : say("held.unknown");
-  const book = useIdempotentAction(
-    (payment: string, key) =>
-      callApi("POST /api/v1/cluster/payments/{payment}/booking", { params: { payment }, key }),
-    () => showToast({ sentence: say("held.booked", { amount, name }) }),
+  const book = useApiAction(
+    "POST /api/v1/cluster/payments/{payment}/booking",
+    (payment: string) => ({ params: { payment } }),
+    { toast: () => say("held.booked", { amount, name }) },
   );
   const receipts = receipt === undefined ? [] : [say("held.receipt", { receipt })];
   return (
@@ -89,17 +86,12 @@ function DismissalForm({
   readonly cancel: () => void;
 }) {
   const { say, money } = useWords();
-  const showToast = useToast();
   const form = useForm({ initialValues: { reason: "" } });
   const reason = form.values.reason.trim();
-  const dismiss = useIdempotentAction(
-    (body: { reason: string }, key) =>
-      callApi("POST /api/v1/cluster/payments/{payment}/dismissal", {
-        params: { payment: payment.id },
-        body,
-        key,
-      }),
-    () => showToast({ sentence: say("held.dismissed", { amount: money(payment.amount) }) }),
+  const dismiss = useApiAction(
+    "POST /api/v1/cluster/payments/{payment}/dismissal",
+    (body: { reason: string }) => ({ params: { payment: payment.id }, body }),
+    { toast: () => say("held.dismissed", { amount: money(payment.amount) }) },
   );
   return (
     <form onSubmit={form.onSubmit(() => dismiss.mutate({ reason }))}>

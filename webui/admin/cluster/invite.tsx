@@ -2,25 +2,20 @@
 // join tokens. Each token can be revoked.
 import { Alert, Button, FileButton, Group, Stack, Text } from "@mantine/core";
 import { IconCircleCheck, IconDownload, IconUpload } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
-import type { Contract } from "../../../daemon/contract.ts";
-import type { ClientAnswer } from "../../../daemon/http/route.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useAction, useApiAction } from "../../shared/actions.ts";
+import type { Answer } from "../../shared/api.ts";
 import { toCsv } from "../../shared/csv.ts";
 import { downloadCsv } from "../../shared/download.ts";
+import { useApi } from "../../shared/queries.ts";
 import { sendFile } from "../../shared/send-file.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
-type InvitationsResponse = ClientAnswer<Contract["POST /api/v1/cluster/invitations"]>;
+type InvitationsResponse = Answer<"POST /api/v1/cluster/invitations">;
 
 export function InvitationsPanel() {
   const { say, date } = useWords();
-  const { data } = useQuery({
-    queryKey: ["cluster", "invitations"],
-    queryFn: () => callApi("GET /api/v1/cluster/invitations"),
-  });
+  const { data } = useApi("GET /api/v1/cluster/invitations");
   const upload = useAction(async (list: File) => {
     const type = { "content-type": "application/octet-stream" };
     return (await sendFile(
@@ -31,9 +26,9 @@ export function InvitationsPanel() {
       type,
     )) as InvitationsResponse;
   });
-  const revoke = useAction((name: string) =>
-    callApi("DELETE /api/v1/cluster/invitations/{name}", { params: { name } }),
-  );
+  const revoke = useApiAction("DELETE /api/v1/cluster/invitations/{name}", (name: string) => ({
+    params: { name },
+  }));
   return (
     <Stack>
       <Text>{say("boxes.invite.what")}</Text>

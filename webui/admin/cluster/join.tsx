@@ -1,8 +1,7 @@
 // Form that joins this box to a cluster with a pasted token, as a new box or as one that was shut out.
 import { Textarea } from "@mantine/core";
 import { useForm } from "@mantine/form";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { useWords } from "../../shared/words.tsx";
 import { BoxActionForm } from "./action-form.tsx";
 import type { BoxActionProps } from "./action-props.ts";
@@ -17,8 +16,9 @@ export function JoinClusterForm({ back, restarts, returns }: BoxActionProps & { 
   const { say } = useWords();
   const form = useForm({ initialValues: { text: "" } });
   const { text } = form.values;
-  const mutation = useAction(
-    () => callApi("POST /api/v1/cluster/membership", { body: { token: extractToken(text) } }),
+  const mutation = useApiAction(
+    "POST /api/v1/cluster/membership",
+    () => ({ body: { token: extractToken(text) } }),
     ({ startedAt }) => restarts({ act: "join", since: startedAt }),
   );
   const what = returns

@@ -1,22 +1,17 @@
 // Form that lets upgrades proceed without a switched-off box, which would otherwise block them all.
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { useToast } from "../../shared/toast.tsx";
+import { useApiAction } from "../../shared/actions.ts";
 import { useWords } from "../../shared/words.tsx";
 import { BoxActionForm } from "./action-form.tsx";
 import type { BoxActionProps } from "./action-props.ts";
 
 export function PassOverForm({ box, back }: BoxActionProps & { readonly box: ClusterBoxView }) {
   const { say } = useWords();
-  const showToast = useToast();
   const { id, name } = box;
-  const mutation = useAction(
-    () => callApi("POST /api/v1/cluster/boxes/{box}/passed-over", { params: { box: id } }),
-    () => {
-      back();
-      showToast({ sentence: say("boxes.pass-over.done", { name }) });
-    },
+  const mutation = useApiAction(
+    "POST /api/v1/cluster/boxes/{box}/passed-over",
+    { params: { box: id } },
+    { onSuccess: back, toast: () => say("boxes.pass-over.done", { name }) },
   );
   return (
     <BoxActionForm

@@ -10,7 +10,7 @@ import {
   IconWallet,
 } from "@tabler/icons-react";
 import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
-import { StatusBadge } from "../../shared/states.tsx";
+import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { formatBoxVersion, formatLag, formatLastSeen, formatStorageUse, formatUndrained } from "./list.tsx";
@@ -26,8 +26,7 @@ import {
 import { useQuery } from "@tanstack/react-query";
 import { useRef } from "react";
 import { Redirect, useParams } from "wouter";
-import type { StatusView } from "../../../daemon/features/diagnosis/routes/status.ts";
-import { LoadError } from "../parts/load-error.tsx";
+import type { StatusView } from "../../../daemon/features/system/routes/status.ts";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { statusQuery } from "../parts/queries.ts";
@@ -53,23 +52,23 @@ interface Props {
 
 /** Redirects a URL that names no box to the page of the box that the browser is connected to. */
 export function ThisBoxRedirect() {
-  const { data: status, error, refetch } = useQuery(statusQuery);
-  if (error && !status) return <LoadError error={error} again={() => void refetch()} />;
+  const { data: status, error } = useQuery(statusQuery);
+  if (error && !status) return <LoadError error={error} />;
   return status ? <Redirect to={boxUrl(status.name) + location.hash} replace /> : <Skeleton h={320} />;
 }
 
 export function BoxPage() {
-  const { say, language } = useWords();
+  const { say } = useWords();
   const { name = "" } = useParams<{ name: string }>();
   const seesCluster = usePermissions()("cluster.change");
   const own = useQuery(statusQuery);
-  const { data: cluster, error, refetch } = useQuery({ ...clusterQuery(language), enabled: seesCluster });
+  const { data: cluster, error } = useQuery({ ...clusterQuery, enabled: seesCluster });
   const chosen = useBoxSelection();
   const { notice, follow } = useRestartNotice(cluster);
   // Remember the box's id, because the URL still holds the old name after the box is renamed on this page.
   const lastFound = useRef<{ name: string; id: string }>(undefined);
-  if (own.error && !own.data) return <LoadError error={own.error} again={() => void own.refetch()} />;
-  if (error && !cluster) return <LoadError error={error} again={() => void refetch()} />;
+  if (own.error && !own.data) return <LoadError error={own.error} />;
+  if (error && !cluster) return <LoadError error={error} />;
   if (!own.data || (seesCluster && !cluster)) return <Skeleton h={320} />;
   const known = [{ id: own.data.box, name: own.data.name }, ...(cluster?.boxes ?? [])];
   const id =

@@ -3,9 +3,7 @@
 import { Button, Group, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { useToast } from "../../shared/toast.tsx";
+import { useApiAction } from "../../shared/actions.ts";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
 import { BoxActionForm } from "./action-form.tsx";
@@ -58,9 +56,8 @@ export function TakeoverForm({ box, back, restarts }: OwnBoxActionProps) {
   const { say } = useWords();
   const form = useForm({ initialValues: { typed: "" } });
   const { typed } = form.values;
-  const mutation = useAction(
-    () => callApi("POST /api/v1/cluster/takeover", { body: { name: typed } }),
-    ({ startedAt }) => restarts({ act: "recover", since: startedAt }),
+  const mutation = useApiAction("POST /api/v1/cluster/takeover", { body: { name: typed } }, ({ startedAt }) =>
+    restarts({ act: "recover", since: startedAt }),
   );
   return (
     <BoxActionForm
@@ -84,15 +81,12 @@ export function TakeoverForm({ box, back, restarts }: OwnBoxActionProps) {
  */
 export function ResumeForm({ box, back }: OwnBoxActionProps) {
   const { say } = useWords();
-  const showToast = useToast();
   const form = useForm({ initialValues: { reason: "", typed: "" } });
   const { reason, typed } = form.values;
-  const mutation = useAction(
-    () => callApi("POST /api/v1/cluster/resumption", { body: { reason: reason.trim() } }),
-    () => {
-      back();
-      showToast({ sentence: say("boxes.resume.done", { name: box.name }) });
-    },
+  const mutation = useApiAction(
+    "POST /api/v1/cluster/resumption",
+    { body: { reason: reason.trim() } },
+    { onSuccess: back, toast: () => say("boxes.resume.done", { name: box.name }) },
   );
   return (
     <BoxActionForm
@@ -116,8 +110,9 @@ export function ForgetClusterForm({ box, back, restarts }: OwnBoxActionProps) {
   const { say } = useWords();
   const form = useForm({ initialValues: { typed: "" } });
   const { typed } = form.values;
-  const mutation = useAction(
-    () => callApi("DELETE /api/v1/cluster/membership", { query: { forget: true } }),
+  const mutation = useApiAction(
+    "DELETE /api/v1/cluster/membership",
+    { query: { forget: true } },
     ({ startedAt }) => restarts({ act: "leave", since: startedAt }),
   );
   const unsynced = box.undrained ? [say("boxes.forget.what.unsynced", { n: box.undrained })] : [];

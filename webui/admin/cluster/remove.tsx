@@ -2,9 +2,7 @@
 import { TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { useToast } from "../../shared/toast.tsx";
+import { useApiAction } from "../../shared/actions.ts";
 import { useWords } from "../../shared/words.tsx";
 import { BoxActionForm } from "./action-form.tsx";
 import type { BoxActionProps } from "./action-props.ts";
@@ -17,20 +15,13 @@ export function RemoveBoxForm({
   done,
 }: BoxActionProps & { readonly box: ClusterBoxView; readonly done: () => void }) {
   const { say, money } = useWords();
-  const showToast = useToast();
   const form = useForm({ initialValues: { reason: "", typed: "" } });
   const { reason, typed } = form.values;
   const { id, name } = box;
-  const mutation = useAction(
-    () =>
-      callApi("DELETE /api/v1/cluster/boxes/{box}", {
-        params: { box: id },
-        query: { reason: reason.trim() },
-      }),
-    () => {
-      done();
-      showToast({ sentence: say("boxes.remove.done", { name }) });
-    },
+  const mutation = useApiAction(
+    "DELETE /api/v1/cluster/boxes/{box}",
+    { params: { box: id }, query: { reason: reason.trim() } },
+    { onSuccess: done, toast: () => say("boxes.remove.done", { name }) },
   );
   return (
     <BoxActionForm

@@ -2,6 +2,7 @@
 // again and the page reloads.
 import { useQuery } from "@tanstack/react-query";
 import { callApi, Problem } from "../../shared/api.ts";
+import { derivedKey } from "../../shared/queries.ts";
 
 const pollMs = 500;
 
@@ -14,7 +15,7 @@ export type RestartProgress = "coming" | "back" | "another";
 /** Polls the box until its start time differs from `since`. Returns undefined when no restart is awaited. */
 export function useRestartProgress(since: number | undefined): RestartProgress | undefined {
   const { data = "coming" } = useQuery({
-    queryKey: ["boxes", "back", since],
+    queryKey: derivedKey("GET /api/v1/status", since),
     queryFn: async (): Promise<RestartProgress> => {
       try {
         return (await callApi("GET /api/v1/status")).startedAt === since ? "coming" : "back";

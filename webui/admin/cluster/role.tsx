@@ -4,7 +4,6 @@ import { useQuery } from "@tanstack/react-query";
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { statusQuery } from "../parts/queries.ts";
 import { BoxActionForm } from "./action-form.tsx";
@@ -20,7 +19,6 @@ export function RoleChangeForm({
 }: BoxActionProps & { readonly box: ClusterBoxView; readonly promotes: boolean }) {
   const words = useWords();
   const { say } = words;
-  const showToast = useToast();
   const { data: status } = useQuery(statusQuery);
   const { name, here } = box;
   const act = promotes ? "promote" : "demote";
@@ -30,10 +28,12 @@ export function RoleChangeForm({
       promotes
         ? callApi("POST /api/v1/cluster/boxes/{box}/vote", { params })
         : callApi("DELETE /api/v1/cluster/boxes/{box}/vote", { params }),
-    () => {
-      if (here && status) restarts({ act: "demote", since: status.startedAt });
-      else back();
-      showToast({ sentence: say(`boxes.${act}.done`, { name }) });
+    {
+      onSuccess: () => {
+        if (here && status) restarts({ act: "demote", since: status.startedAt });
+        else back();
+      },
+      toast: () => say(`boxes.${act}.done`, { name }),
     },
   );
   return (

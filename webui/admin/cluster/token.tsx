@@ -7,8 +7,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
 import { formatDuration } from "../../../daemon/words/format.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { statusQuery } from "../parts/queries.ts";
@@ -31,8 +30,9 @@ interface NewToken {
 export function JoinTokenForm({ replaces, cluster, back, show }: Props) {
   const { say, money } = useWords();
   const [newToken, setNewToken] = useState<NewToken>();
-  const mutation = useAction(
-    () => callApi("POST /api/v1/cluster/tokens", { body: replaces ? { replaces: replaces.id } : {} }),
+  const mutation = useApiAction(
+    "POST /api/v1/cluster/tokens",
+    { body: replaces ? { replaces: replaces.id } : {} },
     (token) => setNewToken({ ...token, before: new Set(cluster.boxes.map(({ id }) => id)) }),
   );
   if (newToken) {

@@ -1,11 +1,10 @@
 // Sign-in on a copier's own panel: turns it on, shows what to type into the copier, and tests it.
 import { Alert, Anchor, Button, Group, NativeSelect, Stack, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { CopierView, PanelView } from "../../../daemon/features/copiers/routes.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
+import { useApi } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
 import { ErrorAlert, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -34,15 +33,15 @@ export function CopierPanel({ copier }: { readonly copier: CopierView }) {
   const mayChange = usePermissions()("settings.change");
   const params = { copier: copier.name };
   const [secret, setSecret] = useState<string>();
-  const change = useAction(
-    (body: Change) => callApi("PUT /api/v1/copiers/{copier}/panel", { params, body }),
+  const change = useApiAction(
+    "PUT /api/v1/copiers/{copier}/panel",
+    (body: Change) => ({ params, body }),
     (answer) => answer.secret && setSecret(answer.secret),
   );
-  const turnOff = useAction(() => callApi("DELETE /api/v1/copiers/{copier}/panel", { params }));
+  const turnOff = useApiAction("DELETE /api/v1/copiers/{copier}/panel", { params });
   const isOn = copier.panelSignIn === true;
-  const { data: panel, error } = useQuery({
-    queryKey: ["copiers", copier.name, "panel"],
-    queryFn: () => callApi("GET /api/v1/copiers/{copier}/panel", { params }),
+  const { data: panel, error } = useApi("GET /api/v1/copiers/{copier}/panel", {
+    params,
     enabled: isOn && !turnOff.isPending,
     refetchInterval: pollMs,
   });
@@ -159,9 +158,10 @@ function LastRequest({ panel: { lastRequest, problem } }: PanelProps) {
 
 function PanelTrial({ name, panel: { trial } }: PanelProps & { readonly name: string }) {
   const { say } = useWords();
-  const run = useAction((part: "admitted" | "refused") =>
-    callApi("POST /api/v1/copiers/{copier}/panel/trial", { params: { copier: name }, body: { part } }),
-  );
+  const run = useApiAction("POST /api/v1/copiers/{copier}/panel/trial", (part: "admitted" | "refused") => ({
+    params: { copier: name },
+    body: { part },
+  }));
   const running = run.isPending ? run.variables : undefined;
   const isDone = { admitted: trial !== undefined, refused: trial?.locked === true };
   return (

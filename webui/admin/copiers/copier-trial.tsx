@@ -4,8 +4,7 @@ import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconCopy, IconLock } from "@tabler/icons-react";
 import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
 import { type ComparedPart, comparedParts, describeTrial } from "../../../daemon/words/copier-trial.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { ErrorAlert, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
@@ -18,9 +17,10 @@ const featureByPart = { color: "color", scan: "scans", a3: "sizes" } as const;
 export function CopierTrial({ copier }: { readonly copier: CopierView }) {
   const { say } = useWords();
   const params = { copier: copier.name };
-  const run = useAction((part: Part) =>
-    callApi("POST /api/v1/copiers/{copier}/trial", { params, body: { part, made: pagesByPart[part] } }),
-  );
+  const run = useApiAction("POST /api/v1/copiers/{copier}/trial", (part: Part) => ({
+    params,
+    body: { part, made: pagesByPart[part] },
+  }));
   const running = run.isPending ? run.variables : undefined;
   const { trial, alarm, counters, control } = copier;
   const isCounted = trial !== undefined && describeTrial(say, "counted", trial).isRight;

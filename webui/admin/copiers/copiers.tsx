@@ -5,12 +5,11 @@ import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
-import { StatusBadge } from "../../shared/states.tsx";
+import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
 import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { CopierCodes } from "./copier-codes.tsx";
 import { CopierCounters } from "./copier-counters.tsx";
@@ -22,12 +21,12 @@ import { copiersQuery } from "./queries.ts";
 export function CopiersPage() {
   const words = useWords();
   const { say } = words;
-  const { data, error, refetch } = useQuery(copiersQuery);
+  const { data, error } = useQuery(copiersQuery);
   const aside = useAside();
   const { addressOf } = aside;
   const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
   const selected = data?.copiers.find(({ name }) => name === aside.open);
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.copiers")} hint={say("admin.copiers.hint")}>

@@ -1,10 +1,5 @@
 // Queries about copiers.
-import { queryOptions } from "@tanstack/react-query";
-import { callApi } from "../../shared/api.ts";
+import { apiQuery } from "../../shared/queries.ts";
 import { slowPollMs } from "../parts/queries.ts";
 
-export const copiersQuery = queryOptions({
-  queryKey: ["copiers"],
-  queryFn: () => callApi("GET /api/v1/copiers"),
-  refetchInterval: slowPollMs,
-});
+export const copiersQuery = apiQuery("GET /api/v1/copiers", { refetchInterval: slowPollMs });

@@ -3,12 +3,11 @@
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useIdempotentAction } from "../../shared/actions.ts";
+import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { LastDayInput } from "../parts/credit-origin.tsx";
 import { Aside } from "../parts/drawer.tsx";
@@ -46,9 +45,8 @@ export function CreditDrawer({ user, act, close }: Props & { readonly act: Credi
 
 function useCreditChange(user: UserView, kind: CreditAct["kind"], done: () => void) {
   const { say, money } = useWords();
-  const showToast = useToast();
   const params = { login: user.closed ? user.id : user.login };
-  return useIdempotentAction(
+  return useAction(
     ({ until, ...body }: { amount: number; reason: string; until: string }, key) => {
       if (kind === "top-up") return callApi("POST /api/v1/users/{login}/top-ups", { params, body, key });
       if (kind === "adjustment")
@@ -56,13 +54,15 @@ function useCreditChange(user: UserView, kind: CreditAct["kind"], done: () => vo
       const gift = { ...body, ...(until === "" ? {} : { until }) };
       return callApi("POST /api/v1/users/{login}/grants", { params, body: gift, key });
     },
-    ({ balance, ...result }, { amount }) => {
-      const facts = { name: user.name, amount: money(amount), balance: money(balance) };
-      const sentence = say(`admin.credit.${kind}.done`, facts);
-      const isAlone = "alone" in result && result.alone;
-      const note = "deferred" in result ? "cluster.paid-in-deferred" : "cluster.paid-in-alone";
-      showToast({ sentence: isAlone ? `${sentence} ${say(note)}` : sentence });
-      done();
+    {
+      onSuccess: done,
+      toast: ({ balance, ...result }, { amount }) => {
+        const facts = { name: user.name, amount: money(amount), balance: money(balance) };
+        const sentence = say(`admin.credit.${kind}.done`, facts);
+        const isAlone = "alone" in result && result.alone;
+        return isAlone ? `${sentence} ${say("cluster.paid-in-alone")}` : sentence;
+      },
+      retries: true,
     },
   );
 }

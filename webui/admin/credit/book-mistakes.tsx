@@ -4,8 +4,9 @@ import { IconCircleCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import type { MistakeView } from "../../../daemon/features/credit/routes/book-mistakes.ts";
-import { useAction } from "../../shared/actions.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { derivedKey } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -28,8 +29,11 @@ async function fetchAllMistakes(): Promise<MistakeView[]> {
 export function LedgerMistakes() {
   const words = useWords();
   const { say, money } = words;
-  const { data } = useQuery({ queryKey: ["ledger", "mistakes"], queryFn: () => fetchPage(0) });
-  const correct = useAction(() => callApi("POST /api/v1/ledger/corrections", { body: {} }));
+  const { data } = useQuery({
+    queryKey: derivedKey("GET /api/v1/ledger/mistakes"),
+    queryFn: () => fetchPage(0),
+  });
+  const correct = useApiAction("POST /api/v1/ledger/corrections", { body: {} });
   const columns = useMemo(() => buildColumns(words), [words]);
   if (!data?.total)
     return correct.data ? (

@@ -2,15 +2,13 @@
 import { Alert, Button, Group, Stack, Switch, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconCircleCheck } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import type { DebtorView } from "../../../daemon/features/credit/routes/debts.ts";
-import { useIdempotentAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
+import { useApiAction } from "../../shared/actions.ts";
+import { useApi } from "../../shared/queries.ts";
+import { ErrorAlert, LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 
 /** The API's limit on debtors settled in one request. */
@@ -20,13 +18,10 @@ export function DebtsPage() {
   const words = useWords();
   const { say, money } = words;
   const [includesAll, setIncludesAll] = useState(false);
-  const { data, error, refetch } = useQuery({
-    queryKey: ["debts", includesAll],
-    queryFn: () => callApi("GET /api/v1/debts", { query: { all: includesAll } }),
-  });
+  const { data, error } = useApi("GET /api/v1/debts", { query: { all: includesAll } });
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
   const columns = useMemo(() => buildColumns(words), [words]);
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   const selectedDebtors = (data?.people ?? []).filter(({ id }) => selected.has(id)).slice(0, maxSettled);
   return (
     <>
@@ -79,8 +74,9 @@ function SettlementForm({
   const form = useForm({ initialValues: { reason: "" } });
   const { reason } = form.values;
   const [result, setResult] = useState<string>();
-  const { mutate, data, error, isPending } = useIdempotentAction(
-    (body: SettlementRequest, key) => callApi("POST /api/v1/debts/settlements", { body, key }),
+  const { mutate, data, error, isPending } = useApiAction(
+    "POST /api/v1/debts/settlements",
+    (body: SettlementRequest) => ({ body }),
     ({ settled, amount }, { how }) => {
       setResult(settled > 0 ? say(`debts.${how}.done`, { amount: money(amount) }) : undefined);
       form.setValues({ reason: "" });

@@ -9,12 +9,13 @@ import { readAmount } from "../../../daemon/words/format.ts";
 import { purseLabel } from "../../../daemon/words/purses.ts";
 import { callApi } from "../../shared/api.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { derivedKey } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
+import { LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useTableView } from "../../shared/table-view.ts";
 import { parseLocalTime, startOfNextDay } from "../../shared/time-zone.ts";
 import { useWords, useZone, type Words } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { accountUrl, endedJobUrl } from "../parts/urls.ts";
 
 const kinds = ["charge", "refund", "top-up", "adjustment"] as const;
@@ -41,8 +42,8 @@ export function LedgerSearch({ children }: { readonly children: ReactNode }) {
   const entryFilter = useMemo(() => parseFilter(params, search, zone), [params, search, zone]);
   const fetchPage = (before: number | undefined, limit: number) =>
     callApi("GET /api/v1/ledger/entries", { query: { ...entryFilter, limit, ...omitUndefined({ before }) } });
-  const { data, error, refetch, fetchNextPage, hasNextPage } = useInfiniteQuery({
-    queryKey: ["entries", entryFilter],
+  const { data, error, fetchNextPage, hasNextPage } = useInfiniteQuery({
+    queryKey: derivedKey("GET /api/v1/ledger/entries", entryFilter),
     queryFn: ({ pageParam }) => fetchPage(pageParam, pageSize),
     initialPageParam: undefined as number | undefined,
     getNextPageParam: ({ next }) => next,
@@ -80,7 +81,7 @@ export function LedgerSearch({ children }: { readonly children: ReactNode }) {
       {...(type === "text" ? { inputMode: "decimal" as const } : {})}
     />
   );
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <Group align="flex-end" gap={8}>

@@ -1,11 +1,9 @@
 // Ledger page: verifies the ledger, and shows the entries of one user or of all.
 import { Box, Button, Group, Progress, Stack, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { useSearchParams } from "wouter";
-import type { Contract } from "../../../daemon/contract.ts";
-import type { ClientAnswer } from "../../../daemon/http/route.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
+import type { Answer } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
 import { ErrorAlert, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
@@ -50,12 +48,10 @@ export function LedgerPage() {
 /** Starts a ledger verification and shows its progress. It keeps running on the box if the page is closed. */
 function Verification() {
   const { say } = useWords();
-  const { data } = useQuery({
-    queryKey: ["verification"],
-    queryFn: () => callApi("GET /api/v1/ledger/verification/progress"),
+  const { data } = useApi("GET /api/v1/ledger/verification/progress", {
     refetchInterval: ({ state }) => (state.data?.running ? runningPollMs : slowPollMs),
   });
-  const start = useAction(() => callApi("POST /api/v1/ledger/verification"));
+  const start = useApiAction("POST /api/v1/ledger/verification", {});
   return (
     <>
       <Group justify="space-between" gap="xs" component="section" aria-label={say("admin.verify")}>
@@ -79,10 +75,7 @@ function Verification() {
 const runningPollMs = 500;
 const slowPollMs = 30_000;
 
-function VerificationStatus({
-  running,
-  last,
-}: ClientAnswer<Contract["GET /api/v1/ledger/verification/progress"]>) {
+function VerificationStatus({ running, last }: Answer<"GET /api/v1/ledger/verification/progress">) {
   const { say, count, when } = useWords();
   if (running)
     return (

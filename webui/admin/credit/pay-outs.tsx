@@ -2,39 +2,34 @@
 import { Alert, Button, Group, Stack, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconCircleCheck } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import type { LeaverView } from "../../../daemon/features/credit/routes/pay-outs.ts";
-import { useIdempotentAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
+import { useApiAction } from "../../shared/actions.ts";
+import { useApi } from "../../shared/queries.ts";
+import { ErrorAlert, LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 
 export function PayOutsPage() {
   const words = useWords();
   const { say, money } = words;
-  const { data, error, refetch } = useQuery({
-    queryKey: ["pay-outs"],
-    queryFn: () => callApi("GET /api/v1/pay-outs"),
-  });
+  const { data, error } = useApi("GET /api/v1/pay-outs");
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
   const form = useForm({ initialValues: { reference: "" } });
   const { reference } = form.values;
   const columns = useMemo(() => buildColumns(words), [words]);
   const selectedPeople = (data?.people ?? []).filter(({ id }) => selected.has(id));
   const total = selectedPeople.reduce((sum, { amount }) => sum + amount, 0);
-  const pay = useIdempotentAction(
-    (people: { id: string; amount: number }[], key) =>
-      callApi("POST /api/v1/pay-outs", { body: { people, reference }, key }),
+  const pay = useApiAction(
+    "POST /api/v1/pay-outs",
+    (people: { id: string; amount: number }[]) => ({ body: { people, reference } }),
     () => {
       setSelected(new Set());
       form.setValues({ reference: "" });
     },
   );
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.pay-outs")} hint={say("payouts.hint")} />

@@ -1,20 +1,18 @@
 // Page of users' refund requests. Each is granted or refused with a reply that the user sees.
 import { Anchor, Button, Group, NumberInput, Stack, Switch, Text } from "@mantine/core";
 import { useForm } from "@mantine/form";
+import { useApi } from "../../shared/queries.ts";
 import { bindField } from "../parts/bind-field.ts";
-import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import type { RefundRequestView } from "../../../daemon/features/credit/routes/refund-requests.ts";
 import { describeDecision, isGranted } from "../../../daemon/words/refunds.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { useApiAction } from "../../shared/actions.ts";
+import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
 import { Facts } from "../parts/facts.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { ReasonInput } from "../parts/reason-input.tsx";
@@ -23,10 +21,7 @@ import { endedJobUrl } from "../parts/urls.ts";
 export function RefundRequestsPage() {
   const words = useWords();
   const { say } = words;
-  const { data, error, refetch } = useQuery({
-    queryKey: ["refund-requests"],
-    queryFn: () => callApi("GET /api/v1/refund-requests"),
-  });
+  const { data, error } = useApi("GET /api/v1/refund-requests");
   const aside = useAside();
   const { addressOf } = aside;
   const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
@@ -37,7 +32,7 @@ export function RefundRequestsPage() {
       data?.requests.toSorted((a, b) => Number(a.decision !== undefined) - Number(b.decision !== undefined)),
     [data],
   );
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.refunds")} hint={say("refunds.hint")} />
@@ -62,8 +57,8 @@ export function RefundRequestsPage() {
 
 function TransfersSwitch() {
   const { say } = useWords();
-  const { data } = useQuery({ queryKey: ["transfers"], queryFn: () => callApi("GET /api/v1/transfers") });
-  const { mutate } = useAction((open: boolean) => callApi("PUT /api/v1/transfers", { body: { open } }));
+  const { data } = useApi("GET /api/v1/transfers");
+  const { mutate } = useApiAction("PUT /api/v1/transfers", (open: boolean) => ({ body: { open } }));
   return (
     <Switch
       label={say("transfers.open")}
@@ -130,12 +125,9 @@ function DecisionForm({ request, done }: { readonly request: RefundRequestView; 
   const { pages: requestedPages, amount: price, reason: requestReason } = request;
   const form = useForm({ initialValues: { pages: requestedPages as number | string, reason: "" } });
   const { pages, reason } = form.values;
-  const { mutate, error, isPending } = useAction(
-    (award: { pages: number } | { amount: 0 }) =>
-      callApi("PUT /api/v1/refund-requests/{reservation}", {
-        params: { reservation },
-        body: { ...award, reason },
-      }),
+  const { mutate, error, isPending } = useApiAction(
+    "PUT /api/v1/refund-requests/{reservation}",
+    (award: { pages: number } | { amount: 0 }) => ({ params: { reservation }, body: { ...award, reason } }),
     done,
   );
   const refundPages = typeof pages === "number" ? pages : 0;

@@ -1,15 +1,14 @@
 // Table of one account's ledger entries, newest first, with the balance after each.
 import { Anchor, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import type { StatementRow } from "../../../daemon/features/credit/routes/ledger.ts";
 import { movementLabelOf } from "../../../daemon/words/movement-label.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
+import { LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { endedJobUrl } from "../parts/urls.ts";
 
 const maxRows = 1000;
@@ -17,13 +16,12 @@ const maxRows = 1000;
 export function AccountStatement({ of }: { readonly of: string }) {
   const words = useWords();
   const { say } = words;
-  const { data, error, refetch } = useQuery({
-    queryKey: ["statement", of],
-    queryFn: () =>
-      callApi("GET /api/v1/ledger/statements/{login}", { params: { login: of }, query: { limit: maxRows } }),
+  const { data, error } = useApi("GET /api/v1/ledger/statements/{login}", {
+    params: { login: of },
+    query: { limit: maxRows },
   });
   const columns = useMemo(() => buildColumns(words), [words]);
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return (
     <DataTable
       name={say("admin.statement.of", { login: of })}

@@ -1,33 +1,28 @@
 // Form that sets when VAT is due: when a job is printed, or when credit is paid in.
 import { Button, Group, NumberInput, Radio, Stack } from "@mantine/core";
 import { useForm } from "@mantine/form";
-import { useQuery } from "@tanstack/react-query";
-import type { Contract } from "../../../daemon/contract.ts";
-import type { ClientAnswer } from "../../../daemon/http/route.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
+import type { Answer } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
 
 export function VatRuleSection() {
-  const { data } = useQuery({
-    queryKey: ["vat-rule"],
-    queryFn: () => callApi("GET /api/v1/ledger/vat-rule"),
-  });
+  const { data } = useApi("GET /api/v1/ledger/vat-rule");
   return data ? <RuleForm key={data.version} rule={data} /> : null;
 }
 
-function RuleForm({ rule }: { readonly rule: ClientAnswer<Contract["GET /api/v1/ledger/vat-rule"]> }) {
+function RuleForm({ rule }: { readonly rule: Answer<"GET /api/v1/ledger/vat-rule"> }) {
   const { say } = useWords();
   const form = useForm({
     initialValues: { due: rule.due, percent: (rule.permille / 10) as number | string },
   });
   const { due, percent } = form.values;
   const permille = Math.round(Number(percent) * 10);
-  const save = useAction(() =>
-    callApi("PUT /api/v1/ledger/vat-rule", { body: { due, permille, version: rule.version ?? 0 } }),
-  );
+  const save = useApiAction("PUT /api/v1/ledger/vat-rule", {
+    body: { due, permille, version: rule.version ?? 0 },
+  });
   return (
     <Section title={say("vat.due")}>
       <Stack gap="sm">

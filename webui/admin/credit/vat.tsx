@@ -1,14 +1,13 @@
 // VAT page: the totals of a year's receipts, month by month.
 import { Box, Select } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { useSearchParams } from "wouter";
 import type { VatMonthView } from "../../../daemon/features/credit/routes/receipts.ts";
 import { formatPercent } from "../../../daemon/words/format.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
+import { LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { VatRuleSection } from "./vat-rule.tsx";
@@ -22,12 +21,9 @@ export function VatPage() {
   const [search, setSearch] = useSearchParams();
   const [currentYear] = useState(() => new Date().getFullYear());
   const year = Number(search.get("year") ?? currentYear);
-  const { data, error, refetch } = useQuery({
-    queryKey: ["ledger", "vat", year],
-    queryFn: () => callApi("GET /api/v1/ledger/vat", { query: { year } }),
-  });
+  const { data, error } = useApi("GET /api/v1/ledger/vat", { query: { year } });
   const columns = useMemo(() => buildColumns(words), [words]);
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.vat")} hint={say("admin.vat.hint")} />

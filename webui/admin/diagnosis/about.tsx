@@ -4,20 +4,19 @@ import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import type { AboutView, PackageView } from "../../../daemon/features/diagnosis/routes/about.ts";
 import { formatBytes, formatDuration } from "../../../daemon/words/format.ts";
-import { callApi } from "../../shared/api.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { useApi } from "../../shared/queries.ts";
+import { LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
 import { aboutQuery } from "./queries.ts";
 
 export function AboutPage() {
   const { say } = useWords();
-  const { data: about, error, refetch } = useQuery(aboutQuery);
-  if (error && !about) return <LoadError error={error} again={() => void refetch()} />;
+  const { data: about, error } = useQuery(aboutQuery);
+  if (error && !about) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.about")} hint={say("about.hint")} />
@@ -78,9 +77,7 @@ function Packages() {
   const words = useWords();
   const { say } = words;
   const [isRequested, setRequested] = useState(false);
-  const { data, error } = useQuery({
-    queryKey: ["packages"],
-    queryFn: () => callApi("GET /api/v1/about/packages"),
+  const { data, error } = useApi("GET /api/v1/about/packages", {
     enabled: isRequested,
     staleTime: Number.POSITIVE_INFINITY,
   });

@@ -1,8 +1,8 @@
 // Saves all matching log lines as a CSV or text file.
 import { Button, Group } from "@mantine/core";
 import { IconFileText, IconTableDown } from "@tabler/icons-react";
-import { useMutation } from "@tanstack/react-query";
-import type { LogLine } from "../../../daemon/features/diagnosis/routes/log.ts";
+import type { LogLine } from "../../../daemon/features/system/routes/log.ts";
+import { useAction } from "../../shared/actions.ts";
 import { apiHeaders, apiUrl, readApiResponse, UnreachableError } from "../../shared/api.ts";
 import { toCsv } from "../../shared/csv.ts";
 import { downloadBlob, downloadCsv } from "../../shared/download.ts";
@@ -21,14 +21,15 @@ export interface LogFilter {
 export function LogExportButtons({ wanted }: { readonly wanted: LogFilter }) {
   const words = useWords();
   const { say } = words;
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: async (format: "csv" | "text") => {
+  const { mutate, error, isPending } = useAction(
+    async (format: "csv" | "text") => {
       const lines = await fetchAllLines(wanted);
       if (format === "csv") downloadCsv("quoin-log.csv", toCsv(words.language, toTable(words, lines)));
       else
         downloadBlob("quoin-log.txt", new Blob([toText(words, lines)], { type: "text/plain;charset=utf-8" }));
     },
-  });
+    { refetch: false },
+  );
   return (
     <>
       <Group gap="xs">

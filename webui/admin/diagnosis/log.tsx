@@ -8,10 +8,10 @@ import { useSearchParams } from "wouter";
 import type { LogLine, LogView } from "../../../daemon/features/diagnosis/routes/log.ts";
 import { apiUrl, callApi } from "../../shared/api.ts";
 import { EmptyState } from "../../shared/empty.tsx";
-import { StatusBadge } from "../../shared/states.tsx";
+import { derivedKey } from "../../shared/queries.ts";
+import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { parseLocalTime } from "../../shared/time-zone.ts";
 import { useWords, useZone } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
@@ -35,8 +35,8 @@ export function LogPage() {
   const [debouncedSelection] = useDebouncedValue(chosen, 200);
   const filter = toLogFilter(debouncedSelection, zone);
   const query = { ...filter, limit };
-  const { data, error, refetch } = useQuery({
-    queryKey: ["log", query],
+  const { data, error } = useQuery({
+    queryKey: derivedKey("GET /api/v1/log", query),
     queryFn: async ({ signal, client, queryKey }) => {
       const cached = client.getQueryData<LogView>(queryKey);
       if (!cached) return callApi("GET /api/v1/log", { query, signal });
@@ -50,7 +50,7 @@ export function LogPage() {
     refetchInterval: live ? livePollMs : false,
     placeholderData: keepPreviousData,
   });
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <PageHead

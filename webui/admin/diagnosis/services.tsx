@@ -6,9 +6,9 @@ import { Link, Redirect, useSearchParams } from "wouter";
 import type { ServiceName, ServiceView } from "../../../daemon/features/diagnosis/routes/services.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { useApi } from "../../shared/queries.ts";
+import { LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { settingsQuery, slowPollMs } from "../parts/queries.ts";
 import { RestartOffer } from "../parts/restart.tsx";
@@ -31,19 +31,15 @@ export function ServicesPage() {
 const testService = (name: ServiceName) => callApi("POST /api/v1/services/{name}/test", { params: { name } });
 
 function Services() {
-  const { say, language } = useWords();
-  const { data, error, refetch } = useQuery({
-    queryKey: ["services", language],
-    queryFn: () => callApi("GET /api/v1/services"),
-    refetchInterval: slowPollMs,
-  });
-  const { data: settings } = useQuery(settingsQuery(language));
+  const { say } = useWords();
+  const { data, error, refetch } = useApi("GET /api/v1/services", { refetchInterval: slowPollMs });
+  const { data: settings } = useQuery(settingsQuery);
   const on = data?.services.filter(({ state }) => state !== "off") ?? [];
   const testable = on.filter(({ canTest }) => canTest);
   const testAll = useAction(() =>
     Promise.all(testable.map(({ name }) => testService(name).finally(() => void refetch()))),
   );
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   const n = on.filter(({ state }) => state !== "ready").length;
   const count = say("service.count", { n: on.length });
   return (

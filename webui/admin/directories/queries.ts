@@ -1,10 +1,10 @@
 // Queries about user sources: the directories and list files from which users are synced.
 import { queryOptions } from "@tanstack/react-query";
-import { callApi } from "../../shared/api.ts";
+import { apiQuery } from "../../shared/queries.ts";
 
 const runningMs = 1_000;
 const idlePollMs = 30_000;
-const sourcesBaseQuery = { queryKey: ["sources"], queryFn: () => callApi("GET /api/v1/sources") };
+const sourcesBaseQuery = apiQuery("GET /api/v1/sources");
 /** Polls every second while a sync is running, and otherwise slowly, in case another box starts one. */
 export const sourcesQuery = queryOptions({
   ...sourcesBaseQuery,

@@ -12,11 +12,11 @@ import {
   TextInput,
 } from "@mantine/core";
 import { IconKey } from "@tabler/icons-react";
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
 import { googleDirectoryScopes } from "../../../daemon/words/cloud-permissions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -60,12 +60,11 @@ export function CloudFields({ source, domains, ...props }: Props) {
   const { say } = useWords();
   const { cloud, change, password } = props;
   const { data: presets } = useQuery(cloudPresetsQuery);
-  const trial = useMutation({
-    mutationFn: () =>
-      callApi("POST /api/v1/sources/trial", {
-        body: { cloud, ...omitUndefined({ source, password: password || undefined }) },
-      }),
-  });
+  const trial = useApiAction(
+    "POST /api/v1/sources/trial",
+    { body: { cloud, ...omitUndefined({ source, password: password || undefined }) } },
+    { refetch: false },
+  );
   const isFilled =
     cloud.preset === "entra" ? cloud.tenant !== "" && cloud.clientId !== "" : cloud.administrator !== "";
   return (

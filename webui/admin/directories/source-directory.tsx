@@ -14,13 +14,12 @@ import {
   TextInput,
 } from "@mantine/core";
 import { IconUsers } from "@tabler/icons-react";
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import type { Contract } from "../../../daemon/contract.ts";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
-import type { ClientAnswer } from "../../../daemon/http/route.ts";
 import { directoryPresets, freeTextFields } from "../../../daemon/words/person-fields.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
+import type { Answer } from "../../shared/api.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -34,7 +33,7 @@ import {
 } from "./source-servers.tsx";
 
 export type Directory = NonNullable<SourceView["directory"]>;
-type TrialResult = ClientAnswer<Contract["POST /api/v1/sources/trial"]>;
+type TrialResult = Answer<"POST /api/v1/sources/trial">;
 
 const fields = [
   "login",
@@ -84,17 +83,18 @@ export function DirectoryFields({
   ...key
 }: Props & ClientKeyProps) {
   const { address, base, schedule } = directory;
-  const trial = useMutation({
-    mutationFn: (candidate: Directory) =>
-      callApi("POST /api/v1/sources/trial", {
-        body: {
-          directory: candidate,
-          ...(password === "" ? {} : { password }),
-          ...(key.clientKey === "" ? {} : { clientKey: key.clientKey }),
-          ...omitUndefined({ source }),
-        },
-      }),
-  });
+  const trial = useApiAction(
+    "POST /api/v1/sources/trial",
+    (candidate: Directory) => ({
+      body: {
+        directory: candidate,
+        ...(password === "" ? {} : { password }),
+        ...(key.clientKey === "" ? {} : { clientKey: key.clientKey }),
+        ...omitUndefined({ source }),
+      },
+    }),
+    { refetch: false },
+  );
   const trust = (fingerprint: string, server?: string): void => {
     const withFingerprint = withTrustedServer(directory, fingerprint, server);
     change(withFingerprint);

@@ -6,7 +6,7 @@ import { bindField } from "../parts/bind-field.ts";
 import { IconUpload } from "@tabler/icons-react";
 import { useState } from "react";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
-import { useAction } from "../../shared/actions.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -89,20 +89,20 @@ function DirectoryForm({
   });
   const { naming, directory, cloud, password, clientKey, domains, paused } = form.values;
   const [version] = useState(source?.version ?? 0);
-  const { mutate, error, isPending } = useAction(
-    (baseVersion: number) =>
-      callApi("PUT /api/v1/sources/{source}", {
-        params: { source: naming.name },
-        body: {
-          title: titleToStore(naming),
-          ...(cloud ? { cloud } : { directory }),
-          paused,
-          version: baseVersion,
-          domains: splitDomains(domains),
-          ...(password === "" ? {} : { password }),
-          ...(clientKey === "" ? {} : { clientKey }),
-        },
-      }),
+  const { mutate, error, isPending } = useApiAction(
+    "PUT /api/v1/sources/{source}",
+    (baseVersion: number) => ({
+      params: { source: naming.name },
+      body: {
+        title: titleToStore(naming),
+        ...(cloud ? { cloud } : { directory }),
+        paused,
+        version: baseVersion,
+        domains: splitDomains(domains),
+        ...(password === "" ? {} : { password }),
+        ...(clientKey === "" ? {} : { clientKey }),
+      },
+    }),
     () => done(source ? undefined : naming.name),
   );
   const shared = {
@@ -166,18 +166,18 @@ function ScimForm({ source, done, anew }: Props) {
   });
   const { naming, scim, domains, paused } = form.values;
   const [version] = useState(source?.version ?? 0);
-  const { mutate, error, isPending } = useAction(
-    (baseVersion: number) =>
-      callApi("PUT /api/v1/sources/{source}", {
-        params: { source: naming.name },
-        body: {
-          title: titleToStore(naming),
-          scim,
-          paused,
-          version: baseVersion,
-          domains: splitDomains(domains),
-        },
-      }),
+  const { mutate, error, isPending } = useApiAction(
+    "PUT /api/v1/sources/{source}",
+    (baseVersion: number) => ({
+      params: { source: naming.name },
+      body: {
+        title: titleToStore(naming),
+        scim,
+        paused,
+        version: baseVersion,
+        domains: splitDomains(domains),
+      },
+    }),
     () => done(source ? undefined : naming.name),
   );
   return (
@@ -261,15 +261,15 @@ function ListForm({ source, done }: Props) {
   const [list, setList] = useState<File | null>(null);
   const choice = { ...(creditAs ? { creditAs } : {}), ...(group.trim() ? { group: group.trim() } : {}) };
   const { name } = naming;
-  const save = useAction(
-    () =>
-      callApi("PUT /api/v1/sources/{source}", {
-        params: { source: name },
-        body: {
-          title: titleToStore(naming),
-          list: { ...stored, ...choice, file: file || `${name}.csv` },
-        },
-      }),
+  const save = useApiAction(
+    "PUT /api/v1/sources/{source}",
+    {
+      params: { source: name },
+      body: {
+        title: titleToStore(naming),
+        list: { ...stored, ...choice, file: file || `${name}.csv` },
+      },
+    },
     () => done(source ? undefined : name),
   );
   return (

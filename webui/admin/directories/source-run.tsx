@@ -2,10 +2,9 @@
 // sync would close many user accounts, it also asks for confirmation.
 import { Alert, Button, Group, Loader, Stack, Text } from "@mantine/core";
 import { IconListSearch, IconRefresh } from "@tabler/icons-react";
-import { useMutation, useQuery } from "@tanstack/react-query";
 import type { SourcePreview, SourceView } from "../../../daemon/features/directories/routes/sources.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
+import { useApi } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
 import { ErrorAlert, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { collatorOf } from "../../shared/table-view.ts";
@@ -42,12 +41,15 @@ export function SourceLastRun({ source }: { readonly source: SourceView }) {
   const { say } = words;
   const { run } = source;
   const isRunning = run !== undefined && run.endedAt === undefined;
-  const sync = useAction(() =>
-    callApi("POST /api/v1/sources/{source}/runs", { params: { source: source.name }, body: {} }),
-  );
-  const preview = useMutation({
-    mutationFn: () => callApi("POST /api/v1/sources/{source}/preview", { params: { source: source.name } }),
+  const sync = useApiAction("POST /api/v1/sources/{source}/runs", {
+    params: { source: source.name },
+    body: {},
   });
+  const preview = useApiAction(
+    "POST /api/v1/sources/{source}/preview",
+    { params: { source: source.name } },
+    { refetch: false },
+  );
   return (
     <Stack mb="lg" component="section" aria-label={say("source.last")}>
       <Group gap="xs">
@@ -156,12 +158,8 @@ function NameList({ names, n }: { readonly names: readonly string[]; readonly n:
 function MassClosureWarning({ source, leavers }: { readonly source: string; readonly leavers: number }) {
   const { say } = useWords();
   const params = { source };
-  const preview = useMutation({
-    mutationFn: () => callApi("POST /api/v1/sources/{source}/preview", { params }),
-  });
-  const confirmClosure = useAction(() =>
-    callApi("POST /api/v1/sources/{source}/runs", { params, body: { leavers } }),
-  );
+  const preview = useApiAction("POST /api/v1/sources/{source}/preview", { params }, { refetch: false });
+  const confirmClosure = useApiAction("POST /api/v1/sources/{source}/runs", { params, body: { leavers } });
   const { left } = preview.data ?? {};
   return (
     <Alert
@@ -196,9 +194,9 @@ function MassClosureWarning({ source, leavers }: { readonly source: string; read
 }
 
 function LastRunRejections({ source: { name, run } }: { readonly source: SourceView }) {
-  const { data } = useQuery({
-    queryKey: ["sources", name, run?.run, run?.endedAt],
-    queryFn: () => callApi("GET /api/v1/sources/{source}", { params: { source: name } }),
+  const { data } = useApi("GET /api/v1/sources/{source}", {
+    params: { source: name },
+    dependsOn: [run?.run, run?.endedAt],
     enabled: (run?.counts?.refused ?? 0) > 0,
   });
   return (

@@ -1,11 +1,10 @@
 // Form fields for a source that pushes by SCIM: its address and token, where to paste them, and what has arrived.
 import { Button, Group, Stack, Text, TextInput } from "@mantine/core";
 import { IconKey, IconUsers } from "@tabler/icons-react";
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -27,10 +26,11 @@ interface Props {
 export function ScimFields({ source, scim, change, children }: Props) {
   const { say } = useWords();
   const { data: usual } = useQuery(scimAttributesQuery);
-  const sample = useMutation({
-    mutationFn: () =>
-      callApi("POST /api/v1/sources/{source}/sample", { params: { source: source.name }, body: { scim } }),
-  });
+  const sample = useApiAction(
+    "POST /api/v1/sources/{source}/sample",
+    { params: { source: source.name }, body: { scim } },
+    { refetch: false },
+  );
   const address = source.pushing?.address;
   const { people = [], unused = [], attributes = [] } = sample.data ?? {};
   return (
@@ -87,8 +87,8 @@ export function ScimFields({ source, scim, change, children }: Props) {
 function Token({ source }: Pick<Props, "source">) {
   const { say, when } = useWords();
   const params = { source: source.name };
-  const make = useAction(() => callApi("POST /api/v1/sources/{source}/token", { params }));
-  const end = useAction(() => callApi("DELETE /api/v1/sources/{source}/token", { params }), make.reset);
+  const make = useApiAction("POST /api/v1/sources/{source}/token", { params });
+  const end = useApiAction("DELETE /api/v1/sources/{source}/token", { params }, make.reset);
   const token = source.pushing?.token;
   const describe = (): string => {
     if (make.data) return say("source.scim.token.once");

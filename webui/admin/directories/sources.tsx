@@ -7,12 +7,11 @@ import { useMemo } from "react";
 import { Link } from "wouter";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
-import { StatusBadge } from "../../shared/states.tsx";
+import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
 import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { sourcesQuery } from "./queries.ts";
 import { SourceForm } from "./source-form.tsx";
@@ -21,12 +20,12 @@ import { describeSourceState, SourceLastRun, toneOfSource } from "./source-run.t
 export function SourcesPage() {
   const words = useWords();
   const { say } = words;
-  const { data: sources, error, refetch } = useQuery(sourcesQuery);
+  const { data: sources, error } = useQuery(sourcesQuery);
   const aside = useAside();
   const { addressOf } = aside;
   const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
   const selected = sources?.find(({ name }) => name === aside.open);
-  if (error && !sources) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !sources) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.sources")} hint={say("source.hint")}>

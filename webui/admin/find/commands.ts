@@ -51,7 +51,7 @@ export function buildTopUpCommand(
     act: async (key) => {
       const result = await callApi("POST /api/v1/users/{login}/top-ups", {
         params,
-        body: { amount, reason } as never,
+        body: { amount, reason },
         key,
       });
       const body = { key, users: [user.id], reason: say("acts.undone") };

@@ -1,8 +1,7 @@
 // Confirmation step for a command from the search field: its full description and two buttons.
 import { Button, Group, Stack, Text } from "@mantine/core";
-import { useIdempotentAction } from "../../shared/actions.ts";
+import { useAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import type { PaletteCommand } from "./commands.ts";
 
@@ -17,13 +16,9 @@ export interface CommandControls {
 
 /** Runs a command, ignores repeated requests while it is running, and offers its undo if it has one. */
 export function useCommandRunner(done: () => void): CommandControls {
-  const showToast = useToast();
-  const { mutate, reset, error, isPending, failureCount } = useIdempotentAction(
+  const { mutate, reset, error, isPending, failureCount } = useAction(
     (command: PaletteCommand, key) => command.act(key),
-    (result) => {
-      showToast(result);
-      done();
-    },
+    { onSuccess: done, toast: (result) => result, retries: true },
   );
   return {
     act: (command) => {

@@ -1,10 +1,10 @@
 // Collects the results of the console's search: commands, users, printers, queues, terminals, jobs by number,
 // pages, settings and manual headings.
 import { useDebouncedValue } from "@mantine/hooks";
-import { keepPreviousData, queryOptions, useQuery } from "@tanstack/react-query";
+import { queryOptions, useQuery } from "@tanstack/react-query";
 import { foldForSearch, watermarkNumberPattern } from "../../../daemon/words/index.ts";
 import { findBestHeadings, type SearchIndexEntry, toSearchWords } from "../../help/find.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { consolePages, mayOpenPage } from "../pages.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
@@ -68,9 +68,9 @@ function usePersonAct(text: string): SearchResults & { readonly isChosen: boolea
   const { say, language } = useWords();
   const { act, who = "", isChosen = false } = findPersonQuestion(text, language, usePermissions()) ?? {};
   const [search] = useDebouncedValue(who.slice(0, 64), 120);
-  const { data } = useQuery({
-    queryKey: ["users", "find", search],
-    queryFn: ({ signal }) => callApi("GET /api/v1/users", { query: { search, limit: maxResults }, signal }),
+  const { data } = useApi("GET /api/v1/users", {
+    query: { search, limit: maxResults },
+    isAbortable: true,
     enabled: search !== "",
   });
   // Offer nobody until the answer for this very name has come, so that Enter cannot open the wrong record.
@@ -101,11 +101,11 @@ function useLists(search: string) {
   const { language } = useWords();
   const may = usePermissions();
   const isLong = search.length >= minSearchLength;
-  const { data } = useQuery({
-    queryKey: ["users", "find", search],
-    queryFn: ({ signal }) => callApi("GET /api/v1/users", { query: { search, limit: maxResults }, signal }),
+  const { data } = useApi("GET /api/v1/users", {
+    query: { search, limit: maxResults },
+    isAbortable: true,
     enabled: search !== "" && may("people.see"),
-    placeholderData: keepPreviousData,
+    keepsPrevious: true,
   });
   const seesPrinters = search !== "" && may("printers.see");
   const changesQueues = search !== "" && may("queues.change");
@@ -113,7 +113,7 @@ function useLists(search: string) {
   const { data: queues = [] } = useQuery({ ...queuesQuery, enabled: changesQueues });
   const { data: terminals = [] } = useQuery({ ...terminalsQuery, enabled: changesQueues });
   const { data: settings } = useQuery({
-    ...settingsQuery(language),
+    ...settingsQuery,
     enabled: isLong && may("settings.change"),
   });
   const { data: headings = [] } = useQuery({ ...headingsQuery(language), enabled: isLong });

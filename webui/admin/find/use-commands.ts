@@ -1,10 +1,10 @@
 // Turns typed text into runnable commands: looks up the user or job that it names, and says what is missing.
 import { useDebouncedValue } from "@mantine/hooks";
-import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import type { JobPlace, JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { foldForSearch } from "../../../daemon/words/index.ts";
-import { callApi, Problem } from "../../shared/api.ts";
+import { Problem } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { formatJobNumber, jobStateLabelOf } from "../jobs/job-words.ts";
 import { usePermissions } from "../parts/permissions.tsx";
@@ -74,16 +74,15 @@ export function useCommandMatches(typed: string): CommandMatches | undefined {
     debounceMs,
   );
   const [number] = useDebouncedValue(parsed && "number" in parsed ? parsed.number : "", debounceMs);
-  const people = useQuery({
-    queryKey: ["users", "find", userSearch],
-    queryFn: ({ signal }) =>
-      callApi("GET /api/v1/users", { query: { search: userSearch, limit: maxUsers }, signal }),
+  const people = useApi("GET /api/v1/users", {
+    query: { search: userSearch, limit: maxUsers },
+    isAbortable: true,
     enabled: userSearch !== "",
-    placeholderData: keepPreviousData,
+    keepsPrevious: true,
   });
-  const job = useQuery({
-    queryKey: ["job", number],
-    queryFn: ({ signal }) => callApi("GET /api/v1/jobs/{job}", { params: { job: number }, signal }),
+  const job = useApi("GET /api/v1/jobs/{job}", {
+    params: { job: number },
+    isAbortable: true,
     enabled: number !== "",
     retry: false,
   });

@@ -1,16 +1,15 @@
 // A printer that the setup wizard added, with the button that calibrates it, so that users pay for exactly what
 // was printed.
 import { Button, Group, Stack, Text } from "@mantine/core";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { useApiAction } from "../../../shared/actions.ts";
+import { ProblemNotice } from "../../../shared/states.tsx";
+import { useWords } from "../../../shared/words.tsx";
 
 export function AddedPrinter({ name, title }: { readonly name: string; readonly title: string }) {
   const { say } = useWords();
-  const { mutate, data, error, isPending } = useAction(() =>
-    callApi("POST /api/v1/printers/{printer}/calibration", { params: { printer: name } }),
-  );
+  const { mutate, data, error, isPending } = useApiAction("POST /api/v1/printers/{printer}/calibration", {
+    params: { printer: name },
+  });
   return (
     <Stack gap={4} role="group" aria-label={title}>
       <Group justify="space-between" wrap="nowrap">

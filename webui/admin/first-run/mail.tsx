@@ -23,9 +23,9 @@ async function keepAddress(email: string): Promise<void> {
 }
 
 export function MailStep({ isDone, next, back }: StepProps) {
-  const { say, language } = useWords();
+  const { say } = useWords();
   const aside = useAside();
-  const { data: mail, error } = useQuery(mailQuery(language));
+  const { data: mail, error } = useQuery(mailQuery);
   const [server] = mail?.servers ?? [];
   const [isChanging, setChanging] = useState(false);
   return (

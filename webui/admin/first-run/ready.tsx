@@ -4,18 +4,17 @@ import { Anchor, Button, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Link } from "wouter";
-import type { StatusView } from "../../../daemon/features/diagnosis/routes/status.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import Code from "../../shared/qr-code.tsx";
-import { useSession } from "../../shared/session.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { NetworkPanel } from "../network/network-panel.tsx";
-import { Aside } from "../parts/drawer.tsx";
-import { printersQuery, statusQuery } from "../parts/queries.ts";
-import { queuesQuery } from "../printers/queries.ts";
-import { firstStepsQuery } from "../diagnosis/queries.ts";
+import type { StatusView } from "../../../../daemon/features/system/routes/status.ts";
+import { useApiAction } from "../../../shared/actions.ts";
+import Code from "../../../shared/qr-code.tsx";
+import { useSession } from "../../../shared/session.tsx";
+import { ProblemNotice } from "../../../shared/states.tsx";
+import { useWords } from "../../../shared/words.tsx";
+import { NetworkPanel } from "../../network/network-panel.tsx";
+import { Aside } from "../../parts/drawer.tsx";
+import { printersQuery, statusQuery } from "../../parts/queries.ts";
+import { queuesQuery } from "../../printers/queries.ts";
+import { firstStepsQuery } from "../queries.ts";
 import classes from "./step.module.css";
 import { WizardStep } from "./step.tsx";
 import { Section } from "../parts/section.tsx";
@@ -76,9 +75,9 @@ export function ReadyStep({ run, next, back }: StepProps) {
 function ClockQuestion({ now }: { readonly now: number }) {
   const { say, date } = useWords();
   const [isSetting, setSetting] = useState(false);
-  const { mutate, error, isPending } = useAction(() =>
-    callApi("POST /api/v1/clock/confirmation", { body: { now: Date.now() } }),
-  );
+  const { mutate, error, isPending } = useApiAction("POST /api/v1/clock/confirmation", () => ({
+    body: { now: Date.now() },
+  }));
   return (
     <Section isBare title={say("time.now")}>
       <Text>{say("first-run.ready.no-time", { time: date(now) })}</Text>

@@ -5,30 +5,26 @@ import { useForm } from "@mantine/form";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { useLocation } from "wouter";
-import { callApi, setCsrfToken } from "../../shared/api.ts";
-import { LanguageChoice } from "../../shared/language-choice.tsx";
-import { PageSpinner, ProblemNotice, UnreachableNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { RecoveryKey } from "../updates/disk.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import { callApi, setCsrfToken } from "../../../shared/api.ts";
+import { LanguageChoice } from "../../../shared/language-choice.tsx";
+import { apiQuery, refetchRoute } from "../../../shared/queries.ts";
+import { sessionQuery } from "../../../shared/session.tsx";
+import { PageSpinner, ProblemNotice, UnreachableNotice } from "../../../shared/states.tsx";
+import { useWords } from "../../../shared/words.tsx";
+import { RecoveryKey } from "../disk.tsx";
+import { PageHead } from "../../parts/page-head.tsx";
 import classes from "./step.module.css";
 import { HelpLink } from "../../shared/help.tsx";
 import { Mark } from "../../shared/establishment-mark.tsx";
 
-const setupKey = ["setup"];
-
 /** Query for whether this box still needs its first administrator. */
-export const setupQuery = {
-  queryKey: setupKey,
-  queryFn: () => callApi("GET /api/v1/setup"),
-  staleTime: Number.POSITIVE_INFINITY,
-};
+export const setupQuery = apiQuery("GET /api/v1/setup", { staleTime: Number.POSITIVE_INFINITY });
 
 /** Shows its children once the box has an administrator. */
 export function SetupGate({ children }: { readonly children: ReactNode }) {
-  const { data, isPending, refetch } = useQuery(setupQuery);
+  const { data, isPending } = useQuery(setupQuery);
   if (isPending) return <PageSpinner />;
-  if (!data) return <UnreachableNotice again={() => void refetch()} />;
+  if (!data) return <UnreachableNotice />;
   return data.open ? <FirstAdminStep box={data.name} /> : children;
 }
 
@@ -39,7 +35,7 @@ function FirstAdminStep({ box }: { readonly box: string }) {
   const [recoveryKey, setRecoveryKey] = useState<string>();
   const openWizard = (): void => {
     navigate("/admin/first-run", { replace: true });
-    void client.invalidateQueries({ queryKey: setupKey });
+    void refetchRoute(client, "GET /api/v1/setup");
   };
   return (
     <main className={classes.alone}>
@@ -79,7 +75,7 @@ function FirstAdminForm({ done }: { readonly done: (recoveryKey: string | undefi
     mutationFn: () => callApi("POST /api/v1/setup", { body: { ...form.values, language } }),
     onSuccess: async (session) => {
       setCsrfToken(session.csrf);
-      client.setQueryData(["session"], session);
+      client.setQueryData(sessionQuery.queryKey, session);
       // Ignore a failure to fetch the recovery key: the box's status page also shows the key until an
       // administrator confirms it.
       done(

@@ -2,12 +2,11 @@
 // charged. The charge is then refunded.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle, IconCircleCheck } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
-import { useEffect, useRef, useState } from "react";
-import { useAction } from "../../shared/actions.ts";
-import { callApi, newIdempotencyKey } from "../../shared/api.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { useEffect, useState } from "react";
+import { useApiAction } from "../../../shared/actions.ts";
+import { useApi } from "../../../shared/queries.ts";
+import { ProblemNotice } from "../../../shared/states.tsx";
+import { useWords } from "../../../shared/words.tsx";
 
 const pollMs = 500;
 
@@ -22,32 +21,30 @@ export function TestPrint({
 }) {
   const { say, money } = useWords();
   const [job, setJob] = useState<string>();
-  const key = useRef(newIdempotencyKey());
-  const print = useAction(
-    () => callApi("POST /api/v1/first-run/test-print", { body: { login: person } }),
-    (submitted) => setJob(String(submitted.job)),
+
+  const print = useApiAction("POST /api/v1/first-run/test-print", { body: { login: person } }, (submitted) =>
+    setJob(String(submitted.job)),
   );
-  const { data: currentJob } = useQuery({
-    queryKey: ["test-print", job],
-    queryFn: () => callApi("GET /api/v1/jobs/{job}", { params: { job: job ?? "" }, query: { printer } }),
+  const { data: currentJob } = useApi("GET /api/v1/jobs/{job}", {
+    params: { job: job ?? "" },
+    query: { printer },
     enabled: job !== undefined,
     refetchInterval: ({ state }) => (state.data?.endedAt === undefined ? pollMs : false),
   });
-  const release = useAction((shownPrice: number) =>
-    callApi("POST /api/v1/jobs/{job}/release", {
-      params: { job: job ?? "" },
-      key: key.current,
-      body: { printer, shown: shownPrice },
-    }),
+  const release = useApiAction(
+    "POST /api/v1/jobs/{job}/release",
+    (shownPrice: number) => ({ params: { job: job ?? "" }, body: { printer, shown: shownPrice } }),
+    { retries: false },
   );
   const { mutate, isIdle } = release;
   const price = currentJob?.held === true ? currentJob.price : undefined;
   useEffect(() => {
     if (price !== undefined && isIdle) mutate(price);
   }, [price, isIdle, mutate]);
-  const refund = useAction((reason: string) =>
-    callApi("PUT /api/v1/jobs/{job}/refund", { params: { job: job ?? "" }, body: { reason } }),
-  );
+  const refund = useApiAction("PUT /api/v1/jobs/{job}/refund", (reason: string) => ({
+    params: { job: job ?? "" },
+    body: { reason },
+  }));
   const needsRefund = currentJob?.endedAt !== undefined && (currentJob.charged ?? 0) > 0 && refund.isIdle;
   useEffect(() => {
     if (needsRefund) refund.mutate(say("first-run.test.title"));
@@ -63,7 +60,6 @@ export function TestPrint({
           variant="default"
           loading={isUnderWay}
           onClick={() => {
-            key.current = newIdempotencyKey();
             release.reset();
             refund.reset();
             setJob(undefined);

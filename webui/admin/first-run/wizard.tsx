@@ -5,14 +5,13 @@ import { IconCheck } from "@tabler/icons-react";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import type { ComponentType } from "react";
 import { Link, Redirect, useLocation } from "wouter";
-import type { FirstRunView } from "../../../daemon/features/first-run/routes/first-run.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { ProofDialog } from "../../shared/reauthentication-dialog.tsx";
-import { PageSpinner, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
-import { firstRunQuery, firstStepsQuery } from "../diagnosis/queries.ts";
+import type { FirstRunView } from "../../../../daemon/features/system/routes/first-run.ts";
+import { useApiAction } from "../../../shared/actions.ts";
+import { setAnswer } from "../../../shared/queries.ts";
+import { ProofDialog } from "../../../shared/reauthentication-dialog.tsx";
+import { LoadError, PageSpinner, ProblemNotice } from "../../../shared/states.tsx";
+import { useWords } from "../../../shared/words.tsx";
+import { firstRunQuery, firstStepsQuery } from "../queries.ts";
 import { EstablishmentStep } from "./establishment.tsx";
 import { Shell } from "../parts/shell.tsx";
 import { helpByStep } from "./help.ts";
@@ -42,12 +41,12 @@ const findStep = (name: string | undefined): StepName | undefined =>
 
 export function SetupWizard() {
   const [path] = useLocation();
-  const { data: run, error, refetch } = useQuery(firstRunQuery);
-  const { data: steps, error: stepsError, refetch: refetchSteps } = useQuery(firstStepsQuery);
+  const { data: run, error } = useQuery(firstRunQuery);
+  const { data: steps, error: stepsError } = useQuery(firstStepsQuery);
   if (!run || !steps) {
     const problem = error ?? stepsError;
-    const again = (): void => void Promise.all([refetch(), refetchSteps()]);
-    return problem ? <LoadError error={problem} again={again} /> : <PageSpinner />;
+
+    return problem ? <LoadError error={problem} /> : <PageSpinner />;
   }
   const current = findStep(path.slice(wizardUrl.length + 1));
   if (!current) return <Redirect to={run.open ? stepUrl(findStep(run.step) ?? "place") : "/admin"} replace />;
@@ -66,10 +65,11 @@ function CurrentStep({ run, current, done }: ProgressProps & { readonly run: Fir
   const [, navigate] = useLocation();
   const index = stepNames.indexOf(current);
   const [previous, following] = [stepNames[index - 1], stepNames[index + 1]];
-  const advance = useAction(
-    (step: StepName | "done") => callApi("PUT /api/v1/first-run", { body: { step } }),
+  const advance = useApiAction(
+    "PUT /api/v1/first-run",
+    (step: StepName | "done") => ({ body: { step } }),
     (updated, step) => {
-      client.setQueryData(firstRunQuery.queryKey, updated);
+      setAnswer(client, "GET /api/v1/first-run", updated);
       navigate(step === "done" ? "/admin" : stepUrl(step));
       scrollTo(0, 0);
     },

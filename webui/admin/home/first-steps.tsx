@@ -5,7 +5,6 @@ import { Link } from "wouter";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Count } from "../parts/marks.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
@@ -19,22 +18,19 @@ const setDeclined = (step: StepName, declined: boolean) =>
 
 export function UnfinishedSetupNotice() {
   const { say } = useWords();
-  const showToast = useToast();
   const { data: steps = [], refetch } = useQuery({
     ...firstStepsQuery,
     enabled: usePermissions()("settings.change"),
   });
-  const decline = useAction(
-    (step: StepName) => setDeclined(step, true),
-    (_, step) =>
-      showToast({
-        sentence: say("first-run.declined", { step: say(`first-run.step.${step}`) }),
-        undo: async () => {
-          await setDeclined(step, false);
-          await refetch();
-        },
-      }),
-  );
+  const decline = useAction((step: StepName) => setDeclined(step, true), {
+    toast: (_, step) => ({
+      sentence: say("first-run.declined", { step: say(`first-run.step.${step}`) }),
+      undo: async () => {
+        await setDeclined(step, false);
+        await refetch();
+      },
+    }),
+  });
   const waiting = steps.filter(({ state }) => state === "waiting");
   if (waiting.length === 0) return null;
   return (

@@ -7,8 +7,8 @@ import { useContext, useState } from "react";
 import type { TaskView } from "../../../daemon/features/home/routes.ts";
 import { formatIsoDay } from "../../../daemon/words/clicks.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
+import { LoadError } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { Count } from "../parts/marks.tsx";
 import { Section } from "../parts/section.tsx";
 import { leaseUrl, printerUrl } from "../parts/urls.ts";
@@ -24,9 +24,9 @@ const findingsPerPage = 25;
 
 export function Inbox() {
   const { say, count } = useWords();
-  const { tasks, total, error, refetch } = useInbox(useContext(FindFixContext));
+  const { tasks, total, error } = useInbox(useContext(FindFixContext));
   const [showsAll, { toggle }] = useDisclosure(false);
-  if (error && !tasks) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !tasks) return <LoadError error={error} />;
   const others = (tasks?.length ?? 0) - shownAtFirst;
   const moreButton = others > 0 && (
     <Button variant="subtle" size="compact-sm" aria-expanded={showsAll} onClick={toggle}>
@@ -234,9 +234,9 @@ function FoldedFindingsLine({ task }: TaskOf<"finding">) {
 
 function SimilarFindings({ task: { finding } }: TaskOf<"finding">) {
   const { say } = useWords();
-  const { data, error, refetch } = useFindingTasks(finding.code);
+  const { data, error } = useFindingTasks(finding.code);
   const [limit, setLimit] = useState(findingsPerPage);
-  if (!data) return error ? <LoadError error={error} again={() => void refetch()} /> : <Skeleton h={120} />;
+  if (!data) return error ? <LoadError error={error} /> : <Skeleton h={120} />;
   const tasks = data.tasks.filter((task) => task.kind === "finding" && task.finding.level === finding.level);
   return (
     <>

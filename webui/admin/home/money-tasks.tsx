@@ -8,7 +8,6 @@ import { describeDecision } from "../../../daemon/words/refunds.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import classes from "./home.module.css";
 import { TaskLine, type TaskOf, useRecent } from "./task-line.tsx";
@@ -21,15 +20,12 @@ const ReasonForm = lazy(() => import("./reason-form.tsx").then((file) => ({ defa
 export function RefundLine({ task: { reservation, name, pages, amount, reason, at } }: TaskOf<"refund">) {
   const words = useWords();
   const { say, money } = words;
-  const showToast = useToast();
   const [isRefusing, refusal] = useDisclosure(false);
   const decide = (body: { reason: string } & ({ pages: number } | { amount: 0 })) =>
     callApi("PUT /api/v1/refund-requests/{reservation}", { params: { reservation }, body });
-  const grant = useAction(
-    () => decide({ pages, reason: say("home.refund.granted") }),
-    (request) =>
-      showToast({ sentence: say("home.refund.done", { name, refund: describeDecision(words, request) }) }),
-  );
+  const grant = useAction(() => decide({ pages, reason: say("home.refund.granted") }), {
+    toast: (request) => say("home.refund.done", { name, refund: describeDecision(words, request) }),
+  });
   const refusalForm = isRefusing && (
     <Suspense>
       <ReasonForm

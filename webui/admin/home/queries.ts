@@ -1,26 +1,21 @@
 // Queries of the home page. The menu also uses the query for tasks, to show their number.
-import { queryOptions, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import type { MonthView } from "../../../daemon/features/reports/routes/overview.ts";
-import type { InboxView } from "../../../daemon/features/home/routes.ts";
-import { callApi } from "../../shared/api.ts";
+import type { InboxView } from "../../../daemon/features/system/routes/inbox.ts";
+import { apiQuery, useApi } from "../../shared/queries.ts";
 import { usePermissions } from "../parts/permissions.tsx";
 import { slowPollMs } from "../parts/queries.ts";
 import type { FindFix } from "./fixes.ts";
 
-const inboxQuery = queryOptions({
-  queryKey: ["inbox"],
-  queryFn: () => callApi("GET /api/v1/inbox", { query: { fold: true } }),
+const inboxQuery = apiQuery("GET /api/v1/inbox", {
+  query: { fold: true },
   meta: { isCostly: (inbox: InboxView | undefined) => inbox?.isCostly },
   refetchInterval: slowPollMs,
 });
 
 /** Fetches all the findings with this code. */
 export const useFindingTasks = (code: string) =>
-  useQuery({
-    ...inboxQuery,
-    queryKey: ["inbox", code],
-    queryFn: () => callApi("GET /api/v1/inbox", { query: { finding: code } }),
-  });
+  useApi("GET /api/v1/inbox", { query: { finding: code }, ...inboxQuery });
 
 /**
  * Returns the operator's tasks, leaving out problems that are fixed on a page which the operator may not
@@ -39,15 +34,9 @@ export function useInbox(findFix: FindFix) {
 /** A month with more pages than this is fetched at intervals, instead of after every change. */
 const busyMonthPages = 50_000;
 
-export const monthQuery = queryOptions({
-  queryKey: ["month"],
-  queryFn: () => callApi("GET /api/v1/overview/month"),
+export const monthQuery = apiQuery("GET /api/v1/overview/month", {
   meta: { isCostly: (month: MonthView | undefined) => (month?.pages ?? 0) > busyMonthPages },
   refetchInterval: slowPollMs,
 });
 
-export const printerStatesQuery = queryOptions({
-  queryKey: ["printer-states"],
-  queryFn: () => callApi("GET /api/v1/printer-states"),
-  refetchInterval: slowPollMs,
-});
+export const printerStatesQuery = apiQuery("GET /api/v1/printer-states", { refetchInterval: slowPollMs });

@@ -3,7 +3,6 @@ import { Button, Group, TextInput } from "@mantine/core";
 import { isNotEmpty, useForm } from "@mantine/form";
 import { useAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 interface Props {
@@ -16,12 +15,11 @@ interface Props {
 
 export function ReasonForm({ label, submit, send, done }: Props) {
   const { say } = useWords();
-  const showToast = useToast();
   const form = useForm({
     initialValues: { reason: "" },
     validate: { reason: isNotEmpty(say("home.reason.missing")) },
   });
-  const { mutate, error, isPending } = useAction(send, () => showToast({ sentence: done }));
+  const { mutate, error, isPending } = useAction(send, { toast: () => done });
   return (
     <form onSubmit={form.onSubmit(({ reason }) => mutate(reason))}>
       <TextInput

@@ -2,20 +2,18 @@
 import { Alert, Button, Group, MultiSelect, SimpleGrid, Stack, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconKey } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import type { ApiKeyView } from "../../../daemon/features/integrations/routes/api-keys.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { useApi } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
 import { useSession } from "../../shared/session.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ExpiryInput } from "../parts/expiry-input.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
 
@@ -32,22 +30,19 @@ const formatScope = ({ say }: Pick<Words, "say">, scope: Scope): string => {
 export function ApiKeysPage() {
   const words = useWords();
   const { say } = words;
-  const { data, error, refetch } = useQuery({
-    queryKey: ["api-keys"],
-    queryFn: () => callApi("GET /api/v1/api-keys"),
-  });
-  const revoke = useAction((key: string) => callApi("DELETE /api/v1/api-keys/{key}", { params: { key } }));
+  const { data, error } = useApi("GET /api/v1/api-keys");
+  const revoke = useApiAction("DELETE /api/v1/api-keys/{key}", (key: string) => ({ params: { key } }));
   const { mutate } = revoke;
-  const takeOver = useAction((key: string) =>
-    callApi("POST /api/v1/api-keys/{key}/takeover", { params: { key } }),
-  );
+  const takeOver = useApiAction("POST /api/v1/api-keys/{key}/takeover", (key: string) => ({
+    params: { key },
+  }));
   const { mutate: take } = takeOver;
   const { login } = useSession();
   const columns = useMemo(
     () => buildColumns(words, login, { revoke: mutate, take }),
     [words, login, mutate, take],
   );
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.api-keys")} hint={say("key.hint")} />
@@ -121,8 +116,9 @@ function NewKeyForm() {
     initialValues: { name: "", scopes: ["read"] as Scope[], endsAt: undefined as number | undefined },
   });
   const { name, scopes, endsAt } = form.values;
-  const add = useAction(
-    () => callApi("POST /api/v1/api-keys", { body: { name, scopes, ...omitUndefined({ endsAt }) } }),
+  const add = useApiAction(
+    "POST /api/v1/api-keys",
+    { body: { name, scopes, ...omitUndefined({ endsAt }) } },
     () => form.setValues({ name: "" }),
   );
   return (

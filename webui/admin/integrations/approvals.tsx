@@ -2,27 +2,21 @@
 // approval is needed.
 import { Button, Group, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core";
 import { useForm } from "@mantine/form";
-import { useQuery } from "@tanstack/react-query";
 import type { LargeActView } from "../../../daemon/features/integrations/routes/approvals.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
+import { useApi } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
 import { useSession } from "../../shared/session.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
 
 export function ApprovalsPage() {
   const { say } = useWords();
-  const { data, error, refetch } = useQuery({
-    queryKey: ["approvals"],
-    queryFn: () => callApi("GET /api/v1/approvals"),
-    refetchInterval: 5_000,
-  });
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  const { data, error } = useApi("GET /api/v1/approvals", { refetchInterval: 5_000 });
+  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.approvals")} hint={say("approval.hint")} />
@@ -41,9 +35,10 @@ function ApprovalRequest({ act }: { readonly act: LargeActView }) {
   const { say, money, moment } = useWords();
   const { login } = useSession();
   const isOwn = act.by === login;
-  const decision = useAction((approved: boolean) =>
-    callApi("POST /api/v1/approvals/{act}", { params: { act: act.id }, body: { approved } }),
-  );
+  const decision = useApiAction("POST /api/v1/approvals/{act}", (approved: boolean) => ({
+    params: { act: act.id },
+    body: { approved },
+  }));
   const size = [
     ...(act.subject === undefined ? [] : [act.subject]),
     ...(act.people > 0 ? [act.name ?? say("approval.people.n", { n: act.people })] : []),
@@ -99,9 +94,9 @@ function ThresholdForm(saved: { readonly amount: number; readonly people: number
     initialValues: { amount: saved.amount as number | undefined, people: saved.people as number | string },
   });
   const { amount, people } = form.values;
-  const save = useAction(() =>
-    callApi("PUT /api/v1/approvals", { body: { amount: amount ?? 0, people: Number(people) || 0 } }),
-  );
+  const save = useApiAction("PUT /api/v1/approvals", {
+    body: { amount: amount ?? 0, people: Number(people) || 0 },
+  });
   return (
     <Section title={say("approval.rule")}>
       <SimpleGrid cols={{ base: 1, sm: 2 }}>

@@ -2,15 +2,13 @@
 import { Alert, Button, Checkbox, Group, Stack, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconKey } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import type { WebhookView } from "../../../daemon/features/integrations/routes/webhooks.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
+import { useApi } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
-import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
 
@@ -18,12 +16,8 @@ const topics = ["jobs", "money"] as const;
 
 export function WebhooksPage() {
   const { say } = useWords();
-  const { data, error, refetch } = useQuery({
-    queryKey: ["webhooks"],
-    queryFn: () => callApi("GET /api/v1/webhooks"),
-    refetchInterval: 5_000,
-  });
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  const { data, error } = useApi("GET /api/v1/webhooks", { refetchInterval: 5_000 });
+  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.webhooks")} hint={say("hook.hint")} />
@@ -42,11 +36,9 @@ function NewWebhookForm() {
   const { say } = useWords();
   const form = useForm({ initialValues: { url: "", selectedTopics: [...topics] } });
   const { url, selectedTopics } = form.values;
-  const add = useAction(
-    () =>
-      callApi("POST /api/v1/webhooks", {
-        body: { url: url.trim(), topics: topics.filter((each) => selectedTopics.includes(each)) },
-      }),
+  const add = useApiAction(
+    "POST /api/v1/webhooks",
+    () => ({ body: { url: url.trim(), topics: topics.filter((each) => selectedTopics.includes(each)) } }),
     () => form.setValues({ url: "" }),
   );
   return (
@@ -87,13 +79,11 @@ function NewWebhookForm() {
 function WebhookSection({ hook }: { readonly hook: WebhookView }) {
   const { say, moment } = useWords();
   const params = { hook: hook.id };
-  const send = useAction((delivery: string | undefined) =>
-    callApi("POST /api/v1/webhooks/{hook}/send", {
-      params,
-      body: delivery === undefined ? {} : { delivery },
-    }),
-  );
-  const remove = useAction(() => callApi("DELETE /api/v1/webhooks/{hook}", { params }));
+  const send = useApiAction("POST /api/v1/webhooks/{hook}/send", (delivery: string | undefined) => ({
+    params,
+    body: delivery === undefined ? {} : { delivery },
+  }));
+  const remove = useApiAction("DELETE /api/v1/webhooks/{hook}", { params });
   const { failure, last } = hook;
   const describeFailure = ({
     status,

@@ -1,14 +1,13 @@
 // Moves the charge of a job to another payer, with a reason that is recorded in the ledger.
 import { Button, Radio, Stack, Text } from "@mantine/core";
 import { useForm } from "@mantine/form";
+import { useApi } from "../../shared/queries.ts";
 import { bindField } from "../parts/bind-field.ts";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { JobMoney } from "../../../daemon/features/credit/routes/refunds.ts";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { purseLabel } from "../../../daemon/words/purses.ts";
-import { useIdempotentAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { ReasonInput } from "../parts/reason-input.tsx";
@@ -27,15 +26,14 @@ export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
   const [isOpen, setOpen] = useState(false);
   const form = useForm({ initialValues: { chosen: null as string | null, reason: "" } });
   const { chosen, reason } = form.values;
-  const { data } = useQuery({
-    queryKey: ["user", login, "purses"],
-    queryFn: () => callApi("GET /api/v1/users/{login}/purses", { params: { login } }),
+  const { data } = useApi("GET /api/v1/users/{login}/purses", {
+    params: { login },
     enabled: movable !== undefined && login !== "",
   });
-  const move = useIdempotentAction(
-    (body: Move) => callApi("PUT /api/v1/jobs/{job}/payer", { params: { job: id }, body }),
-    () => setOpen(false),
-  );
+  const move = useApiAction("PUT /api/v1/jobs/{job}/payer", (body: Move) => ({ params: { job: id }, body }), {
+    onSuccess: () => setOpen(false),
+    retries: true,
+  });
   const budgets = (data?.purses ?? []).filter(({ purse }) => purse !== "credit" && purse !== "establishment");
   const payers = [{ purse: "credit" as const, title: undefined }, ...budgets].filter(
     ({ purse }) => purse !== movable?.purse,

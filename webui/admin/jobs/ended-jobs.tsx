@@ -1,12 +1,11 @@
 // Pages that list recently ended jobs and jobs that need review.
 import { Stack } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
-import { callApi } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
+import { LoadError } from "../../shared/states.tsx";
 import { DataTable } from "../../shared/table.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { useAside } from "../parts/drawer.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { Filters, jobEnds, useFilters } from "./filters.tsx";
@@ -37,17 +36,11 @@ export function EndedJobsPage({ which }: { readonly which: "ended" | "review" })
   const { say } = words;
   const aside = useAside();
   const { addressOf } = aside;
-  const { data: { fields } = noFields } = useQuery({
-    queryKey: ["job-fields"],
-    queryFn: () => callApi("GET /api/v1/job-fields"),
-  });
+  const { data: { fields } = noFields } = useApi("GET /api/v1/job-fields");
   const filters = useFilters(jobEnds);
   const narrowing = useReportFilters();
   const { saved } = narrowing.query;
-  const { data, error, refetch } = useJobs(
-    which,
-    which === "ended" ? { ...narrowing.query, ...filters.query } : {},
-  );
+  const { data, error } = useJobs(which, which === "ended" ? { ...narrowing.query, ...filters.query } : {});
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
   const selectedJobs = data?.jobs.filter(({ id }) => selected.has(id)) ?? [];
   const label = (id: string): string =>
@@ -75,7 +68,7 @@ export function EndedJobsPage({ which }: { readonly which: "ended" | "review" })
       ...buildFieldColumns(fields),
     ];
   }, [words, addressOf, data, fields, saved]);
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say(`admin.page.${which}`)} hint={say(`admin.${which}.hint`)} />

@@ -4,13 +4,12 @@ import { useForm } from "@mantine/form";
 import { IconPrinter, IconTrash, IconUser } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { JobAct } from "../../../daemon/features/jobs/routes/acts.ts";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import type { BulkResultView } from "../../../daemon/http/schemas/bulk-actions.ts";
-import { useIdempotentAction } from "../../shared/actions.ts";
-import { callApi, newIdempotencyKey, Problem } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
+import { type Body, callApi, newIdempotencyKey, Problem } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { undoWithinS, useToast } from "../../shared/toast.tsx";
+import { undoWithinS } from "../../shared/toast.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { describeOutcome, describeUndoFailures } from "../parts/bulk-result.ts";
 import { Aside } from "../parts/drawer.tsx";
@@ -21,6 +20,8 @@ import { PrinterChoice, usePrinterChoice } from "../printers/printer-choice.tsx"
 import { MoreMenu } from "../parts/record.tsx";
 import { queuesQuery } from "../printers/queries.ts";
 import { DeleteJobsForm } from "./job-delete.tsx";
+
+type JobAct = Body<"POST /api/v1/jobs/acts">["what"];
 
 interface Props {
   readonly chosen: readonly JobView[];
@@ -106,35 +107,36 @@ type NamedJobAct = JobAct & { readonly ownerName?: string };
 export function useJobAction(jobs: readonly JobView[], done: () => void) {
   const words = useWords();
   const { say, money, printerName } = words;
-  const showToast = useToast();
-  return useIdempotentAction(
-    ({ ownerName: _, ...what }: NamedJobAct, key) =>
-      callApi("POST /api/v1/jobs/acts", { body: { jobs: jobs.map(({ id }) => id), what }, key }),
-    (result, action) => {
-      const affectedJobs = jobs.filter(({ id }) => result.done.includes(id));
-      const sentenceOf: Record<JobAct["act"], (n: number) => string> = {
-        delete: (n) => say("acts.jobs.deleted", { n }),
-        keep: (n) => say("acts.jobs.kept", { n }),
-        release: (n) =>
-          say("acts.jobs.released", {
-            n,
-            printer: action.act === "release" ? printerName(action.printer) : "",
-            amount: money(result.reserved ?? 0),
-          }),
-        assign: (n) => say("acts.jobs.assigned", { n, login: action.ownerName ?? "" }),
-        move: (n) => say("acts.jobs.moved", { n, queue: action.act === "move" ? action.queue : "" }),
-      };
-      const undoRequests =
-        action.act === "delete"
-          ? buildDeletionUndo(result)
-          : action.act === "assign" || action.act === "move"
-            ? buildReassignmentUndo(affectedJobs, action.act, say("acts.undone"))
-            : [];
-      showToast({
-        sentence: describeOutcome(words, result, sentenceOf[action.act]),
-        undo: undoRequests.length === 0 ? undefined : () => undoAll(words, undoRequests),
-      });
-      done();
+  return useApiAction(
+    "POST /api/v1/jobs/acts",
+    ({ ownerName: _, ...what }: NamedJobAct) => ({ body: { jobs: jobs.map(({ id }) => id), what } }),
+    {
+      onSuccess: done,
+      toast: (result, action) => {
+        const affectedJobs = jobs.filter(({ id }) => result.done.includes(id));
+        const sentenceOf: Record<JobAct["act"], (n: number) => string> = {
+          delete: (n) => say("acts.jobs.deleted", { n }),
+          keep: (n) => say("acts.jobs.kept", { n }),
+          release: (n) =>
+            say("acts.jobs.released", {
+              n,
+              printer: action.act === "release" ? printerName(action.printer) : "",
+              amount: money(result.reserved ?? 0),
+            }),
+          assign: (n) => say("acts.jobs.assigned", { n, login: action.ownerName ?? "" }),
+          move: (n) => say("acts.jobs.moved", { n, queue: action.act === "move" ? action.queue : "" }),
+        };
+        const undoRequests =
+          action.act === "delete"
+            ? buildDeletionUndo(result)
+            : action.act === "assign" || action.act === "move"
+              ? buildReassignmentUndo(affectedJobs, action.act, say("acts.undone"))
+              : [];
+        return {
+          sentence: describeOutcome(words, result, sentenceOf[action.act]),
+          undo: undoRequests.length === 0 ? undefined : () => undoAll(words, undoRequests),
+        };
+      },
     },
   );
 }
@@ -195,7 +197,7 @@ function BulkReleaseForm({ chosen, act }: JobActControls & Pick<Props, "chosen">
       <Button
         loading={act.isPending}
         disabled={printer === undefined}
-        onClick={() => printer !== undefined && act.mutate({ act: "release", printer: printer as never })}
+        onClick={() => printer !== undefined && act.mutate({ act: "release", printer })}
       >
         {say("acts.jobs.release.act", { n: chosen.length, printer: printerName(printer ?? "") })}
       </Button>
@@ -242,7 +244,7 @@ function BulkMoveForm({ act }: JobActControls) {
       <Button
         loading={act.isPending}
         disabled={queue === undefined}
-        onClick={() => queue !== undefined && act.mutate({ act: "move", queue: queue as never })}
+        onClick={() => queue !== undefined && act.mutate({ act: "move", queue })}
       >
         {queue === undefined ? say("acts.job.other-queue") : say("acts.job.move", { queue })}
       </Button>

@@ -4,10 +4,10 @@ import { Button, Select, Stack, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { useQuery } from "@tanstack/react-query";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { useAction } from "../../shared/actions.ts";
+import { useAction, useToast } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
 import { queuesQuery } from "../printers/queries.ts";
@@ -79,10 +79,7 @@ function NewOwnerCredit({
   readonly price: number | undefined;
 }) {
   const { say, money } = useWords();
-  const { data: user } = useQuery({
-    queryKey: ["user", login],
-    queryFn: () => callApi("GET /api/v1/users/{login}", { params: { login } }),
-  });
+  const { data: user } = useApi("GET /api/v1/users/{login}", { params: { login } });
   if (!user) return null;
   const amount = money(user.spendable);
   const isShort = user.limited && user.spendable < price;
@@ -99,25 +96,21 @@ function NewOwnerCredit({
 export function MoveJobForm({ job }: { readonly job: JobView }) {
   const words = useWords();
   const { say, printerName } = words;
-  const showToast = useToast();
   const { data: queues = [] } = useQuery(queuesQuery);
   const form = useForm({ initialValues: { printer: null as string | null } });
   const { printer } = form.values;
   const move = (body: { printer: string } | { queue: string }) =>
     callApi("POST /api/v1/jobs/{job}/queue", { params: { job: job.id }, body });
-  const { mutate, error, isPending } = useAction(
-    (name: string) => move({ printer: name }),
-    (movedJob, name) => {
-      form.reset();
-      showToast({
-        sentence: say("acts.job.moved.printer", {
-          title: formatJobTitle(words, movedJob),
-          printer: printerName(name),
-        }),
-        undo: () => move({ queue: job.queue }),
-      });
-    },
-  );
+  const { mutate, error, isPending } = useAction((name: string) => move({ printer: name }), {
+    onSuccess: () => form.reset(),
+    toast: (movedJob, name) => ({
+      sentence: say("acts.job.moved.printer", {
+        title: formatJobTitle(words, movedJob),
+        printer: printerName(name),
+      }),
+      undo: () => move({ queue: job.queue }),
+    }),
+  });
   const queuePrinters = queues.find(({ name }) => name === job.queue)?.printers ?? [];
   const otherPrinters = new Set(
     queues

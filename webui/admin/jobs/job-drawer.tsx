@@ -2,18 +2,18 @@
 // waits.
 import { Accordion, Anchor, Button, Divider, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { IconPlayerStop } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import type { JobMoney } from "../../../daemon/features/credit/routes/refunds.ts";
 import type { JobPlace, JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { formatBytes } from "../../../daemon/words/format.ts";
 import { purseLabel } from "../../../daemon/words/purses.ts";
-import { useAction } from "../../shared/actions.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { PriceLines } from "../../shared/price-lines.tsx";
+import { useApi } from "../../shared/queries.ts";
 import { RestNotice } from "../../shared/rest-notice.tsx";
 import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
-import { undoWithinS, useToast } from "../../shared/toast.tsx";
+import { undoWithinS } from "../../shared/toast.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside } from "../parts/drawer.tsx";
 import { Facts } from "../parts/facts.tsx";
@@ -40,9 +40,8 @@ export function JobAside({
   readonly close: () => void;
 }) {
   const { say } = useWords();
-  const { data: job, error } = useQuery({
-    queryKey: ["job", number],
-    queryFn: () => callApi("GET /api/v1/jobs/{job}", { params: { job: number ?? "" } }),
+  const { data: job, error } = useApi("GET /api/v1/jobs/{job}", {
+    params: { job: number ?? "" },
     enabled: number !== undefined,
   });
   return (
@@ -215,11 +214,7 @@ function ChargeBreakdown({ amount, job }: { readonly amount: number; readonly jo
 function Owner({ login }: { readonly login: string }) {
   const { say, money } = useWords();
   const maySee = usePermissions()("people.see");
-  const { data: user } = useQuery({
-    queryKey: ["user", login],
-    queryFn: () => callApi("GET /api/v1/users/{login}", { params: { login } }),
-    enabled: maySee,
-  });
+  const { data: user } = useApi("GET /api/v1/users/{login}", { params: { login }, enabled: maySee });
   if (!maySee) return login;
   return (
     <Stack gap={0} component="span">
@@ -256,10 +251,10 @@ function PrinterPrices({ places }: { readonly places: readonly JobPlace[] }) {
 /** Button that stops a job at its printer, whichever box drives that printer. */
 function StopJobButton({ job }: { readonly job: JobView }) {
   const { say } = useWords();
-  const showToast = useToast();
-  const { mutate, error, isPending } = useAction(
-    () => callApi("POST /api/v1/jobs/{job}/stop", { params: { job: job.id } }),
-    ({ sentence = "" }) => showToast({ sentence }),
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/jobs/{job}/stop",
+    { params: { job: job.id } },
+    { toast: ({ sentence = "" }) => sentence },
   );
   return (
     <Stack gap="xs" align="flex-start">

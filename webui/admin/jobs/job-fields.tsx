@@ -1,14 +1,12 @@
 // Page that defines custom job fields, which users fill in before they print.
 import { Button, Checkbox, Group, SimpleGrid, Stack, TagsInput, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { JobFieldView } from "../../../daemon/features/jobs/routes/job-fields.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { useApiAction } from "../../shared/actions.ts";
+import { useApi } from "../../shared/queries.ts";
+import { LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
 
@@ -16,11 +14,8 @@ const maxFields = 5;
 
 export function JobFieldsPage() {
   const { say } = useWords();
-  const { data, error, refetch } = useQuery({
-    queryKey: ["job-fields"],
-    queryFn: () => callApi("GET /api/v1/job-fields"),
-  });
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  const { data, error } = useApi("GET /api/v1/job-fields");
+  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.job-fields")} hint={say("field.hint")} />
@@ -56,7 +51,7 @@ function JobFieldsForm({ before }: { readonly before: readonly JobFieldView[] })
     form.removeListItem("fields", i);
     if (!isNew(i)) setSavedCount(savedCount - 1);
   };
-  const save = useAction(() => callApi("PUT /api/v1/job-fields", { body: { fields } }));
+  const save = useApiAction("PUT /api/v1/job-fields", { body: { fields } });
   return (
     <Stack>
       {fields.map((field, i) => (

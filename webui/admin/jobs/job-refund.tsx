@@ -5,8 +5,7 @@ import { type UseFormReturnType, useForm } from "@mantine/form";
 import { bindField } from "../parts/bind-field.ts";
 import type { JobMoney } from "../../../daemon/features/credit/routes/refunds.ts";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { useIdempotentAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -99,9 +98,10 @@ function RefundForm({
   const { reason } = form.values;
   const size = calculateRefundSize(form, paid, whole);
   const { amount = 0, pages } = size;
-  const { mutate, error, isPending, data } = useIdempotentAction(
-    (body: typeof size.body & { reason: string }) =>
-      callApi("PUT /api/v1/jobs/{job}/refund", { params: { job }, body }),
+  const { mutate, error, isPending, data } = useApiAction(
+    "PUT /api/v1/jobs/{job}/refund",
+    (body: typeof size.body & { reason: string }) => ({ params: { job }, body }),
+    { retries: true },
   );
   const ready = size.isValid && reason.trim() !== "";
   const countInputProps = { allowDecimal: false, allowNegative: false, disabled: isPending };

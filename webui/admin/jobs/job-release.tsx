@@ -1,11 +1,10 @@
 // Form that releases a job on its owner's behalf. The button shows the price at the chosen printer.
 import { Button, Stack, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { effectText } from "../../../daemon/words/rule-effect.ts";
-import { useIdempotentAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { OfferNotice } from "../../shared/offer-notice.tsx";
+import { useApi } from "../../shared/queries.ts";
 import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PrinterChoice, usePrinterChoice } from "../printers/printer-choice.tsx";
@@ -14,15 +13,17 @@ export function ReleaseJobForm({ job }: { readonly job: JobView }) {
   const { say, money, printerName, language } = useWords();
   const choice = usePrinterChoice(job.queue);
   const printer = choice.printer?.name;
-  const { data: jobAtPrinter } = useQuery({
-    queryKey: ["job", job.id, printer],
-    queryFn: () =>
-      callApi("GET /api/v1/jobs/{job}", { params: { job: job.id }, query: { printer: printer ?? "" } }),
+  const { data: jobAtPrinter } = useApi("GET /api/v1/jobs/{job}", {
+    params: { job: job.id },
+    query: { printer: printer ?? "" },
     enabled: printer !== undefined,
   });
-  const { mutate, error, isPending } = useIdempotentAction(
-    (request: { printer: string; shown: number; effect: string }, key) =>
-      callApi("POST /api/v1/jobs/{job}/release", { params: { job: job.id }, body: request, key }),
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/jobs/{job}/release",
+    (request: { printer: string; shown: number; effect: string }) => ({
+      params: { job: job.id },
+      body: request,
+    }),
   );
   const price = jobAtPrinter?.price;
   const { effect = "none", lacks } = jobAtPrinter?.places?.find((place) => place.printer === printer) ?? {};

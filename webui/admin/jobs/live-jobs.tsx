@@ -3,10 +3,10 @@ import { ActionIcon } from "@mantine/core";
 import { IconTrash } from "@tabler/icons-react";
 import { useMemo, useState } from "react";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
+import { LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { JobActions } from "./job-actions.tsx";
@@ -51,7 +51,7 @@ export function LiveJobsPage({ which }: { readonly which: "waiting" | "printing"
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
   const isOwned = which !== "unclaimed";
   const mayChange = usePermissions()("jobs.change");
-  const { data, error, refetch } = useJobs(which);
+  const { data, error } = useJobs(which);
   const [jobToDelete, setJobToDelete] = useState<JobView>();
   const columns = useMemo(() => {
     const baseColumns = buildJobColumns(words, addressOf, isOwned ? ownedColumns : unclaimedColumns);
@@ -63,7 +63,7 @@ export function LiveJobsPage({ which }: { readonly which: "waiting" | "printing"
   const jobs = data?.jobs.filter(({ deleting }) => !deleting);
   // A job that is no longer held drops out of the selection.
   const selectedJobs = jobs?.filter(({ id, held }) => held && selected.has(id)) ?? [];
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say(titleKeys[which])} hint={say(`admin.${which}.hint`)} />

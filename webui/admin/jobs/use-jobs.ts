@@ -1,9 +1,8 @@
 // Loads the jobs for a job list. Up to 1,000 are loaded at once. If there are more, the box does the
 // searching instead of the browser.
 import { useDebouncedValue } from "@mantine/hooks";
-import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { callApi } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
 import { useTableView } from "../../shared/table-view.ts";
 import type { FilterChoices, JobEnd } from "./filters.tsx";
 import type { ReportFilterQuery } from "./report-filters.tsx";
@@ -28,14 +27,10 @@ export function useJobs(
   const [typed] = useDebouncedValue(filter.trim().slice(0, 64), debounceMs);
   const [isCapped, setCapped] = useState(false);
   const search = isCapped ? typed : "";
-  const result = useQuery({
-    queryKey: ["jobs", list, search, filters],
-    queryFn: ({ signal }) =>
-      callApi("GET /api/v1/jobs", {
-        query: { limit: maxJobs, ...listQueries[list], ...filters, ...(search === "" ? {} : { search }) },
-        signal,
-      }),
-    placeholderData: keepPreviousData,
+  const result = useApi("GET /api/v1/jobs", {
+    query: { limit: maxJobs, ...listQueries[list], ...filters, ...(search === "" ? {} : { search }) },
+    isAbortable: true,
+    keepsPrevious: true,
   });
   if (!isCapped && (result.data?.total ?? 0) > maxJobs) setCapped(true);
   return result;

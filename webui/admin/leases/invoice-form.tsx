@@ -5,8 +5,7 @@ import type { InvoiceCheckView, InvoiceDraft, TypedCounter } from "../../../daem
 import { formatClickPrice, readClickPrice, readClicks } from "../../../daemon/words/clicks.ts";
 import { formatAmount, readAmount } from "../../../daemon/words/format.ts";
 import { describeReplaced } from "../../../daemon/words/leases.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useAction, useApiAction } from "../../shared/actions.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { type Language, useWords } from "../../shared/words.tsx";
@@ -105,9 +104,9 @@ export function InvoiceForm({
       uploadList(`/api/v1/leases/${printer}/invoices/preview`, file, {}) as Promise<InvoiceDraft>,
     ({ invoice }) => Object.keys(invoice).length > 0 && form.setValues(toValues(language, invoice)),
   );
-  const check = useAction(
-    (values: Values) =>
-      callApi("POST /api/v1/leases/{printer}/invoices", { params: { printer }, body: toInvoice(values) }),
+  const check = useApiAction(
+    "POST /api/v1/leases/{printer}/invoices",
+    (values: Values) => ({ params: { printer }, body: toInvoice(values) }),
     ({ id }) => done(id),
   );
   const [replaces] = describeReplaced(language, kept, toInvoice(form.values));

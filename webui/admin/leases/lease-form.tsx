@@ -13,8 +13,7 @@ import {
   readAmount,
   readPercent,
 } from "../../../daemon/words/format.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { LongSelect } from "../../shared/long-select.tsx";
 import { dayMs } from "../../shared/time-units.ts";
 import { type Language, useWords, type Words } from "../../shared/words.tsx";
@@ -155,17 +154,17 @@ export function LeaseForm({ printer, lease, done, reload, children }: Props) {
     );
   // A new end needs a new reminder.
   const maySettle = lease !== undefined && lease.stage !== "running" && values.ends === lease.ends;
-  const { mutate, error, isPending } = useAction(
-    (version: number) =>
-      callApi("PUT /api/v1/leases/{printer}", {
-        params: { printer },
-        body: {
-          ...toTerms(values),
-          ...(changesPrices && values.pricesFrom !== "" && { pricesFrom: values.pricesFrom }),
-          endSettled: values.endSettled && values.ends === lease?.ends,
-          version,
-        },
-      }),
+  const { mutate, error, isPending } = useApiAction(
+    "PUT /api/v1/leases/{printer}",
+    (version: number) => ({
+      params: { printer },
+      body: {
+        ...toTerms(values),
+        ...(changesPrices && values.pricesFrom !== "" && { pricesFrom: values.pricesFrom }),
+        endSettled: values.endSettled && values.ends === lease?.ends,
+        version,
+      },
+    }),
     (saved) => done(saved.printer),
   );
   const compared = [

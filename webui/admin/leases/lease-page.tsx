@@ -8,12 +8,11 @@ import { describeDays, listTerms } from "../../../daemon/words/leases.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { downloadBlob, fetchFile } from "../../shared/download.ts";
-import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
 import { Facts } from "../parts/facts.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { RecordColumns, RecordHead } from "../parts/record.tsx";
 import { RemoveButton } from "../parts/remove.tsx";
@@ -27,8 +26,8 @@ const invoicesAtFirst = 3;
 
 export function LeasePage() {
   const { name: printer = "" } = useParams<{ name: string }>();
-  const { data, error, refetch } = useQuery(leaseWithInvoicesQuery(printer));
-  if (!data) return error ? <LoadError error={error} again={() => void refetch()} /> : <Skeleton h={480} />;
+  const { data, error } = useQuery(leaseWithInvoicesQuery(printer));
+  if (!data) return error ? <LoadError error={error} /> : <Skeleton h={480} />;
   return <LeaseRecord key={printer} lease={data[0]} checks={data[1].invoices} />;
 }
 

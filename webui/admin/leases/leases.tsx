@@ -7,11 +7,10 @@ import { Link, useLocation } from "wouter";
 import type { LeaseView } from "../../../daemon/features/leases/routes.ts";
 import { formatIsoDay } from "../../../daemon/words/clicks.ts";
 import { describeOverbilled } from "../../../daemon/words/leases.ts";
-import { StatusBadge } from "../../shared/states.tsx";
+import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { leaseUrl } from "../parts/urls.ts";
@@ -22,11 +21,11 @@ import { leasesQuery } from "./queries.ts";
 export function LeasesPage() {
   const words = useWords();
   const { say } = words;
-  const { data, error, refetch } = useQuery(leasesQuery({}));
+  const { data, error } = useQuery(leasesQuery({}));
   const aside = useAside();
   const [, navigate] = useLocation();
   const columns = useMemo(() => buildColumns(words), [words]);
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.leases")} hint={say("lease.hint")}>

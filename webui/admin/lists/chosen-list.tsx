@@ -1,9 +1,9 @@
 // The name of a chosen list of people, and its preview, which follows the operator's choices.
 import { Button, Group, Loader, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
-import { useMutation } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
-import type { ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
+import type { ImportPreview } from "../../../daemon/features/directories/routes/imports.ts";
+import { useAction } from "../../shared/actions.ts";
 import { useWords } from "../../shared/words.tsx";
 import { uploadList } from "../parts/list-upload.tsx";
 
@@ -20,13 +20,14 @@ const typingMs = 300;
 /** `isCurrent` is false while the preview is still that of earlier choices. */
 export function useListPreview(list: Blob, choices: Readonly<Record<string, string | undefined>>) {
   const [previewed, setPreviewed] = useState<PreviewedList>();
-  const { mutate, error } = useMutation({
-    mutationFn: async (query: PreviewedList["query"]): Promise<PreviewedList> => ({
+  const { mutate, error } = useAction(
+    async (query: PreviewedList["query"]): Promise<PreviewedList> => ({
       list,
       query,
       preview: (await uploadList("/api/v1/imports/preview", list, query)) as ImportPreview,
     }),
-  });
+    { refetch: false },
+  );
   const wanted = JSON.stringify(choices);
   const [settled] = useDebouncedValue(wanted, typingMs);
   // Only the latest request reports its success, so a slow answer never replaces a newer one.

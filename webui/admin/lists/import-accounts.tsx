@@ -1,13 +1,14 @@
 // Imports another product's shared accounts as departments or activities, with a preview of the columns and
 // an undo.
 import { Button, Group, Select, Stack, Text } from "@mantine/core";
-import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import type { AccountFieldName, AccountsPreview } from "../../../daemon/features/lists/routes/imports.ts";
-import { useAction } from "../../shared/actions.ts";
+import type {
+  AccountFieldName,
+  AccountsPreview,
+} from "../../../daemon/features/directories/routes/imports.ts";
+import { useAction, useToast } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { quotaSpans } from "../who-may-what/quotas.tsx";
 import { ListColumns, RefusedRows } from "../parts/list-preview.tsx";
@@ -56,8 +57,8 @@ const uploadWithChoices = (
 export function SharedAccountsImport({ kind, close }: ImportProps) {
   const { say } = useWords();
   const [choices, setChoices] = useState<ListChoices>();
-  const { mutate, data, error } = useMutation({
-    mutationFn: async (next: ListChoices) => {
+  const { mutate, data, error } = useAction(
+    async (next: ListChoices) => {
       const preview = (await uploadWithChoices(
         "/api/v1/imports/accounts/preview",
         kind,
@@ -66,7 +67,8 @@ export function SharedAccountsImport({ kind, close }: ImportProps) {
       setChoices(next);
       return preview;
     },
-  });
+    { refetch: false },
+  );
   return (
     <Stack>
       {!choices && <Text>{say("import.accounts.hint")}</Text>}
@@ -152,25 +154,23 @@ function ImportSummary({
 
 function useImport(choices: ListChoices, kind: ImportProps["kind"], close: () => void) {
   const { say } = useWords();
-  const client = useQueryClient();
   const showToast = useToast();
-  const refresh = (): void => void client.invalidateQueries({ queryKey: ["units", kind] });
+
   return useAction(
     async () =>
       (await uploadWithChoices("/api/v1/imports/accounts", kind, choices)) as AccountsPreview & {
         readonly id: string;
       },
-    ({ id, added, members }) => {
-      refresh();
-      showToast({
+    {
+      onSuccess: close,
+      toast: ({ id, added, members }) => ({
         sentence: say("import.accounts.done", { added, n: members }),
         undo: async () => {
           const { kept } = await callApi("DELETE /api/v1/imports/{import}", { params: { import: id } });
-          refresh();
+
           if (kept > 0) showToast({ sentence: say("import.accounts.undone", { n: kept }) });
         },
-      });
-      close();
+      }),
     },
   );
 }

@@ -2,14 +2,13 @@
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconUsersPlus } from "@tabler/icons-react";
-import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import type { ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
-import { useAction } from "../../shared/actions.ts";
+import type { ImportPreview } from "../../../daemon/features/directories/routes/imports.ts";
+import { useAction, useApiAction, useToast } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside } from "../parts/drawer.tsx";
 import { RefusedRows } from "../parts/list-preview.tsx";
@@ -81,13 +80,10 @@ function ListImport(props: { readonly list: Blob; readonly back: () => void; rea
 /** Lists the imports that can still be undone, including those that were interrupted. */
 export function PastImports() {
   const { say } = useWords();
-  const { data } = useQuery({
-    queryKey: ["imports"],
-    queryFn: () => callApi("GET /api/v1/imports", {}),
-    refetchInterval: 5_000,
-  });
-  const { mutate, error, isPending, variables } = useAction((id: string) =>
-    callApi("DELETE /api/v1/imports/{import}", { params: { import: id } }),
+  const { data } = useApi("GET /api/v1/imports", { refetchInterval: 5_000 });
+  const { mutate, error, isPending, variables } = useApiAction(
+    "DELETE /api/v1/imports/{import}",
+    (id: string) => ({ params: { import: id } }),
   );
   const { imports = [], pins = 0 } = data ?? {};
   if (imports.length + pins === 0) return null;
@@ -126,36 +122,31 @@ function ImportSummary({
   readonly finish: Finish;
 }) {
   const { say, money } = useWords();
-  const client = useQueryClient();
   const showToast = useToast();
   const { added, changed, unchanged, refused, refusedInAll } = preview;
-  const { mutate, error, isPending, variables } = useAction(
-    (_withSlips: boolean) => importing.run(),
-    (result, withSlips) => {
-      void client.invalidateQueries({ queryKey: ["users"] });
-      showToast({
-        sentence: [
-          say("import.done", { added: result.added, changed: result.changed }),
-          result.credit &&
-            say("import.credit.done", {
-              before: money(result.credit.before),
-              after: money(result.credit.after),
-            }),
-          result.pins > 0 ? say("import.pins", { n: result.pins }) : undefined,
-        ]
-          .filter((part) => part !== undefined)
-          .join(" "),
-        undo: async () => {
-          const { kept } = await callApi("DELETE /api/v1/imports/{import}", {
-            params: { import: result.id },
-          });
-          void client.invalidateQueries({ queryKey: ["users"] });
-          if (kept > 0) showToast({ sentence: say("import.undone", { n: kept }) });
-        },
-      });
-      finish(withSlips ? result.logins : undefined);
-    },
-  );
+  const { mutate, error, isPending, variables } = useAction((_withSlips: boolean) => importing.run(), {
+    onSuccess: (result, withSlips) => finish(withSlips ? result.logins : undefined),
+    toast: (result) => ({
+      sentence: [
+        say("import.done", { added: result.added, changed: result.changed }),
+        result.credit &&
+          say("import.credit.done", {
+            before: money(result.credit.before),
+            after: money(result.credit.after),
+          }),
+        result.pins > 0 ? say("import.pins", { n: result.pins }) : undefined,
+      ]
+        .filter((part) => part !== undefined)
+        .join(" "),
+      undo: async () => {
+        const { kept } = await callApi("DELETE /api/v1/imports/{import}", {
+          params: { import: result.id },
+        });
+
+        if (kept > 0) showToast({ sentence: say("import.undone", { n: kept }) });
+      },
+    }),
+  });
   const isReady = importing.isReady && !isPending;
   const changesCredit = preview.credit !== undefined && preview.credit.after !== preview.credit.before;
   const counts = [

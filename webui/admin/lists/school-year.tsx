@@ -2,14 +2,12 @@
 // undo.
 import { Button, Group, Loader, NumberInput, SimpleGrid, Stack, Table, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
-import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import type {
   SchoolYearPreview,
   SchoolYearResult,
-} from "../../../daemon/features/lists/routes/school-year.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+} from "../../../daemon/features/directories/routes/school-year.ts";
+import { useAction, useApiAction } from "../../shared/actions.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -52,13 +50,14 @@ export function SchoolYearPage() {
   const [list, setList] = useState<Blob>();
   const [reading, setReading] = useState<ReadingQuery>({});
   const [shown, setShown] = useState<SchoolYearPreview>();
-  const preview = useMutation({
-    mutationFn: async ({ file, query }: { readonly file: Blob; readonly query: ReadingQuery }) =>
+  const preview = useAction(
+    async ({ file, query }: { readonly file: Blob; readonly query: ReadingQuery }) =>
       (await uploadList("/api/v1/school-year/preview", file, {
         ...query,
         ...toQuery(choices),
       })) as SchoolYearPreview,
-  });
+    { refetch: false },
+  );
   const read = (query: ReadingQuery): void => {
     setReading(query);
     if (list) preview.mutate({ file: list, query }, { onSuccess: setShown });
@@ -180,9 +179,7 @@ function ChangesPreview({ list, query, year, preview, change, isCurrent }: Chang
         ...toCreditQuery(choice),
       })) as SchoolYearResult,
   );
-  const undo = useAction((id: string) =>
-    callApi("DELETE /api/v1/imports/{import}", { params: { import: id } }),
-  );
+  const undo = useApiAction("DELETE /api/v1/imports/{import}", (id: string) => ({ params: { import: id } }));
   const { before, after, refused } = begin.data ?? preview;
   const counts = [
     [say("year.added"), preview.added],

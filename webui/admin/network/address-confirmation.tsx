@@ -2,19 +2,19 @@
 // address works, so the change is kept. No session exists at the new address yet, so a token in the URL
 // fragment authorises the confirmation.
 import { Button, Card, Center, Group, Stack, Text, Title } from "@mantine/core";
-import { useMutation } from "@tanstack/react-query";
 import { useEffect } from "react";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { Logo } from "../../shared/logo.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 export function AddressConfirmation() {
   const { say } = useWords();
-  const { mutate, data, error, isPending } = useMutation({
-    mutationFn: () =>
-      callApi("POST /api/v1/network/confirmation", { body: { token: location.hash.slice(1) } }),
-  });
+  const { mutate, data, error, isPending } = useApiAction(
+    "POST /api/v1/network/confirmation",
+    () => ({ body: { token: location.hash.slice(1) } }),
+    { refetch: false },
+  );
   useEffect(() => mutate(), [mutate]);
   return (
     <Center mih="100dvh" p="md" component="main">

@@ -14,8 +14,7 @@ import {
 import { useForm } from "@mantine/form";
 import { IconAlertTriangle } from "@tabler/icons-react";
 import type { CertificateView } from "../../../daemon/features/network/routes/certificate.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
@@ -34,7 +33,7 @@ export function AcmeOrderPanel({ acme, names }: { readonly acme: Acme; readonly 
 
 function OrderProgress({ acme: { step, problem, nextAt } }: { readonly acme: NonNullable<Acme> }) {
   const { say, when } = useWords();
-  const retry = useAction(() => callApi("POST /api/v1/certificate/acme/order"));
+  const retry = useApiAction("POST /api/v1/certificate/acme/order", {});
   if (step)
     return (
       <Group role="status" gap="sm">
@@ -76,8 +75,9 @@ function AcmeOrderForm({ acme, names }: { readonly acme: Acme; readonly names: r
     },
   });
   const { agreed, ...typed } = form.values;
-  const order = useAction(
-    () => callApi("PUT /api/v1/certificate/acme", { body: buildOrderBody(typed) }),
+  const order = useApiAction(
+    "PUT /api/v1/certificate/acme",
+    () => ({ body: buildOrderBody(typed) }),
     () => form.setFieldValue("hmac", ""),
   );
   const bindField = (key: keyof typeof typed) => ({

@@ -4,8 +4,7 @@ import { Alert, Anchor, Button, Group, Text } from "@mantine/core";
 import { IconAlertTriangle, IconDownload } from "@tabler/icons-react";
 import { useState } from "react";
 import type { CertificateView } from "../../../daemon/features/network/routes/certificate.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { Fingerprint } from "../../shared/fingerprint.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -57,9 +56,8 @@ export function OwnCertificate({
 function RevertButton({ loses }: { readonly loses: "uploaded" | "acme" }) {
   const { say } = useWords();
   const [isConfirming, setConfirming] = useState(false);
-  const { mutate, isPending, error } = useAction(
-    () => callApi("DELETE /api/v1/certificate"),
-    () => setConfirming(false),
+  const { mutate, isPending, error } = useApiAction("DELETE /api/v1/certificate", {}, () =>
+    setConfirming(false),
   );
   if (!isConfirming)
     return (

@@ -3,12 +3,11 @@
 import { Group, SegmentedControl, SimpleGrid, Skeleton, Stack } from "@mantine/core";
 import { useMediaQuery } from "@mantine/hooks";
 import { IconCircleCheck } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { CertificateView } from "../../../daemon/features/network/routes/certificate.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
+import { LoadError } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
 import { CurrentCertificate, HostNames } from "./certificate-current.tsx";
@@ -25,12 +24,10 @@ const idlePollMs = 10_000;
 
 export function CertificatePage() {
   const { say } = useWords();
-  const { data, error, refetch } = useQuery({
-    queryKey: ["certificate"],
-    queryFn: () => callApi("GET /api/v1/certificate"),
+  const { data, error } = useApi("GET /api/v1/certificate", {
     refetchInterval: ({ state }) => (state.data?.acme?.step ? orderPollMs : idlePollMs),
   });
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.certificate")} hint={say("admin.certificate.hint")} />

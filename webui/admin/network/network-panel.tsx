@@ -10,11 +10,10 @@ import {
   IconCircleCheck,
   IconInfoCircle,
 } from "@tabler/icons-react";
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import type { NetworkView } from "../../../daemon/features/network/routes/network.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -136,9 +135,9 @@ function NetworkFacts({ network }: { readonly network: NetworkView }) {
 function Clock({ network: { now, zone, clock, interfaces } }: { readonly network: NetworkView }) {
   const { say, date } = useWords();
   const address = interfaces.flatMap(({ addresses }) => addresses)[0]?.replace(/\/.*/, "");
-  const { mutate, error, isPending } = useAction(() =>
-    callApi("POST /api/v1/clock/confirmation", { body: { now: Date.now() } }),
-  );
+  const { mutate, error, isPending } = useApiAction("POST /api/v1/clock/confirmation", () => ({
+    body: { now: Date.now() },
+  }));
   return (
     <Stack gap="xs">
       <Facts
@@ -179,9 +178,11 @@ function ServiceTest({ kind, label, first, hint }: ServiceTestProps) {
   const { say } = useWords();
   const form = useForm({ initialValues: { target: first } });
   const { target } = form.values;
-  const { mutate, data, error, isPending } = useMutation({
-    mutationFn: () => callApi("POST /api/v1/network/trial", { body: { try: kind, what: target } }),
-  });
+  const { mutate, data, error, isPending } = useApiAction(
+    "POST /api/v1/network/trial",
+    { body: { try: kind, what: target } },
+    { refetch: false },
+  );
   return (
     <form
       onSubmit={form.onSubmit(() => {

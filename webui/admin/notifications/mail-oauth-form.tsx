@@ -14,7 +14,6 @@ import {
 } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconKey } from "@tabler/icons-react";
-import { useMutation } from "@tanstack/react-query";
 import { type ChangeEvent, type ReactNode, useState } from "react";
 import type {
   MailTrialResult,
@@ -22,8 +21,7 @@ import type {
   OAuthSetupView,
 } from "../../../daemon/features/notifications/routes/mail-oauth.ts";
 import { buildExchangeCommands, googleMailScope } from "../../../daemon/words/mail-oauth.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -58,8 +56,8 @@ export function OAuthForm({ provider, saved, done }: Props) {
     text.trim() ? [[field, text.trim()]] : [],
   );
   const body: OAuthSetup = { provider, ...Object.fromEntries(filled) };
-  const trial = useMutation({ mutationFn: () => callApi("POST /api/v1/mail/oauth/trial", { body }) });
-  const save = useAction(() => callApi("PUT /api/v1/mail/oauth", { body }), done);
+  const trial = useApiAction("POST /api/v1/mail/oauth/trial", { body }, { refetch: false });
+  const save = useApiAction("PUT /api/v1/mail/oauth", { body }, done);
   const change = (changed: Partial<Draft>): void => {
     trial.reset();
     save.reset();

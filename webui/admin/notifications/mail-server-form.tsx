@@ -1,15 +1,14 @@
 // Form for the site's own mail server. Its settings are saved together, because they depend on each other.
 import { Skeleton } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useWords } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
+import { LoadError } from "../../shared/states.tsx";
 import { settingsQuery } from "../parts/queries.ts";
 import { SettingsForm } from "../parts/settings-form.tsx";
 
 const names = ["server", "sender", "port", "encryption", "user", "password"].map((name) => `mail.${name}`);
 
 export function MailServerForm({ close }: { readonly close: () => void }) {
-  const { data, error, refetch } = useQuery(settingsQuery(useWords().language));
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  const { data, error } = useQuery(settingsQuery);
+  if (error && !data) return <LoadError error={error} />;
   return data ? <SettingsForm view={data} names={names} close={close} /> : <Skeleton h={420} />;
 }

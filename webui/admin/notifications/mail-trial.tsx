@@ -3,7 +3,7 @@ import { Button, Group, List, Stack, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconMail } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { useAction } from "../../shared/actions.ts";
+import { useAction, useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -19,7 +19,7 @@ interface Props {
 
 /** Sends a test mail through one mail server. */
 export function MailTrial({ server, onSent }: Props) {
-  const { say, language } = useWords();
+  const { say } = useWords();
   const form = useForm({ initialValues: { to: "" } });
   const { to } = form.values;
   const { mutate, error, isPending, data } = useAction(async () => {
@@ -27,8 +27,8 @@ export function MailTrial({ server, onSent }: Props) {
     await onSent?.(to.trim());
     return to.trim();
   });
-  const { data: mail } = useQuery(mailQuery(language));
-  const retry = useAction(() => callApi("POST /api/v1/mail/retry"));
+  const { data: mail } = useQuery(mailQuery);
+  const retry = useApiAction("POST /api/v1/mail/retry", {});
   // All servers share one mail queue, so list it only under the first server.
   const failed = server === 1 ? (mail?.mails.filter(({ sentence }) => sentence !== undefined) ?? []) : [];
   const problem = mail?.servers.find(({ number }) => number === server)?.sentence;

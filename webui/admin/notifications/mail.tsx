@@ -6,12 +6,10 @@ import { Link } from "wouter";
 import type { MailStateView } from "../../../daemon/features/notifications/routes/mail.ts";
 import type { OAuthSetupView } from "../../../daemon/features/notifications/routes/mail-oauth.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { useApiAction } from "../../shared/actions.ts";
+import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
 import { OAuthForm } from "./mail-oauth-form.tsx";
@@ -25,10 +23,10 @@ const providers = ["microsoft", "google"] as const;
 const providerNames = { microsoft: "source.cloud.entra", google: "source.cloud.google" } as const;
 
 export function MailPage() {
-  const { say, language } = useWords();
+  const { say } = useWords();
   const aside = useAside();
-  const { data: mail, error, refetch } = useQuery(mailQuery(language));
-  if (error && !mail) return <LoadError error={error} again={() => void refetch()} />;
+  const { data: mail, error } = useQuery(mailQuery);
+  if (error && !mail) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.mail")} />
@@ -100,7 +98,7 @@ function Connection({
 }) {
   const { say, language } = useWords();
   const [isAsking, setAsking] = useState(false);
-  const end = useAction(() => callApi("DELETE /api/v1/mail/oauth"));
+  const end = useApiAction("DELETE /api/v1/mail/oauth", {});
   return (
     <Section title={say(providerNames[provider])}>
       <Text style={{ overflowWrap: "anywhere" }}>
@@ -181,7 +179,7 @@ function Reading({
   readonly oauth: OAuthSetupView | undefined;
 }) {
   const { say } = useWords();
-  const trial = useAction(() => callApi("POST /api/v1/mail/mailbox/trial"));
+  const trial = useApiAction("POST /api/v1/mail/mailbox/trial", {});
   const sentence = mailbox?.sentence ?? (trial.data?.works ? trial.data.sentence : undefined);
   return (
     <Section title={say("mail.reading")} aside={<State account={mailbox} />}>
@@ -211,11 +209,9 @@ function Reading({
 
 function TrustSwitch({ oauth: { provider, trustsSenders } }: { readonly oauth: OAuthSetupView }) {
   const { say } = useWords();
-  const { mutate, error, isPending } = useAction((isTrusted: boolean) =>
-    callApi("PATCH /api/v1/settings", {
-      body: { values: { "mailToPrint.trustedService": isTrusted ? provider : null } },
-    }),
-  );
+  const { mutate, error, isPending } = useApiAction("PATCH /api/v1/settings", (isTrusted: boolean) => ({
+    body: { values: { "mailToPrint.trustedService": isTrusted ? provider : null } },
+  }));
   return (
     <>
       <Switch

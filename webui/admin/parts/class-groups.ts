@@ -2,15 +2,14 @@
 // picked.
 import { useQuery } from "@tanstack/react-query";
 import { foldForSearch } from "../../../daemon/words/index.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { useWords } from "../../shared/words.tsx";
 import { usePermissions } from "./permissions.tsx";
 import { unitsQuery, unitTitle } from "./unit-kinds.ts";
 
 /** Returns the group of a department's people, which the box adds if there is none. */
 export const useDepartmentGroup = () =>
-  useAction((name: string) => callApi("POST /api/v1/departments/{name}/group", { params: { name } }));
+  useApiAction("POST /api/v1/departments/{name}/group", (name: string) => ({ params: { name } }));
 
 /** `choices` are the labels of the departments that no group holds yet. */
 export function useClassChoices(enabled: boolean) {

@@ -4,8 +4,8 @@ import { Alert, Button, Group, Stack, Table, Text } from "@mantine/core";
 import { IconUsers } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { Fragment, type ReactNode, useState } from "react";
-import { refetchAll } from "../../shared/actions.ts";
 import { Problem } from "../../shared/api.ts";
+import { refetchAll } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 

@@ -1,9 +1,9 @@
 // Warns that API keys end with their makers' rights, and offers to take them over.
 import { Alert, Button, Stack, Text } from "@mantine/core";
 import { IconKey } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
 import { useSession } from "../../shared/session.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -14,11 +14,7 @@ export function EndingKeys({ logins }: { readonly logins: readonly string[] }) {
   const { say } = useWords();
   const { login } = useSession();
   const may = usePermissions();
-  const { data } = useQuery({
-    queryKey: ["api-keys"],
-    queryFn: () => callApi("GET /api/v1/api-keys"),
-    enabled: logins.length > 0 && may("settings.change"),
-  });
+  const { data } = useApi("GET /api/v1/api-keys", { enabled: logins.length > 0 && may("settings.change") });
   const names = (data?.keys ?? []).flatMap(({ name, maker = login, state }) =>
     state === "works" && maker !== login && logins.includes(maker) ? [name] : [],
   );

@@ -4,7 +4,8 @@ import { type UseFormInput, type UseFormReturnType, useForm } from "@mantine/for
 import { IconPencil } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from "react";
-import { refetchAll, useAction } from "../../shared/actions.ts";
+import { useAction } from "../../shared/actions.ts";
+import { refetchAll } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import classes from "./facts.module.css";

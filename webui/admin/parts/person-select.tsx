@@ -1,9 +1,8 @@
 // User picker that works with any number of users, because the box searches as the text is typed.
 import { Select } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
-import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { callApi } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
 import { useWords } from "../../shared/words.tsx";
 
 const maxResults = 20;
@@ -24,14 +23,10 @@ export function PersonSelect({ label, chosen, choose }: Props) {
       .slice(0, 64),
     150,
   );
-  const { data } = useQuery({
-    queryKey: ["users", "select", search],
-    queryFn: ({ signal }) =>
-      callApi("GET /api/v1/users", {
-        query: { limit: maxResults, ...(search === "" ? {} : { search }) },
-        signal,
-      }),
-    placeholderData: keepPreviousData,
+  const { data } = useApi("GET /api/v1/users", {
+    query: { limit: maxResults, ...(search === "" ? {} : { search }) },
+    isAbortable: true,
+    keepsPrevious: true,
   });
   const people =
     data?.users.map(({ login, name }) => ({

@@ -2,7 +2,6 @@
 import { Button } from "@mantine/core";
 import { useAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 interface Props {
@@ -14,10 +13,9 @@ interface Props {
 
 export function RemoveButton({ act, back, sentence, done }: Props) {
   const { say } = useWords();
-  const showToast = useToast();
-  const { mutate, error, isPending } = useAction(act, () => {
-    done();
-    showToast({ sentence, undo: back });
+  const { mutate, error, isPending } = useAction(act, {
+    onSuccess: done,
+    toast: () => ({ sentence, undo: back }),
   });
   return (
     <>

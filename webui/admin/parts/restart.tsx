@@ -3,8 +3,8 @@ import { Alert, Button, Group, Text } from "@mantine/core";
 import { IconRefresh } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
+import { derivedKey } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { statusQuery } from "./queries.ts";
@@ -15,7 +15,7 @@ const pollMs = 500;
 export function useRestarting(since: number | undefined): boolean {
   const { data } = useQuery({
     ...statusQuery,
-    queryKey: ["status", "restart"],
+    queryKey: derivedKey("GET /api/v1/status"),
     refetchInterval: pollMs,
     enabled: since !== undefined,
   });
@@ -28,9 +28,8 @@ export function RestartOffer() {
   const [since, setSince] = useState<number>();
   const isRestarting = useRestarting(since);
   const { data: status } = useQuery(statusQuery);
-  const { mutate, error, isPending } = useAction(
-    () => callApi("POST /api/v1/box/restart"),
-    ({ startedAt }) => setSince(startedAt),
+  const { mutate, error, isPending } = useApiAction("POST /api/v1/box/restart", {}, ({ startedAt }) =>
+    setSince(startedAt),
   );
   const printing = status?.jobs.printing ?? 0;
   return (

@@ -2,10 +2,9 @@
 import { Anchor, Skeleton, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link, useSearchParams } from "wouter";
-import type { SettingView } from "../../../daemon/features/settings/routes/settings.ts";
-import { StatusBadge } from "../../shared/states.tsx";
+import type { SettingView } from "../../../daemon/features/system/routes/settings.ts";
+import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { LoadError } from "./load-error.tsx";
 import { settingsQuery } from "./queries.ts";
 import { RestartOffer } from "./restart.tsx";
 import { FixedNote, isFixedSetting } from "./setting-input.tsx";
@@ -13,10 +12,9 @@ import classes from "./setting-list.module.css";
 import { SettingsForm } from "./settings-form.tsx";
 
 export function SettingList({ names }: { readonly names: readonly string[] }) {
-  const { language } = useWords();
   const [search, setSearch] = useSearchParams();
-  const { data: view, error, refetch } = useQuery(settingsQuery(language));
-  if (error && !view) return <LoadError error={error} again={() => void refetch()} />;
+  const { data: view, error } = useQuery(settingsQuery);
+  if (error && !view) return <LoadError error={error} />;
   if (!view) return <Skeleton h={names.length * 48} />;
   const settings = names.flatMap((name) => view.settings.find((setting) => setting.name === name) ?? []);
   const buildSearch = (name: string): URLSearchParams =>

@@ -6,9 +6,9 @@ import { useRef } from "react";
 import type { SettingsView, SettingView } from "../../../daemon/features/settings/routes/settings.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi, Problem } from "../../shared/api.ts";
+import { setAnswer } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { settingsQuery } from "./queries.ts";
 import { isFixedSetting, SettingInput } from "./setting-input.tsx";
 import { useHostCheck } from "./uncovered-hosts.tsx";
 
@@ -102,7 +102,6 @@ const toChanges = (edits: Edits, settings: readonly SettingView[]): Record<strin
  * reload.
  */
 function useSettingsEdits({ view, names, close }: Props) {
-  const { language } = useWords();
   const client = useQueryClient();
   const storageKey = `quoin-settings ${names.join(" ")}`;
   const since = useRef(view.revision);
@@ -122,7 +121,7 @@ function useSettingsEdits({ view, names, close }: Props) {
   const { mutate, error, isPending } = useAction(async (values: Record<string, string | null>) => {
     try {
       const saved = await callApi("PATCH /api/v1/settings", { body: { since: since.current, values } });
-      client.setQueryData(settingsQuery(language).queryKey, saved);
+      setAnswer(client, "GET /api/v1/settings", saved);
     } catch (refusal) {
       // The form now shows what the other person saved, so the next save may replace it.
       if (refusal instanceof Problem && refusal.code === "settings-changed")

@@ -5,8 +5,7 @@ import { IconLogout } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import { Link } from "wouter";
 import type { HelpAddress } from "../../help/chapters.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { EstablishmentMark } from "../../shared/establishment-mark.tsx";
 import { HelpLink } from "../../shared/help.tsx";
 import { languageNames } from "../../shared/language-names.ts";
@@ -98,7 +97,7 @@ function Foot({ help }: Pick<Props, "help">) {
 /** Offers the languages that are not in use, and saves the choice to the operator's profile. */
 function OtherLanguages() {
   const { language: current, choose } = useWords();
-  const { mutate } = useAction((language: Language) => callApi("PATCH /api/v1/me", { body: { language } }));
+  const { mutate } = useApiAction("PATCH /api/v1/me", (language: Language) => ({ body: { language } }));
   return languages
     .filter((language) => language !== current)
     .map((language) => (

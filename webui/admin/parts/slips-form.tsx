@@ -1,12 +1,12 @@
 // Gives slips or mails links to some people, and shows beforehand who is left out and why.
 import { Alert, Button, Checkbox, Group, SegmentedControl, Stack, Text } from "@mantine/core";
 import { IconCircleCheck, IconDownload, IconMail } from "@tabler/icons-react";
-import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { SkippedSlip, SlipResult } from "../../../daemon/features/people/routes/slips.ts";
-import { useAction } from "../../shared/actions.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { callApi, Problem } from "../../shared/api.ts";
 import { downloadBlob } from "../../shared/download.ts";
+import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside } from "./drawer.tsx";
@@ -71,14 +71,14 @@ export function SlipsForm({ logins }: { readonly logins: readonly string[] }) {
     error,
     isPending,
     data: result,
-  } = useAction(
-    () => callApi("POST /api/v1/slips", { body: { logins: [...logins], by, codes, again, reset } }),
+  } = useApiAction(
+    "POST /api/v1/slips",
+    { body: { logins: [...logins], by, codes, again, reset } },
     downloadSlips,
   );
-  const preview = useQuery({
-    queryKey: ["slips", by, logins],
-    queryFn: () => callApi("POST /api/v1/slips/preview", { body: { logins: [...logins], by } }),
-    placeholderData: keepPreviousData,
+  const preview = useApi("POST /api/v1/slips/preview", {
+    body: { logins: [...logins], by },
+    keepsPrevious: true,
     enabled: !isPending && !result,
   });
   if (result) return <SlipsGiven {...result} />;

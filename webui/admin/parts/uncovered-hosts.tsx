@@ -1,9 +1,8 @@
 // Holds back a form once if it sets a name or address that the box's authority does not permit, and says why.
 import { Alert, Text } from "@mantine/core";
 import { IconAlertTriangle } from "@tabler/icons-react";
-import { useMutation } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
@@ -19,9 +18,11 @@ export interface HostCheck {
 /** `hosts` are the names and addresses that the form would set, as typed; empty if it sets none. */
 export function useHostCheck(hosts: string): HostCheck {
   const { say } = useWords();
-  const { mutate, data, error, variables, isPending } = useMutation({
-    mutationFn: (typed: string) => callApi("POST /api/v1/certificate/preview", { body: { hosts: typed } }),
-  });
+  const { mutate, data, error, variables, isPending } = useApiAction(
+    "POST /api/v1/certificate/preview",
+    (typed: string) => ({ body: { hosts: typed } }),
+    { refetch: false },
+  );
   const outside = variables === hosts ? (data?.outside ?? []) : [];
   const isWarning = outside.length > 0;
   return {

@@ -1,10 +1,9 @@
 // The recent events of a unit or a budget: the changes that people made to it, merged with other events.
 import { Text } from "@mantine/core";
 import { IconPencil } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import type { ComponentProps } from "react";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
 import { useWords } from "../../shared/words.tsx";
 import { ChangeDetails } from "./change-details.tsx";
 import { usePermissions } from "./permissions.tsx";
@@ -21,11 +20,8 @@ export const maxEvents = 20;
  * audit.
  */
 export function useUnitChanges({ kind, name }: Pick<UnitView, "kind" | "name">): UnitEvent[] {
-  const { language } = useWords();
-  const { data } = useQuery({
-    queryKey: ["changes", kind, name, language],
-    queryFn: () =>
-      callApi("GET /api/v1/audit/changes", { query: { unit: `${kind}:${name}`, limit: maxEvents } }),
+  const { data } = useApi("GET /api/v1/audit/changes", {
+    query: { unit: `${kind}:${name}`, limit: maxEvents },
     enabled: usePermissions()("audit.see"),
     // The box searches all changes for these, which is too much work to repeat after every print.
     meta: { isCostly: () => true },

@@ -2,8 +2,8 @@
 import { queryOptions } from "@tanstack/react-query";
 import type { UnitChange, UnitView } from "../../../daemon/features/people/routes/units.ts";
 import { callApi } from "../../shared/api.ts";
-import type { Contract } from "../../../daemon/contract.ts";
-import type { ClientInput } from "../../../daemon/http/route.ts";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { apiQuery, derivedKey } from "../../shared/queries.ts";
 
 export type UnitKind = UnitView["kind"];
 
@@ -22,10 +22,8 @@ export const unitListUrl = (kind: UnitKind): string => `/admin/${pathSegments[ki
 export const unitUrl = (kind: UnitKind, name: string): string =>
   `${unitListUrl(kind)}/${encodeURIComponent(name)}`;
 
-type UnitsQuery = NonNullable<ClientInput<Contract["GET /api/v1/groups"]>["query"]>;
-
-export const fetchUnits = (kind: UnitKind, query: UnitsQuery) =>
-  callApi(`GET /api/v1/${pathSegments[kind]}` as "GET /api/v1/groups", { query });
+/** Returns the route that lists the units of a kind. All four have the same input and answer. */
+export const unitsRoute = (kind: UnitKind) => `GET /api/v1/${pathSegments[kind]}` as "GET /api/v1/groups";
 
 /**
  * Query for all organisational units of one kind, for a page that lists them. To show a name, use
@@ -33,11 +31,11 @@ export const fetchUnits = (kind: UnitKind, query: UnitsQuery) =>
  */
 export const unitsQuery = (kind: UnitKind) =>
   queryOptions({
-    queryKey: ["units", kind],
+    queryKey: derivedKey(unitsRoute(kind)),
     queryFn: async () => {
       const units: UnitView[] = [];
       for (let after: string | undefined, isFirst = true; isFirst || after !== undefined; isFirst = false) {
-        const page = await fetchUnits(kind, { limit: 1000, ...(after === undefined ? {} : { after }) });
+        const page = await callApi(unitsRoute(kind), { query: { limit: 1000, ...omitUndefined({ after }) } });
         units.push(...page.units);
         after = page.next;
       }
@@ -47,13 +45,7 @@ export const unitsQuery = (kind: UnitKind) =>
 
 /** Query for one site, group, department or activity. */
 export const unitQuery = (kind: UnitKind, name: string) =>
-  queryOptions({
-    queryKey: ["unit", kind, name],
-    queryFn: () =>
-      callApi(`GET /api/v1/${pathSegments[kind]}/{name}` as "GET /api/v1/groups/{name}", {
-        params: { name },
-      }),
-  });
+  apiQuery(`GET /api/v1/${pathSegments[kind]}/{name}` as "GET /api/v1/groups/{name}", { params: { name } });
 
 /** Creates or changes a site, group, department or activity on the box. */
 export const saveUnit = (kind: UnitKind, name: string, body: Partial<UnitChange>) =>

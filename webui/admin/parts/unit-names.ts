@@ -1,11 +1,12 @@
 // Converts between the names and the titles of sites, groups, departments or activities. A person's record
 // stores the names, which may be codes from a directory.
 import { useDebouncedValue } from "@mantine/hooks";
-import { keepPreviousData, useQueries, useQuery } from "@tanstack/react-query";
+import { useQueries } from "@tanstack/react-query";
 import { useRef, useState } from "react";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
+import { apiQuery, useApi } from "../../shared/queries.ts";
 import { usePermissions } from "./permissions.tsx";
-import { fetchUnits, type UnitKind, unitTitle } from "./unit-kinds.ts";
+import { type UnitKind, unitsRoute, unitTitle } from "./unit-kinds.ts";
 
 /**
  * The page loads this many units of a kind at first. It fetches others by name, or by what the user types.
@@ -19,26 +20,22 @@ const namesPerRequest = 40;
  */
 function useKnownUnits(kind: UnitKind, typed: string) {
   const may = usePermissions();
-  const first = useQuery({
-    queryKey: ["units", kind, "first"],
-    queryFn: () => fetchUnits(kind, { limit: firstPageSize }),
+  const first = useApi(unitsRoute(kind), {
+    query: { limit: firstPageSize },
     enabled: may("people.see"),
   }).data;
   const hasMore = first?.next !== undefined;
   const [search] = useDebouncedValue(typed.trim().slice(0, 64), 150);
-  const found = useQuery({
-    queryKey: ["units", kind, "search", search],
-    queryFn: () => fetchUnits(kind, { search, limit: 50 }),
+  const found = useApi(unitsRoute(kind), {
+    query: { search, limit: 50 },
     enabled: hasMore && search !== "",
-    placeholderData: keepPreviousData,
+    keepsPrevious: true,
   }).data;
   const [batches, setBatches] = useState<readonly (readonly string[])[]>([]);
   const named = useQueries({
-    queries: batches.map((names) => ({
-      queryKey: ["units", kind, "named", names],
-      queryFn: () => fetchUnits(kind, { names: names.join("\n") }),
-      meta: { isCostly: () => true },
-    })),
+    queries: batches.map((names) =>
+      apiQuery(unitsRoute(kind), { query: { names: names.join("\n") }, meta: { isCostly: () => true } }),
+    ),
   });
   const asked = useRef({ all: new Set<string>(), unsent: [] as string[] }).current;
   const sendNames = (): void => {

@@ -2,17 +2,16 @@
 // register with the provider.
 import { Alert, Button, Group, PasswordInput, Select, Stack, Switch, Text, TextInput } from "@mantine/core";
 import { type UseFormReturnType, useForm } from "@mantine/form";
+import { useApi } from "../../shared/queries.ts";
 import { bindField } from "../parts/bind-field.ts";
 import { IconAddressBook } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type {
   PaymentContractView,
   PaymentProviderView,
 } from "../../../daemon/features/payments/routes/contracts.ts";
 import { formatAmount, readAmount } from "../../../daemon/words/format.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -62,20 +61,20 @@ export function ContractForm({ contract, providers, done, added, anew }: Props) 
   const [version] = useState(contract?.version ?? 0);
   const provider = providers.find(({ name }) => name === providerName);
   const parsedAmounts = parseAmounts(amounts);
-  const { mutate, error, isPending } = useAction(
-    (baseVersion: number) =>
-      callApi("PUT /api/v1/payment-contracts/{contract}", {
-        params: { contract: naming.name },
-        body: {
-          provider: providerName,
-          title: titleToStore(naming),
-          fields,
-          site,
-          offered,
-          version: baseVersion,
-          amounts: parsedAmounts.flatMap((amount) => amount ?? []),
-        },
-      }),
+  const { mutate, error, isPending } = useApiAction(
+    "PUT /api/v1/payment-contracts/{contract}",
+    (baseVersion: number) => ({
+      params: { contract: naming.name },
+      body: {
+        provider: providerName,
+        title: titleToStore(naming),
+        fields,
+        site,
+        offered,
+        version: baseVersion,
+        amounts: parsedAmounts.flatMap((amount) => amount ?? []),
+      },
+    }),
     (saved) => (added ? added(saved) : done()),
   );
   return (
@@ -197,10 +196,7 @@ function ProviderFields({ provider, contract, fields, set }: ProviderFieldsProps
 /** Site picker, hidden if no sites are defined. */
 function SiteSelect({ value, change }: { readonly value: string; readonly change: (site: string) => void }) {
   const { say } = useWords();
-  const { data } = useQuery({
-    queryKey: ["sites"],
-    queryFn: () => callApi("GET /api/v1/sites", { query: {} }),
-  });
+  const { data } = useApi("GET /api/v1/sites");
   const sites = data?.units ?? [];
   if (sites.length === 0) return null;
   return (
@@ -256,8 +252,8 @@ function ContractActions({
 }) {
   const { say } = useWords();
   const params = { contract: name };
-  const trial = useAction(() => callApi("POST /api/v1/payment-contracts/{contract}/trial", { params }));
-  const removal = useAction(() => callApi("DELETE /api/v1/payment-contracts/{contract}", { params }), done);
+  const trial = useApiAction("POST /api/v1/payment-contracts/{contract}/trial", { params });
+  const removal = useApiAction("DELETE /api/v1/payment-contracts/{contract}", { params }, done);
   return (
     <>
       <Group>

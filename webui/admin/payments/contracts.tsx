@@ -1,38 +1,34 @@
 // Page of the contracts with payment providers.
 import { Anchor, Button, Text } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
-import { queryOptions, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import type {
   PaymentContractView,
   PaymentProviderView,
 } from "../../../daemon/features/payments/routes/contracts.ts";
-import { callApi } from "../../shared/api.ts";
-import { StatusBadge } from "../../shared/states.tsx";
+import { apiQuery } from "../../shared/queries.ts";
+import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
 import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { ContractForm } from "./contract-form.tsx";
 
-const contractsQuery = queryOptions({
-  queryKey: ["payment-contracts"],
-  queryFn: () => callApi("GET /api/v1/payment-contracts"),
-});
+const contractsQuery = apiQuery("GET /api/v1/payment-contracts");
 
 export function PaymentContractsPage() {
   const words = useWords();
   const { say } = words;
-  const { data, error, refetch } = useQuery(contractsQuery);
+  const { data, error } = useQuery(contractsQuery);
   const aside = useAside();
   const { addressOf } = aside;
   const { contracts, providers = [] } = data ?? {};
   const columns = useMemo(() => buildColumns(words, providers, addressOf), [words, providers, addressOf]);
   const selected = contracts?.find(({ name }) => name === aside.open);
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.payment-contracts")} hint={say("contracts.hint")}>

@@ -2,13 +2,12 @@
 // each.
 import { Anchor, Button, Divider, Radio, Stack, Table, Text, TextInput, Title } from "@mantine/core";
 import { useForm } from "@mantine/form";
+import { useApi } from "../../shared/queries.ts";
 import { bindField } from "../parts/bind-field.ts";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Link } from "wouter";
 import type { PaymentFindingView } from "../../../daemon/features/payments/routes/payment-findings.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import classes from "../../shared/table.module.css";
@@ -36,10 +35,7 @@ export function PaymentFindings() {
   const { say, when, date } = words;
   const aside = useAside();
   const [outcome, setOutcome] = useState<string>();
-  const { data, error } = useQuery({
-    queryKey: ["payment-findings"],
-    queryFn: () => callApi("GET /api/v1/payment-findings", { query: { limit: maxShown } }),
-  });
+  const { data, error } = useApi("GET /api/v1/payment-findings", { query: { limit: maxShown } });
   const selected = data?.findings.find(({ id }) => id === aside.open);
   const showOutcome = (text: string): void => {
     setOutcome(text);
@@ -137,8 +133,9 @@ function SettlementForm({ finding, onSettled }: FindingProps) {
     : {};
   const name = (login.trim() === finding.login && finding.userName) || login;
   const request = { params: { finding: finding.id }, body: { reason, ...credit } };
-  const { mutate, error, isPending } = useAction(
-    () => callApi("POST /api/v1/payment-findings/{finding}/settlement", request),
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/payment-findings/{finding}/settlement",
+    request,
     () =>
       onSettled(
         isCredit ? say("payments.settle.credited", { login: name }) : say("payments.settle.dismissed"),

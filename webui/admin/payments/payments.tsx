@@ -1,20 +1,18 @@
 // Online payments page: lists each payment's state, queries the provider about one, and reconciles against
 // the provider's statement.
 import { Anchor, Button, Group, Stack, Text } from "@mantine/core";
-import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
 import type { PaymentView } from "../../../daemon/features/payments/routes/payments.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { useApiAction } from "../../shared/actions.ts";
+import { useApi } from "../../shared/queries.ts";
+import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useTableView } from "../../shared/table-view.ts";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
 import { Facts } from "../parts/facts.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { accountUrl } from "../parts/urls.ts";
 import { PaymentFindings } from "./findings.tsx";
@@ -43,13 +41,9 @@ export function PaymentsPage() {
   const words = useWords();
   const { say } = words;
   const [cursor, setCursor] = useState<string>();
-  const { data, error, refetch } = useQuery({
-    queryKey: ["payments", cursor],
-    queryFn: () =>
-      callApi("GET /api/v1/payments", {
-        query: { limit: pageSize, ...(cursor === undefined ? {} : { after: cursor }) },
-      }),
-    placeholderData: keepPreviousData,
+  const { data, error } = useApi("GET /api/v1/payments", {
+    query: { limit: pageSize, ...(cursor === undefined ? {} : { after: cursor }) },
+    keepsPrevious: true,
   });
   const aside = useAside();
   const searchedPayment = usePaymentById(useTableView().filter.trim());
@@ -58,7 +52,7 @@ export function PaymentsPage() {
   const { addressOf } = aside;
   const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
   const selected = rows?.find(({ id }) => id === aside.open) ?? openedPayment;
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return (
     <Stack>
       <PageHead title={say("admin.page.payments")} hint={say("payments.hint")} />
@@ -97,11 +91,8 @@ export function PaymentsPage() {
 
 /** Looks up a payment of any age, if the search text looks like an id. */
 function usePaymentById(search: string): PaymentView | undefined {
-  return useQuery({
-    queryKey: ["payment", search],
-    queryFn: () => callApi("GET /api/v1/payments", { query: { search } }),
-    enabled: referencePattern.test(search),
-  }).data?.payments[0];
+  return useApi("GET /api/v1/payments", { query: { search }, enabled: referencePattern.test(search) }).data
+    ?.payments[0];
 }
 
 /** Describes a payment's state, including any discrepancy or reversal. */
@@ -170,9 +161,7 @@ function PaymentDetails({ payment }: { readonly payment: PaymentView }) {
   const words = useWords();
   const { say, date } = words;
   const { id, at, login, name, provider, reference, state, trial } = payment;
-  const statusCheck = useAction(() =>
-    callApi("POST /api/v1/payments/{payment}/question", { params: { payment: id } }),
-  );
+  const statusCheck = useApiAction("POST /api/v1/payments/{payment}/question", { params: { payment: id } });
   return (
     <Stack>
       <Facts

@@ -4,8 +4,7 @@ import { Button, Divider, Stack, Text } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { bindField } from "../parts/bind-field.ts";
 import type { PaymentView } from "../../../daemon/features/payments/routes/payments.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -24,11 +23,9 @@ function ReversalForm({ payment: { id, amount: paid, reversed = 0 } }: { readonl
   const { say } = useWords();
   const form = useForm({ initialValues: { amount: (paid - reversed) as number | undefined, reason: "" } });
   const { amount, reason } = form.values;
-  const { mutate, error, isPending } = useAction((total: number) =>
-    callApi("POST /api/v1/payments/{payment}/reversal", {
-      params: { payment: id },
-      body: { total, reason },
-    }),
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/payments/{payment}/reversal",
+    (total: number) => ({ params: { payment: id }, body: { total, reason } }),
   );
   const isReady = amount !== undefined && amount > 0 && amount + reversed <= paid && reason.trim() !== "";
   if (reversed >= paid) return null;

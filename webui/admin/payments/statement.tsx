@@ -1,13 +1,13 @@
 // Reconciles a provider's statement with the recorded payments and lists the differences.
 import { Alert, Button, FileButton, Group, List, Text } from "@mantine/core";
 import { IconFileSpreadsheet } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import type {
   PaymentDifferenceView,
   StatementComparison,
 } from "../../../daemon/features/payments/routes/payments.ts";
 import { useAction } from "../../shared/actions.ts";
-import { apiUrl, callApi } from "../../shared/api.ts";
+import { apiUrl } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
 import { sendFile } from "../../shared/send-file.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -18,11 +18,7 @@ import { usePermissions } from "../parts/permissions.tsx";
 export function StatementReconciliation() {
   const { say } = useWords();
   const may = usePermissions();
-  const { data } = useQuery({
-    queryKey: ["payment-contracts"],
-    queryFn: () => callApi("GET /api/v1/payment-contracts"),
-    enabled: may("settings.change"),
-  });
+  const { data } = useApi("GET /api/v1/payment-contracts", { enabled: may("settings.change") });
   const {
     mutate,
     data: comparison,

@@ -7,7 +7,6 @@ import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { useSession } from "../../shared/session.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import type { CreditAct } from "../credit/account-credit.tsx";
 import { Aside } from "../parts/drawer.tsx";
@@ -68,7 +67,6 @@ function RareActs({ user, changeCredit }: Props) {
   const { say } = useWords();
   const may = usePermissions();
   const session = useSession();
-  const showToast = useToast();
   const [search, setSearch] = useSearchParams();
   const isClosing = search.get("edit") === "close";
   const setClosing = (isOpen: boolean): void =>
@@ -79,7 +77,7 @@ function RareActs({ user, changeCredit }: Props) {
   const { mutate, error } = useAction(
     ({ what }: { what: "browsers" | "second-factor" | "sign-in-services"; sentence: string }) =>
       callApi(`DELETE /api/v1/users/{login}/${what}`, { params: { login } }),
-    (_, { sentence }) => showToast({ sentence }),
+    { toast: (_, { sentence }) => sentence },
   );
   const mayChange = may("people.change");
   // Administrators cannot close their own account, because that would shut them out.

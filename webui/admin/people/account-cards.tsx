@@ -2,11 +2,10 @@
 import { ActionIcon, Button, Group, Stack, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconX } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { useSearchParams } from "wouter";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
+import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { ExpiryInput } from "../parts/expiry-input.tsx";
@@ -16,12 +15,10 @@ export function CardsFact({ user }: { readonly user: UserView }) {
   const { say, when } = useWords();
   const [search] = useSearchParams();
   const params = { login: user.login };
-  const { data } = useQuery({
-    queryKey: ["user", user.login, "cards", user.cards],
-    queryFn: () => callApi("GET /api/v1/users/{login}/cards", { params }),
-  });
-  const { mutate: remove, error } = useAction((card: string) =>
-    callApi("DELETE /api/v1/users/{login}/cards/{card}", { params: { ...params, card } }),
+  const { data } = useApi("GET /api/v1/users/{login}/cards", { params, dependsOn: user.cards });
+  const { mutate: remove, error } = useApiAction(
+    "DELETE /api/v1/users/{login}/cards/{card}",
+    (card: string) => ({ params: { ...params, card } }),
   );
   const cards = (data?.cards ?? []).map(({ id, ends, endsAt }) => {
     const end =
@@ -60,12 +57,12 @@ export function CardsFact({ user }: { readonly user: UserView }) {
 function AddCardForm({ login, close }: { readonly login: string; readonly close: () => void }) {
   const { say } = useWords();
   const form = useForm({ initialValues: { number: "", endsAt: 0 } });
-  const { mutate, error, isPending } = useAction(
-    ({ number, endsAt }: typeof form.values) =>
-      callApi("POST /api/v1/users/{login}/cards", {
-        params: { login },
-        body: { number, ...(endsAt === 0 ? {} : { endsAt }) },
-      }),
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/users/{login}/cards",
+    ({ number, endsAt }: typeof form.values) => ({
+      params: { login },
+      body: { number, ...(endsAt === 0 ? {} : { endsAt }) },
+    }),
     close,
   );
   const isReady = form.values.number.trim().length >= 4;

@@ -3,8 +3,7 @@ import { Button, Group, List, Stack, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { useLocation } from "wouter";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { EndingKeys } from "../parts/ending-keys.tsx";
@@ -16,12 +15,9 @@ export function CloseAccountForm({ user }: { readonly user: UserView }) {
   const [, navigate] = useLocation();
   const form = useForm({ initialValues: { typed: "", reason: "" } });
   const { typed, reason } = form.values;
-  const { mutate, error, isPending } = useAction(
-    () =>
-      callApi("DELETE /api/v1/users/{login}", {
-        params: { login: user.login },
-        query: reason.trim() === "" ? {} : { reason },
-      }),
+  const { mutate, error, isPending } = useApiAction(
+    "DELETE /api/v1/users/{login}",
+    { params: { login: user.login }, query: reason.trim() === "" ? {} : { reason } },
     (closedUser) => navigate(accountUrl(closedUser.id)),
   );
   const ready = typed.normalize("NFC").trim().toLowerCase() === user.login;

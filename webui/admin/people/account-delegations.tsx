@@ -1,18 +1,15 @@
 // Shows and edits the people who may print a user's documents.
 import { Button } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { callApi } from "../../shared/api.ts";
 import { Delegations } from "../../shared/delegations.tsx";
+import { useApi } from "../../shared/queries.ts";
 import { useWords } from "../../shared/words.tsx";
 import { EditableFact } from "../parts/facts.tsx";
 
 export function AccountDelegations({ user: { login } }: { readonly user: UserView }) {
   const { say } = useWords();
-  const { data } = useQuery({
-    queryKey: ["user", login, "delegations"],
-    queryFn: () => callApi("GET /api/v1/users/{login}/delegations", { params: { login } }),
-  });
+  const { data } = useApi("GET /api/v1/users/{login}/delegations", { params: { login } });
   const names = data?.given.map(({ name }) => name).join(", ");
   return (
     <EditableFact

@@ -1,9 +1,8 @@
 // The row of figures on a user's page: who pays, the credit, and what is left of the quotas.
-import { useQuery } from "@tanstack/react-query";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { payerLabel } from "../../../daemon/words/purses.ts";
-import { callApi } from "../../shared/api.ts";
 import { CreditParts } from "../../shared/credit-parts.tsx";
+import { useApi } from "../../shared/queries.ts";
 import { useWords } from "../../shared/words.tsx";
 import { QuotaFigures, useQuotaLines } from "../who-may-what/quota-figures.tsx";
 import { Figure, Figures } from "../parts/record.tsx";
@@ -26,10 +25,7 @@ export function AccountFigures({ user }: Props) {
  * Returns the purse that pays a user's prints, and what happens beyond their offered pages, if they have any.
  */
 export function usePayer(login: string) {
-  const { data } = useQuery({
-    queryKey: ["user", login, "purses"],
-    queryFn: () => callApi("GET /api/v1/users/{login}/purses", { params: { login }, query: {} }),
-  });
+  const { data } = useApi("GET /api/v1/users/{login}/purses", { params: { login } });
   const beyond = useQuotaLines({ kind: "user", name: login })?.find((line) => line.beyond)?.beyond;
   return { preset: data?.purses[0], beyond };
 }

@@ -3,10 +3,9 @@
 import { Button, PasswordInput, Stack, TextInput } from "@mantine/core";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { formatLastWholeDay } from "../../../daemon/words/format.ts";
-import { useAction } from "../../shared/actions.ts";
+import { useAction, useToast } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
@@ -48,11 +47,9 @@ export function AccountSecrets({ user }: Props) {
 function UnusedSlip({ user: { login, name }, endsAt }: Props & { readonly endsAt: number }) {
   const { say, language } = useWords();
   const zone = useZone();
-  const showToast = useToast();
-  const { mutate, error, isPending } = useAction(
-    () => giveOneSlip(login),
-    () => showToast({ sentence: say("slips.renewed", { name }) }),
-  );
+  const { mutate, error, isPending } = useAction(() => giveOneSlip(login), {
+    toast: () => say("slips.renewed", { name }),
+  });
   return (
     <Stack gap={4} align="flex-start">
       {endsAt <= Date.now()

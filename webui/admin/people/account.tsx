@@ -1,17 +1,16 @@
 // Page of one user: who they are, their rights, credit and quotas, and their timeline beside their profile.
 import { Anchor, Skeleton, Stack, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { Link, useParams } from "wouter";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
+import { LoadError } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { type CreditAct, CreditDrawer } from "../credit/account-credit.tsx";
 import { AccountStatement } from "../credit/statement.tsx";
 import { QuotaSection } from "../who-may-what/quotas.tsx";
 import { RightsSentence, UserRights } from "../who-may-what/user-rights.tsx";
 import { EndingKeys } from "../parts/ending-keys.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { Initials } from "../parts/marks.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { RecordColumns, RecordHead } from "../parts/record.tsx";
@@ -32,19 +31,12 @@ import { PersonTimeline, useWaitingCount } from "./timeline.tsx";
 export function AccountPage() {
   const { say } = useWords();
   const login = decodeURIComponent(useParams<{ login: string }>().login);
-  const {
-    data: user,
-    error,
-    refetch,
-  } = useQuery({
-    queryKey: ["user", login],
-    queryFn: () => callApi("GET /api/v1/users/{login}", { params: { login } }),
-  });
+  const { data: user, error } = useApi("GET /api/v1/users/{login}", { params: { login } });
   if (user) return <Account key={`${user.id} ${user.closed}`} user={user} />;
   return (
     <>
       <RecordHead crumbs={[{ label: say("menu.people"), at: "/admin/accounts" }]} title={login} />
-      {error ? <LoadError error={error} again={() => void refetch()} /> : <Skeleton h={320} />}
+      {error ? <LoadError error={error} /> : <Skeleton h={320} />}
     </>
   );
 }

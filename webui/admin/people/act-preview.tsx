@@ -1,12 +1,14 @@
 // Shows what an action on many people would change for whom, before it runs.
 import { Paper, ScrollArea, Skeleton, Stack, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
-import { useQuery } from "@tanstack/react-query";
-import type { ActPreview, UserAct } from "../../../daemon/features/people/routes/user-acts.ts";
+import type { ActPreview } from "../../../daemon/features/people/routes/user-acts.ts";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { callApi } from "../../shared/api.ts";
+import type { Body } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
+
+export type UserAct = Body<"POST /api/v1/users/acts">["what"];
 
 const debounceMs = 150;
 
@@ -19,14 +21,12 @@ interface PreviewState {
 }
 
 export function useActPreview(chosen: readonly UserView[], action: UserAct | undefined): PreviewState {
-  const { language } = useWords();
   // The reason makes no difference, so typing it does not ask again.
   const what = action && "reason" in action ? { ...action, reason: "-" } : action;
   const asked = what && chosen.length > 0 ? JSON.stringify({ users: chosen.map(({ id }) => id), what }) : "";
   const [settled] = useDebouncedValue(asked, debounceMs);
-  const { data, error } = useQuery({
-    queryKey: ["act-preview", language, settled],
-    queryFn: () => callApi("POST /api/v1/users/acts/preview", { body: JSON.parse(settled) }),
+  const { data, error } = useApi("POST /api/v1/users/acts/preview", {
+    body: JSON.parse(settled),
     enabled: settled !== "",
     gcTime: 0,
   });

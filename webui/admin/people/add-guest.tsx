@@ -4,8 +4,7 @@ import { useForm } from "@mantine/form";
 import { IconPrinter, IconUserPlus } from "@tabler/icons-react";
 import { lazy, Suspense, useState } from "react";
 import type { GuestView } from "../../../daemon/features/people/routes/guests.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -52,15 +51,15 @@ function GuestForm({ made }: { readonly made: (guest: GuestView) => void }) {
     },
   });
   const { name, credit, creditAs, endsAt } = form.values;
-  const { mutate, error, isPending } = useAction(
-    (end: number) =>
-      callApi("POST /api/v1/guests", {
-        body: {
-          endsAt: end,
-          ...(name.trim() === "" ? {} : { name: name.trim() }),
-          ...omitUndefined({ credit, creditAs }),
-        },
-      }),
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/guests",
+    (end: number) => ({
+      body: {
+        endsAt: end,
+        ...(name.trim() === "" ? {} : { name: name.trim() }),
+        ...omitUndefined({ credit, creditAs }),
+      },
+    }),
     made,
   );
   return (

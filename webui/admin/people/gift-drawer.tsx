@@ -1,14 +1,13 @@
 // Drawer that offers the same credit to a selection of users or to a whole unit. It shows the cost first.
 import { Button, Stack, Text } from "@mantine/core";
 import { useForm } from "@mantine/form";
-import { useQuery } from "@tanstack/react-query";
 import type { Gift, GiftResult } from "../../../daemon/features/credit/routes/gifts.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
-import { useIdempotentAction } from "../../shared/actions.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { callApi, newIdempotencyKey } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
+import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { assertUndone, describeOutcome } from "../parts/bulk-result.ts";
 import { LastDayInput } from "../parts/credit-origin.tsx";
@@ -43,9 +42,9 @@ function GiftForm({ to, done }: FormProps) {
   const form = useForm({ initialValues: { amount: 0, until: "", reason: say("gift.reason") } });
   const { amount, until, reason } = form.values;
   const gift = { to, amount, ...(until === "" ? {} : { until }) };
-  const { data: cost, error: previewError } = useQuery({
-    queryKey: ["gift", gift],
-    queryFn: ({ signal }) => callApi("POST /api/v1/gifts/preview", { body: gift, signal }),
+  const { data: cost, error: previewError } = useApi("POST /api/v1/gifts/preview", {
+    body: gift,
+    isAbortable: true,
     enabled: amount > 0,
     retry: false,
   });
@@ -106,10 +105,9 @@ interface Order {
 /** Sends a gift, and reports it in a toast that can take it back. */
 function useGift(done: () => void) {
   const words = useWords();
-  const showToast = useToast();
-  return useIdempotentAction(
-    (body: Order, key) => callApi("POST /api/v1/gifts", { body, key }),
-    (result, { amount }) => {
+  return useApiAction("POST /api/v1/gifts", (body: Order) => ({ body }), {
+    onSuccess: done,
+    toast: (result, { amount }) => {
       const grant = { amount, until: result.until, reason: words.say("acts.undone") };
       const reversals = Array.from({ length: Math.ceil(result.done.length / maxReversed) }, (_, i) => ({
         body: { ...grant, users: result.done.slice(i * maxReversed, (i + 1) * maxReversed) },
@@ -121,13 +119,12 @@ function useGift(done: () => void) {
         );
         assertUndone(words, answers);
       };
-      showToast({
+      return {
         sentence: describeOutcome(words, result, (n) =>
           words.say("gift.done", { n, ...formatSums(words, amount, result) }),
         ),
         undo: reversals.length === 0 ? undefined : undo,
-      });
-      done();
+      };
     },
-  );
+  });
 }

@@ -8,7 +8,6 @@ import { foldForSearch } from "../../../daemon/words/index.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { useDepartmentGroup } from "../parts/class-groups.ts";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
@@ -32,22 +31,20 @@ async function moveGroup(parent: string, { child, isInside }: Move): Promise<voi
 
 export function ChildGroups({ unit }: { readonly unit: UnitDetails }) {
   const { say } = useWords();
-  const showToast = useToast();
   const mayChange = usePermissions()("settings.change");
   const { titleOf } = useUnitNames("group");
   const form = useForm({ initialValues: { typed: "" } });
   const { typed } = form.values;
-  const { mutate, error, isPending } = useAction(
-    (move: Move) => moveGroup(unit.name, move),
-    (_, { child, isInside }) => {
-      form.reset();
+  const { mutate, error, isPending } = useAction((move: Move) => moveGroup(unit.name, move), {
+    onSuccess: () => form.reset(),
+    toast: (_, { child, isInside }) => {
       const names = { name: titleOf(child), unit: unitTitle(unit) };
-      showToast({
+      return {
         sentence: say(isInside ? "group.children.added" : "group.children.removed", names),
         undo: () => moveGroup(unit.name, { child, isInside: !isInside }),
-      });
+      };
     },
-  );
+  });
   if (!mayChange && !unit.groups) return null;
   return (
     <Section title={say("group.children")}>

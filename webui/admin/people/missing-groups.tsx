@@ -1,10 +1,9 @@
 // Says that a person is in none of the groups that the rest of their class is in, and adds them with one
 // press.
 import { Alert, Button, Stack, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
+import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
@@ -18,21 +17,19 @@ export function MissingGroups({ user }: { readonly user: UserView }) {
   const departmentNames = useUnitNames("department");
   const school = useSchoolGroups();
   const params = { login };
-  const { data } = useQuery({
-    queryKey: ["user", login, "missing-groups", version],
-    queryFn: () => callApi("GET /api/v1/users/{login}/missing-groups", { params }),
+  const { data } = useApi("GET /api/v1/users/{login}/missing-groups", {
+    params,
+    dependsOn: version,
     enabled: department !== undefined && !user.closed,
     meta: { isCostly: () => true },
   });
   // A teacher may be filed under a class without being one of its pupils.
   const isStaff = user.groups.some((group) => group === school?.staff?.group);
   const missing = (data?.groups ?? []).filter((group) => !isStaff || group !== school?.pupils?.group);
-  const { mutate, error, isPending } = useAction(() =>
-    callApi("PATCH /api/v1/users/{login}", {
-      params,
-      body: { groups: [...user.groups, ...missing], version },
-    }),
-  );
+  const { mutate, error, isPending } = useApiAction("PATCH /api/v1/users/{login}", {
+    params,
+    body: { groups: [...user.groups, ...missing], version },
+  });
   const isSynced = user.sources?.some(({ fields }) => fields.includes("groups"));
   const mayChange = usePermissions()("people.change") && !isSynced;
   if (!school || department === undefined || missing.length === 0) return null;

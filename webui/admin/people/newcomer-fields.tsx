@@ -2,10 +2,9 @@
 import { SegmentedControl, SimpleGrid, Switch, Text, TextInput } from "@mantine/core";
 import type { UseFormReturnType } from "@mantine/form";
 import { useDebouncedValue } from "@mantine/hooks";
-import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { personFields } from "../../../daemon/words/person-fields.ts";
-import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
+import { useApi } from "../../shared/queries.ts";
 import { useWords } from "../../shared/words.tsx";
 import { CreditOriginInput, newCreditOrigins } from "../parts/credit-origin.tsx";
 import { useSchoolGroups } from "../parts/school-groups.ts";
@@ -30,10 +29,9 @@ export function IdentityFields({ form, isAdded }: Props) {
   const kind = findKind(school, values);
   const [settled] = useDebouncedValue(values, 150);
   const query = toProposalQuery(school, settled);
-  const { data: proposal } = useQuery({
-    queryKey: ["user-proposal", query],
-    queryFn: () => callApi("GET /api/v1/user-proposal", { query }),
-    placeholderData: keepPreviousData,
+  const { data: proposal } = useApi("GET /api/v1/user-proposal", {
+    query,
+    keepsPrevious: true,
     enabled: !isAdded,
   });
   const groups = [...(proposal?.groups ?? []), ...(proposal?.inheritedGroups ?? []), ...values.groups];

@@ -3,16 +3,15 @@ import { Box, Group } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
 import { type ReactNode, useMemo, useState } from "react";
-import type { Contract } from "../../../daemon/contract.ts";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import type { ClientInput } from "../../../daemon/http/route.ts";
-import { callApi } from "../../shared/api.ts";
+import { type ApiInput, callApi } from "../../shared/api.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { derivedKey } from "../../shared/queries.ts";
+import { LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable, RowLink, type TableProps } from "../../shared/table.tsx";
 import { useTableView } from "../../shared/table-view.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { QuotaLeftBar } from "../../shared/quota-bar.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { slowPollMs } from "../parts/queries.ts";
 import { useSchoolGroups } from "../parts/school-groups.ts";
@@ -33,7 +32,7 @@ const maxPageSize = 1000;
 /** The API's limit on users credited or changed in one bulk action. */
 const maxSelected = 500;
 
-type Sort = NonNullable<NonNullable<ClientInput<Contract["GET /api/v1/users"]>["query"]>["sort"]>;
+type Sort = NonNullable<NonNullable<ApiInput<"GET /api/v1/users">["query"]>["sort"]>;
 const sortKeys: readonly string[] = [
   "login",
   "name",
@@ -53,7 +52,7 @@ interface AccountFilter {
 
 /** Restricts the list to former users, guests, or the members of one site, group, department or activity. */
 type UserScope = Pick<
-  NonNullable<ClientInput<Contract["GET /api/v1/users"]>["query"]>,
+  NonNullable<ApiInput<"GET /api/v1/users">["query"]>,
   "closed" | "guests" | "cannotPrint" | "quotaUsedUp" | "site" | "group" | "department" | "activity"
 >;
 
@@ -119,8 +118,8 @@ export function PeopleList({ name, empty, narrow, seldom = [], tools, actions }:
     sort: `${column.down ? "-" : ""}${column.key}` as Sort,
     narrow,
   };
-  const { data, error, refetch, fetchNextPage, hasNextPage } = useInfiniteQuery({
-    queryKey: ["users", userFilter],
+  const { data, error, fetchNextPage, hasNextPage } = useInfiniteQuery({
+    queryKey: derivedKey("GET /api/v1/users", userFilter),
     queryFn: ({ pageParam, signal }) => fetchUserPage(userFilter, pageParam, pageSize, signal),
     initialPageParam: undefined as string | undefined,
     getNextPageParam: ({ next }) => next,
@@ -143,7 +142,7 @@ export function PeopleList({ name, empty, narrow, seldom = [], tools, actions }:
   );
   const nameOf = (id: string): string => rows?.find((user) => user.id === id)?.name ?? id;
   const done = (): void => select(new Set());
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return (
     <DataTable
       name={name}

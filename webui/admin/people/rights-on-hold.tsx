@@ -1,17 +1,16 @@
 // Says which credentials keep some of a user's rights on hold, and confirms their cards and personal addresses.
 import { Alert, Button, Stack, Text } from "@mantine/core";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 
 export function RightsOnHold({ user: { login, untrusted } }: { readonly user: UserView }) {
   const { say } = useWords();
-  const { mutate, error, isPending } = useAction(() =>
-    callApi("POST /api/v1/users/{login}/confirmation", { params: { login } }),
-  );
+  const { mutate, error, isPending } = useApiAction("POST /api/v1/users/{login}/confirmation", {
+    params: { login },
+  });
   if (!untrusted) return null;
   return (
     <Alert color="yellow">

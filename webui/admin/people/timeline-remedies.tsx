@@ -2,10 +2,8 @@
 import { Button } from "@mantine/core";
 import { Link } from "wouter";
 import type { TimelineEntry } from "../../../daemon/http/schemas/timeline.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import type { CreditAct } from "../credit/account-credit.tsx";
 import { Allowed, type Permission, usePermissions } from "../parts/permissions.tsx";
@@ -60,11 +58,11 @@ interface Props {
  */
 export function Remedies({ entry, changeCredit }: Props) {
   const { say, money } = useWords();
-  const showToast = useToast();
   const { remedy, missing = 0, job = "", title = "" } = entry;
-  const restoreJob = useAction(
-    () => callApi("POST /api/v1/jobs/{job}/keep", { params: { job } }),
-    () => showToast({ sentence: say("timeline.kept", { title }) }),
+  const restoreJob = useApiAction(
+    "POST /api/v1/jobs/{job}/keep",
+    { params: { job } },
+    { toast: () => say("timeline.kept", { title }) },
   );
   const may = usePermissions();
   if (remedy === undefined || !may(permissionFor[remedy])) return null;

@@ -19,6 +19,7 @@ import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import type { TimelineEntry } from "../../../daemon/http/schemas/timeline.ts";
 import { callApi } from "../../shared/api.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { derivedKey } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import type { CreditAct } from "../credit/account-credit.tsx";
@@ -55,7 +56,7 @@ type Query = ReturnType<typeof useFilters<TimelineEntry["state"]>>["query"];
 
 const useTimeline = (login: string, query: Query) =>
   useInfiniteQuery({
-    queryKey: ["timeline", login, query],
+    queryKey: derivedKey("GET /api/v1/users/{login}/timeline", login, query),
     queryFn: ({ pageParam, signal }) =>
       callApi("GET /api/v1/users/{login}/timeline", {
         params: { login },

@@ -5,11 +5,10 @@ import { IconUserMinus, IconUserPlus } from "@tabler/icons-react";
 import { useState } from "react";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useIdempotentAction } from "../../shared/actions.ts";
+import { useAction } from "../../shared/actions.ts";
 import { callApi, newIdempotencyKey } from "../../shared/api.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { describeOutcome } from "../parts/bulk-result.ts";
 import { Aside } from "../parts/drawer.tsx";
@@ -49,25 +48,27 @@ export function UnitMembers({ unit }: { readonly unit: UnitView }) {
 /** Adds users to a site, group, department or activity, or removes them from it, and offers an undo. */
 function useMembership({ kind, name, title }: UnitView, done: () => void) {
   const words = useWords();
-  const showToast = useToast();
   const unitLabel = unitTitle({ name, ...omitUndefined({ title }) });
   const send = (act: MembershipAction, users: readonly string[], key: string) =>
     callApi("POST /api/v1/users/acts", { body: { users: [...users], what: { act, kind, unit: name } }, key });
-  return useIdempotentAction(
+  return useAction(
     ({ act, users }: { readonly act: MembershipAction; readonly users: readonly string[] }, key) =>
       send(act, users, key),
-    (result, { act }) => {
-      const undoKey = newIdempotencyKey();
-      showToast({
-        sentence: describeOutcome(words, result, (n) =>
-          words.say(act === "join" ? "unit.joined" : "unit.left", { n, unit: unitLabel }),
-        ),
-        undo:
-          result.done.length === 0
-            ? undefined
-            : () => send(act === "join" ? "leave" : "join", result.done, undoKey),
-      });
-      done();
+    {
+      onSuccess: done,
+      toast: (result, { act }) => {
+        const undoKey = newIdempotencyKey();
+        return {
+          sentence: describeOutcome(words, result, (n) =>
+            words.say(act === "join" ? "unit.joined" : "unit.left", { n, unit: unitLabel }),
+          ),
+          undo:
+            result.done.length === 0
+              ? undefined
+              : () => send(act === "join" ? "leave" : "join", result.done, undoKey),
+        };
+      },
+      retries: true,
     },
   );
 }

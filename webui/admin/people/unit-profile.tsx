@@ -5,7 +5,6 @@ import { useLocation } from "wouter";
 import type { UnitChange, UnitDetails, UnitView } from "../../../daemon/features/people/routes/units.ts";
 import { useAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { clusterQuery } from "../cluster/queries.ts";
 import { EditableFact, Facts } from "../parts/facts.tsx";
@@ -136,10 +135,10 @@ function GroupFacts({ unit }: Props) {
 }
 
 function SiteFacts({ unit }: Props) {
-  const { say, language } = useWords();
+  const { say } = useWords();
   const saving = useSaving(unit);
   const mayChange = usePermissions()("settings.change");
-  const { data } = useQuery({ ...clusterQuery(language), enabled: mayChange });
+  const { data } = useQuery({ ...clusterQuery, enabled: mayChange });
   const names = new Map(data?.boxes.map(({ id, name }) => [id, name]));
   const nameOf = (id: string): string => names.get(id) ?? id;
   return (
@@ -199,20 +198,16 @@ const toChange = ({
 
 export function UnitMenu({ unit }: Props) {
   const { say } = useWords();
-  const showToast = useToast();
   const [, navigate] = useLocation();
   const { kind, name, version, members, closed } = unit;
   const toggle = useAction(() => saveUnit(kind, name, { closed: !closed, version }));
-  const remove = useAction(
-    () => deleteUnit(kind, name),
-    () => {
-      navigate(unitListUrl(kind));
-      showToast({
-        sentence: say("unit.removed", { name: unitTitle(unit) }),
-        undo: () => saveUnit(kind, name, toChange(unit)),
-      });
-    },
-  );
+  const remove = useAction(() => deleteUnit(kind, name), {
+    onSuccess: () => navigate(unitListUrl(kind)),
+    toast: () => ({
+      sentence: say("unit.removed", { name: unitTitle(unit) }),
+      undo: () => saveUnit(kind, name, toChange(unit)),
+    }),
+  });
   if (!usePermissions()("settings.change")) return null;
   return (
     <>

@@ -1,10 +1,9 @@
 // Timeline of a site, group, department or activity: what its people printed, and who changed its settings.
 import { Anchor, Skeleton, Stack } from "@mantine/core";
 import { IconPrinter } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { formatJobTitle } from "../jobs/job-words.ts";
@@ -17,10 +16,8 @@ export function UnitTimeline({ unit: { kind, name } }: { readonly unit: UnitView
   const { say, money, printerName } = words;
   // The ledger does not record the site of a print.
   const hasJobs = usePermissions()("jobs.see") && kind !== "site";
-  const { data, error, isLoading } = useQuery({
-    queryKey: ["jobs", "unit", kind, name],
-    queryFn: () =>
-      callApi("GET /api/v1/jobs", { query: { ended: true, printed: true, limit: maxEvents, [kind]: name } }),
+  const { data, error, isLoading } = useApi("GET /api/v1/jobs", {
+    query: { ended: true, printed: true, limit: maxEvents, [kind]: name },
     enabled: hasJobs,
   });
   const changes = useUnitChanges({ kind, name });

@@ -5,14 +5,13 @@ import type { ReactNode } from "react";
 import { Link, useParams } from "wouter";
 import { priceTitle } from "../../../daemon/words/price-names.ts";
 import type { UnitDetails } from "../../../daemon/features/people/routes/units.ts";
-import { callApi } from "../../shared/api.ts";
-import { StatusBadge } from "../../shared/states.tsx";
+import { useApi } from "../../shared/queries.ts";
+import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { UnitBudget } from "../who-may-what/budget-opening.tsx";
-import { GrantPlanSection } from "../who-may-what/grant-plan.tsx";
-import { QuotaFigures } from "../who-may-what/quota-figures.tsx";
-import { QuotaSection } from "../who-may-what/quotas.tsx";
-import { LoadError } from "../parts/load-error.tsx";
+import { UnitBudget } from "../limits/budget-opening.tsx";
+import { GrantPlanSection } from "../limits/grant-plan.tsx";
+import { QuotaFigures } from "../limits/quota-figures.tsx";
+import { QuotaSection } from "../limits/quotas.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { Figure, Figures, RecordColumns, RecordHead } from "../parts/record.tsx";
 import { RecordTabs } from "../parts/tabs.tsx";
@@ -30,7 +29,7 @@ import { UnitTimeline } from "./unit-timeline.tsx";
 export function UnitPage({ kind }: { readonly kind: UnitKind }) {
   const { say } = useWords();
   const name = decodeURIComponent(useParams<{ name: string }>().name);
-  const { data: unit, error, refetch } = useQuery(unitQuery(kind, name));
+  const { data: unit, error } = useQuery(unitQuery(kind, name));
   return (
     <>
       <RecordHead
@@ -48,7 +47,7 @@ export function UnitPage({ kind }: { readonly kind: UnitKind }) {
         {unit && unit.members > 0 && <GiftButton to={{ kind, name: unit.name }} />}
         {unit && <UnitMenu unit={unit} />}
       </RecordHead>
-      {error && !unit && <LoadError error={error} again={() => void refetch()} />}
+      {error && !unit && <LoadError error={error} />}
       {!unit && !error && <Skeleton h={320} />}
       {unit && (
         <Stack key={unit.name}>
@@ -81,14 +80,10 @@ function UnitFigures({ unit: { kind, name, members } }: Props) {
 
 /** This month's totals, from the report that the page links to, so that the two agree. */
 function MonthFigures({ kind, name }: Pick<UnitDetails, "kind" | "name">) {
-  const { say, count, money, language } = useWords();
-  const { data, error } = useQuery({
-    queryKey: ["report", "unit", kind, name, language],
-    queryFn: () =>
-      callApi("GET /api/v1/reports/{report}", {
-        params: { report: "users" },
-        query: { [kind]: name, limit: 1 },
-      }),
+  const { say, count, money } = useWords();
+  const { data, error } = useApi("GET /api/v1/reports/{report}", {
+    params: { report: "users" },
+    query: { [kind]: name, limit: 1 },
   });
   const formatTotal = (column: "charged" | "total" | "color", format: (value: number) => string): string => {
     if (!data) return error ? say("person.state.unknown") : "…";

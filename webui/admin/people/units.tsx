@@ -7,12 +7,11 @@ import { useMemo, useState } from "react";
 import { useLocation } from "wouter";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
 import { useAction } from "../../shared/actions.ts";
-import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable, RowLink } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { SharedAccountsImport } from "../lists/import-accounts.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { saveUnit, type UnitKind, unitsQuery, unitTitle, unitUrl } from "../parts/unit-kinds.ts";
@@ -27,14 +26,14 @@ const titles = {
 export function UnitsPage({ kind }: { readonly kind: UnitKind }) {
   const words = useWords();
   const { say } = words;
-  const { data, error, refetch } = useQuery(unitsQuery(kind));
+  const { data, error } = useQuery(unitsQuery(kind));
   const aside = useAside();
   const [isImporting, setImporting] = useState(false);
   const columns = useMemo(
     () => buildColumns(words, kind === "group" ? (data?.units ?? []) : undefined),
     [words, kind, data],
   );
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say(titles[kind])} hint={say(`units.hint.${kind}`)}>

@@ -3,13 +3,11 @@ import { Button, Menu, SegmentedControl, Stack, Text, TextInput } from "@mantine
 import { type UseFormReturnType, useForm } from "@mantine/form";
 import { IconCashRegister } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
-import type { UserAct } from "../../../daemon/features/people/routes/user-acts.ts";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useIdempotentAction } from "../../shared/actions.ts";
+import { useAction } from "../../shared/actions.ts";
 import { callApi, newIdempotencyKey } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { assertUndone, describeOutcome } from "../parts/bulk-result.ts";
 import { Aside } from "../parts/drawer.tsx";
@@ -19,7 +17,7 @@ import { MoreMenu } from "../parts/record.tsx";
 import { SlipsForm } from "../parts/slips-form.tsx";
 import { GroupInput, UnitInput } from "../parts/unit-input.tsx";
 import { useUnitNames } from "../parts/unit-names.ts";
-import { ActPreviewList, useActPreview } from "./act-preview.tsx";
+import { ActPreviewList, useActPreview, type UserAct } from "./act-preview.tsx";
 import { GiftButton } from "./gift-button.tsx";
 
 const actionKinds = ["top-up", "adjust", "department", "groups", "limit", "close"] as const;
@@ -114,7 +112,6 @@ export function UserActions({ chosen, done, children }: Props) {
 function useUserAction(users: readonly UserView[], done: () => void) {
   const words = useWords();
   const { say, money } = words;
-  const showToast = useToast();
   const { titleOf } = useUnitNames("group");
   const describeResult = (action: ListAct, n: number): string => {
     switch (action.act) {
@@ -135,33 +132,37 @@ function useUserAction(users: readonly UserView[], done: () => void) {
         return say("acts.users.adjusted", { n, amount: money(action.amount) });
     }
   };
-  return useIdempotentAction(
+  return useAction(
     async (action: ListAct, key) => {
       const body = { users: users.map(({ id }) => id), what: action };
       return { ...(await callApi("POST /api/v1/users/acts", { body, key })), key };
     },
-    (result, action) => {
-      const undoPayments = async (): Promise<void> => {
-        const body = { key: result.key, users: result.done, reason: say("acts.undone") };
-        assertUndone(words, [await callApi("POST /api/v1/top-ups/reversals", { body })]);
-      };
-      const undoBodies = buildUndoRequests(
-        users.filter(({ id }) => result.done.includes(id)),
-        action,
-        say("acts.undone"),
-      );
-      // Give each undo request a fixed idempotency key, so that a double click or a retry undoes only once.
-      const undoRequests = undoBodies.map((body) => ({ body, key: newIdempotencyKey() }));
-      showToast({
-        sentence: describeOutcome(words, result, (n) => describeResult(action, n)),
-        undo:
-          action.act === "top-up" && result.done.length > 0
-            ? undoPayments
-            : undoRequests.length === 0
-              ? undefined
-              : () => Promise.all(undoRequests.map((request) => callApi("POST /api/v1/users/acts", request))),
-      });
-      done();
+    {
+      onSuccess: done,
+      toast: (result, action) => {
+        const undoPayments = async (): Promise<void> => {
+          const body = { key: result.key, users: result.done, reason: say("acts.undone") };
+          assertUndone(words, [await callApi("POST /api/v1/top-ups/reversals", { body })]);
+        };
+        const undoBodies = buildUndoRequests(
+          users.filter(({ id }) => result.done.includes(id)),
+          action,
+          say("acts.undone"),
+        );
+        // Give each undo request a fixed idempotency key, so that a double click or a retry undoes only once.
+        const undoRequests = undoBodies.map((body) => ({ body, key: newIdempotencyKey() }));
+        return {
+          sentence: describeOutcome(words, result, (n) => describeResult(action, n)),
+          undo:
+            action.act === "top-up" && result.done.length > 0
+              ? undoPayments
+              : undoRequests.length === 0
+                ? undefined
+                : () =>
+                    Promise.all(undoRequests.map((request) => callApi("POST /api/v1/users/acts", request))),
+        };
+      },
+      retries: true,
     },
   );
 }
@@ -182,7 +183,7 @@ function buildUndoRequests(
     return moved.length === 0 ? [] : [{ users: moved.map(({ id }) => id), what }];
   }
   if (action.act === "adjust") {
-    const amount = -action.amount as typeof action.amount;
+    const amount = -action.amount;
     return [{ users: users.map(({ id }) => id), what: { act: "adjust", amount, reason } }];
   }
   const restoringActionOf = ({ department = "", limited }: UserView): UserAct =>
@@ -377,6 +378,6 @@ function buildAction(
     default:
       return text === "" || amount === 0 || (form === "top-up" && amount < 0)
         ? undefined
-        : { act: form, amount: amount as never, reason: text };
+        : { act: form, amount, reason: text };
   }
 }

@@ -2,22 +2,20 @@
 // the papers and bindings that the print room offers.
 import { Anchor, Button, Group, Stack, Text, Textarea } from "@mantine/core";
 import { useForm } from "@mantine/form";
-import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import type { OrderView } from "../../../daemon/features/print-room/routes.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
-import { useAction, useIdempotentAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { useApi } from "../../shared/queries.ts";
+import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
 import { Facts } from "../parts/facts.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { PrintRoomForm } from "./print-room-form.tsx";
@@ -26,14 +24,11 @@ export function OrdersPage() {
   const words = useWords();
   const { say } = words;
   const aside = useAside();
-  const { data, error, refetch } = useQuery({
-    queryKey: ["orders"],
-    queryFn: () => callApi("GET /api/v1/orders"),
-  });
+  const { data, error } = useApi("GET /api/v1/orders");
   const { addressOf } = aside;
   const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
   const selected = data?.orders.find(({ id }) => id === aside.open);
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.orders")} hint={say("orders.hint")}>
@@ -157,8 +152,9 @@ function QuoteForm({ order: { id, price, estimate } }: { readonly order: OrderVi
   const { say, money } = useWords();
   const form = useForm({ initialValues: { amount: price ?? estimate, answer: "" } });
   const { amount, answer } = form.values;
-  const { mutate, error, isPending } = useAction((quote: { readonly price?: number }) =>
-    callApi("PUT /api/v1/orders/{order}/quote", {
+  const { mutate, error, isPending } = useApiAction(
+    "PUT /api/v1/orders/{order}/quote",
+    (quote: { readonly price?: number }) => ({
       params: { order: id },
       body: { ...quote, ...(answer === "" ? {} : { answer }) },
     }),
@@ -191,13 +187,10 @@ function QuoteForm({ order: { id, price, estimate } }: { readonly order: OrderVi
 
 function PrintButtons({ order }: { readonly order: OrderView }) {
   const { say, printerName } = useWords();
-  const { mutate, error, isPending } = useIdempotentAction((printer: string, key) =>
-    callApi("POST /api/v1/jobs/{job}/release", {
-      params: { job: order.job },
-      body: { printer } as never,
-      key,
-    }),
-  );
+  const { mutate, error, isPending } = useApiAction("POST /api/v1/jobs/{job}/release", (printer: string) => ({
+    params: { job: order.job },
+    body: { printer },
+  }));
   return (
     <>
       <Group>
@@ -224,9 +217,10 @@ function AdvanceOrderButton({
   readonly to: "printed" | "collected";
 }) {
   const { say } = useWords();
-  const { mutate, error, isPending } = useAction(() =>
-    callApi("PUT /api/v1/orders/{order}/state", { params: { order: id }, body: { state: to } }),
-  );
+  const { mutate, error, isPending } = useApiAction("PUT /api/v1/orders/{order}/state", {
+    params: { order: id },
+    body: { state: to },
+  });
   return (
     <>
       <ProblemNotice error={error} />

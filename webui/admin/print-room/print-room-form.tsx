@@ -3,20 +3,18 @@
 import { ActionIcon, Button, Fieldset, Group, Stack, Switch, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconTrash } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
-import type { Contract } from "../../../daemon/contract.ts";
-import type { ClientAnswer } from "../../../daemon/http/route.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
+import type { Answer } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
+import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
-type PrintRoom = ClientAnswer<Contract["GET /api/v1/print-room"]>;
+type PrintRoom = Answer<"GET /api/v1/print-room">;
 type Option = PrintRoom["papers"][number];
 
 export function PrintRoomForm({ done }: { readonly done: () => void }) {
-  const { data } = useQuery({ queryKey: ["print-room"], queryFn: () => callApi("GET /api/v1/print-room") });
+  const { data } = useApi("GET /api/v1/print-room");
   return data ? <SettingsForm key={data.version} room={data} done={done} /> : null;
 }
 
@@ -32,11 +30,11 @@ function SettingsForm({ room, done }: { readonly room: PrintRoom; readonly done:
   const { open, papers, bindings } = form.values;
   const omitUnnamed = (options: readonly Option[]): Option[] =>
     options.filter(({ name }) => name.trim() !== "");
-  const { mutate, error, isPending } = useAction(
-    () =>
-      callApi("PUT /api/v1/print-room", {
-        body: { open, papers: omitUnnamed(papers), bindings: omitUnnamed(bindings), version: room.version },
-      }),
+  const { mutate, error, isPending } = useApiAction(
+    "PUT /api/v1/print-room",
+    () => ({
+      body: { open, papers: omitUnnamed(papers), bindings: omitUnnamed(bindings), version: room.version },
+    }),
     done,
   );
   return (

@@ -3,8 +3,7 @@
 import { Button, Code, Group, Stack, Text, Title } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import type { PrintLogAnswer } from "../../../daemon/features/print-servers/routes/print-servers.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useAction, useApiAction } from "../../shared/actions.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { downloadBlob } from "../../shared/download.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -24,9 +23,9 @@ export function CountedPrints() {
   const { mutate, data, error } = useAction(
     async (log: Blob) => (await uploadList("/api/v1/print-logs", log, {})) as PrintLogAnswer,
   );
-  const script = useAction(
-    (_system: "windows" | "linux") =>
-      callApi("POST /api/v1/print-logs/script", { body: { address: location.origin } }),
+  const script = useApiAction(
+    "POST /api/v1/print-logs/script",
+    (_system: "windows" | "linux") => ({ body: { address: location.origin } }),
     (scripts, system) =>
       downloadBlob(
         system === "windows" ? "quoin-count.ps1" : "quoin-count.sh",

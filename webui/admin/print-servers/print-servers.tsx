@@ -1,9 +1,8 @@
 // Page for existing print servers: either redirect their queues through the box, or only count their pages.
 import { Stack, Text, Title } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { callApi } from "../../shared/api.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
+import { useApi } from "../../shared/queries.ts";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { CountedPrints } from "./counted-prints.tsx";
@@ -36,11 +35,7 @@ export function PrintServersPage() {
 function CupsCommands() {
   const { say } = useWords();
   const isSecure = location.protocol === "https:";
-  const { data } = useQuery({
-    queryKey: ["certificate"],
-    queryFn: () => callApi("GET /api/v1/certificate"),
-    enabled: isSecure,
-  });
+  const { data } = useApi("GET /api/v1/certificate", { enabled: isSecure });
   const fingerprint = isSecure && data?.inForce?.end !== "public" ? data?.inForce?.fingerprint : undefined;
   const boxOptions = `--box ${location.origin} --token KEY${fingerprint === undefined ? "" : ` --fingerprint ${fingerprint}`}`;
   return (

@@ -3,7 +3,6 @@
 import { Alert, Anchor, Button, Group, List, NativeSelect, Stack, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconDownload } from "@tabler/icons-react";
-import { useMutation } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
 import type { WindowsQueueView } from "../../../daemon/features/print-servers/routes/print-servers.ts";
@@ -36,10 +35,10 @@ const exportCommand = [
 
 export function WindowsServer() {
   const { say } = useWords();
-  const { mutate, data, error } = useMutation({
-    mutationFn: async (list: Blob) =>
-      (await uploadList("/api/v1/print-servers/windows/preview", list, {})) as Preview,
-  });
+  const { mutate, data, error } = useAction(
+    async (list: Blob) => (await uploadList("/api/v1/print-servers/windows/preview", list, {})) as Preview,
+    { refetch: false },
+  );
   return (
     <Stack>
       {!data && (

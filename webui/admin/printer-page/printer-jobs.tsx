@@ -1,6 +1,7 @@
 // The jobs that wait for a printer, or those that ended there.
 import { Stack } from "@mantine/core";
 import { useMemo } from "react";
+import { LoadError } from "../../shared/states.tsx";
 import { DataTable } from "../../shared/table.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Filters, jobEnds, useFilters } from "../jobs/filters.tsx";
@@ -8,7 +9,6 @@ import { buildJobColumns } from "../jobs/job-columns.tsx";
 import { JobAside } from "../jobs/job-drawer.tsx";
 import { useJobs } from "../jobs/use-jobs.ts";
 import { useAside } from "../parts/drawer.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 
 const columnKeys = {
   waiting: ["title", "number", "user", "state", "pages", "since"],
@@ -26,7 +26,7 @@ export function PrinterJobs({ printer, which }: Props) {
   const { open, close, addressOf } = useAside({ keepsTab: true });
   const filters = useFilters(jobEnds);
   const isEnded = which === "ended";
-  const { data, error, refetch } = useJobs(
+  const { data, error } = useJobs(
     isEnded ? "ended" : "live",
     isEnded ? { ...filters.query, printer } : { waitsFor: printer },
   );
@@ -34,7 +34,7 @@ export function PrinterJobs({ printer, which }: Props) {
     () => buildJobColumns(words, addressOf, columnKeys[which]),
     [words, addressOf, which],
   );
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       {isEnded && (

@@ -5,15 +5,14 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useParams } from "wouter";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
-import { callApi } from "../../shared/api.ts";
 import { lazySection } from "../../shared/lazy-section.tsx";
-import { StatusBadge } from "../../shared/states.tsx";
+import { useApi } from "../../shared/queries.ts";
+import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PrinterRules } from "../who-may-what/printer-rules.tsx";
 import { RightsTable } from "../who-may-what/rights.tsx";
 import { PrinterReadings } from "../meters/readings.tsx";
 import { Aside } from "../parts/drawer.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { RecordHead } from "../parts/record.tsx";
 import { RecordTabs } from "../parts/tabs.tsx";
@@ -36,16 +35,8 @@ const PrinterTerminals = lazySection(() =>
 
 export function PrinterPage() {
   const { name = "" } = useParams<{ name: string }>();
-  const {
-    data: printer,
-    error,
-    refetch,
-  } = useQuery({
-    queryKey: ["printers", name],
-    queryFn: () => callApi("GET /api/v1/printers/{printer}", { params: { printer: name } }),
-  });
-  if (!printer)
-    return error ? <LoadError error={error} again={() => void refetch()} /> : <Skeleton h={480} />;
+  const { data: printer, error } = useApi("GET /api/v1/printers/{printer}", { params: { printer: name } });
+  if (!printer) return error ? <LoadError error={error} /> : <Skeleton h={480} />;
   return <PrinterRecord key={name} printer={printer} />;
 }
 

@@ -4,9 +4,9 @@ import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import { EmptyState } from "../../shared/empty.tsx";
 import { LongSelect } from "../../shared/long-select.tsx";
+import { LoadError } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { terminalsQuery } from "../parts/queries.ts";
 import { Section } from "../parts/section.tsx";
 import { terminalUrl } from "../parts/urls.ts";
@@ -17,8 +17,8 @@ import { TerminalForm } from "../terminals/terminal-form.tsx";
 export function PrinterTerminals({ printer }: { readonly printer: string }) {
   const { say } = useWords();
   const aside = useAside({ keepsTab: true });
-  const { data, error, refetch } = useQuery(terminalsQuery);
-  if (!data) return error ? <LoadError error={error} again={() => void refetch()} /> : <Skeleton h={240} />;
+  const { data, error } = useQuery(terminalsQuery);
+  if (!data) return error ? <LoadError error={error} /> : <Skeleton h={240} />;
   const terminals = data
     .filter(({ printers }) => printers.includes(printer))
     .sort((a, b) => a.printers.indexOf(printer) - b.printers.indexOf(printer));

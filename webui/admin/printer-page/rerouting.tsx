@@ -1,27 +1,21 @@
 // The button that sends a stopped printer's documents to a working one, with its preview and its result.
 import { Button, Checkbox, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { IconArrowsExchange } from "@tabler/icons-react";
-import { queryOptions, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { ReroutedJobView, ReroutingPlanView } from "../../../daemon/features/jobs/routes/rerouting.ts";
-import { useIdempotentAction } from "../../shared/actions.ts";
+import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { LongSelect } from "../../shared/long-select.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { apiQuery } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside } from "../parts/drawer.tsx";
 import { Section } from "../parts/section.tsx";
 
 const planQuery = (printer: string, to?: string) =>
-  queryOptions({
-    queryKey: ["printers", printer, "rerouting", to],
-    queryFn: () =>
-      callApi("GET /api/v1/printers/{printer}/rerouting", {
-        params: { printer },
-        query: omitUndefined({ to }),
-      }),
-  });
+  apiQuery("GET /api/v1/printers/{printer}/rerouting", { params: { printer }, query: omitUndefined({ to }) });
 
 /** The drawer stays open when no job is left, since it shows the result. */
 export function Rerouting({
@@ -67,16 +61,19 @@ function ReroutingForm({ printer, proposed, targets }: FormProps) {
   const [unticked, setUnticked] = useState<readonly string[]>([]);
   const pick = ({ jobs }: ReroutingPlanView) =>
     jobs.filter(({ id, kept }) => !kept && !unticked.includes(id));
-  const send = useIdempotentAction(async (shown: ReroutingPlanView, key) => {
-    const { jobs, gone } = await callApi("POST /api/v1/printers/{printer}/rerouting", {
-      params: { printer },
-      body: { to, jobs: pick(shown).map(({ id }) => id) },
-      key,
-    });
-    const kept = { code: "gone", sentence: say("reroute.kept.gone") };
-    const others = shown.jobs.filter((job) => job.kept || gone.includes(job.id));
-    return [...jobs, ...others.map((job) => ({ kept, ...job }))];
-  });
+  const send = useAction(
+    async (shown: ReroutingPlanView, key) => {
+      const { jobs, gone } = await callApi("POST /api/v1/printers/{printer}/rerouting", {
+        params: { printer },
+        body: { to, jobs: pick(shown).map(({ id }) => id) },
+        key,
+      });
+      const kept = { code: "gone", sentence: say("reroute.kept.gone") };
+      const others = shown.jobs.filter((job) => job.kept || gone.includes(job.id));
+      return [...jobs, ...others.map((job) => ({ kept, ...job }))];
+    },
+    { retries: true },
+  );
   const { data: plan, error } = useQuery({ ...planQuery(printer, to), enabled: send.isIdle || send.isError });
   if (send.data) return <ReroutingResult jobs={send.data} to={to} />;
   const picked = plan ? pick(plan) : [];

@@ -3,10 +3,12 @@
 import { Button, Group, Loader, Stack, Text, TextInput, UnstyledButton } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconCircleCheck, IconCircleCheckFilled, IconPrinter, IconSearch } from "@tabler/icons-react";
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import type { FoundPrinter } from "../../../daemon/features/printers/routes/discovery.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { derivedKey } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import classes from "./find-printer.module.css";
@@ -18,7 +20,7 @@ interface Props {
 
 /** Pause between searches, short enough to find a newly plugged-in printer within a minute. */
 const searchIntervalMs = 20_000;
-const foundKey = ["found-printers"];
+const foundKey = derivedKey("GET /api/v1/discovery/printers");
 
 /** Returns all printers found so far. A printer stays in the list even if a later search misses it. */
 function useFoundPrinters(isSearching: boolean) {
@@ -106,10 +108,11 @@ function AddressLookup({ found }: { readonly found: (printers: readonly FoundPri
   const { say } = useWords();
   const form = useForm({ initialValues: { address: "" } });
   const { address } = form.values;
-  const { mutate, data, error, isPending } = useMutation({
-    mutationFn: () => callApi("POST /api/v1/discovery/printers", { body: { address } }),
-    onSuccess: ({ printers }) => found(printers),
-  });
+  const { mutate, data, error, isPending } = useApiAction(
+    "POST /api/v1/discovery/printers",
+    { body: { address } },
+    { onSuccess: ({ printers }) => found(printers), refetch: false },
+  );
   return (
     <>
       <Group align="flex-end" gap="xs">

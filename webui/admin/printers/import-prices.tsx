@@ -1,13 +1,12 @@
 // Imports prices from a list, such as another product's export, with a preview of the columns and an undo.
 import { Button, Group, Stack, Table, Text } from "@mantine/core";
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { PriceFieldName, PriceListPreview } from "../../../daemon/features/lists/routes/imports.ts";
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { ListColumns, RefusedRows } from "../parts/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/list-upload.tsx";
@@ -29,8 +28,8 @@ type Fields = readonly (PriceFieldName | undefined)[];
 export function PriceImport({ close }: { readonly close: () => void }) {
   const { say } = useWords();
   const [list, setList] = useState<Blob>();
-  const { mutate, data, error } = useMutation({
-    mutationFn: async ({ file, chosen }: { readonly file: Blob; readonly chosen?: Fields }) => {
+  const { mutate, data, error } = useAction(
+    async ({ file, chosen }: { readonly file: Blob; readonly chosen?: Fields }) => {
       const columns = chosen?.map((each) => each ?? "").join(",");
       const preview = await uploadList(
         "/api/v1/prices/preview",
@@ -40,7 +39,8 @@ export function PriceImport({ close }: { readonly close: () => void }) {
       setList(file);
       return preview as PriceListPreview;
     },
-  });
+    { refetch: false },
+  );
   return (
     <Stack>
       {!data && <ListUpload bring={(file) => mutate({ file })} />}
@@ -122,15 +122,15 @@ const restorePrice = (name: string, previous: PriceView | undefined): Promise<un
 
 function useSetPrices(close: () => void) {
   const { say } = useWords();
-  const showToast = useToast();
   const { data: existingPrices = [] } = useQuery(pricesQuery);
   return useAction(
     async (prices: readonly ListedPrice[]) => {
       for (const price of prices) await setPrice(price);
       return prices;
     },
-    (prices) => {
-      showToast({
+    {
+      onSuccess: close,
+      toast: (prices) => ({
         sentence: say("import.prices.done", { n: prices.length }),
         undo: () =>
           Promise.all(
@@ -141,8 +141,7 @@ function useSetPrices(close: () => void) {
               ),
             ),
           ),
-      });
-      close();
+      }),
     },
   );
 }

@@ -1,8 +1,7 @@
 // Notice about printers that are plugged into this box but not added yet.
 import { Alert } from "@mantine/core";
 import { IconPrinter } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
-import { callApi } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
 import { useWords } from "../../shared/words.tsx";
 
 /** Polling interval, short enough to notice a printer within a minute of being plugged in. */
@@ -10,9 +9,8 @@ const pollMs = 30_000;
 
 export function NewPrintersNotice() {
   const { say, language } = useWords();
-  const { data } = useQuery({
-    queryKey: ["plugged-in-printers"],
-    queryFn: () => callApi("GET /api/v1/discovery/printers", { query: { pluggedIn: true } }),
+  const { data } = useApi("GET /api/v1/discovery/printers", {
+    query: { pluggedIn: true },
     refetchInterval: pollMs,
   });
   const newPrinters = data?.printers.filter(({ added }) => added === undefined) ?? [];

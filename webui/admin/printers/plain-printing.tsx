@@ -1,9 +1,8 @@
 // Section of the queues page: who still prints without encryption, and the button that closes plain IPP.
 import { Box, Button, Group, Table, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import type { PlainPrintingView } from "../../../daemon/features/jobs/routes/encryption.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
+import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Allowed } from "../parts/permissions.tsx";
@@ -12,10 +11,7 @@ import { SettingLink } from "../parts/setting-link.tsx";
 
 export function PlainPrinting() {
   const { say, when } = useWords();
-  const { data } = useQuery({
-    queryKey: ["plain-printing"],
-    queryFn: () => callApi("GET /api/v1/plain-printing"),
-  });
+  const { data } = useApi("GET /api/v1/plain-printing");
   if (!data?.tls) return null;
   const { open, senders } = data;
   return (
@@ -72,9 +68,9 @@ function SenderTable({ senders }: Pick<PlainPrintingView, "senders">) {
 
 function PlainIppButton({ isOpen }: { readonly isOpen: boolean }) {
   const { say } = useWords();
-  const { mutate, isPending, error } = useAction(() =>
-    callApi("PATCH /api/v1/settings", { body: { values: { "listen.plainIpp": String(!isOpen) } } }),
-  );
+  const { mutate, isPending, error } = useApiAction("PATCH /api/v1/settings", {
+    body: { values: { "listen.plainIpp": String(!isOpen) } },
+  });
   return (
     <>
       {isOpen && (

@@ -8,7 +8,7 @@ import { useState } from "react";
 import { useSearchParams } from "wouter";
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
-import { useAction } from "../../shared/actions.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
@@ -115,12 +115,9 @@ export function PriceForm({ price, name: initialName = "", done, anew }: Props) 
   const savedPrices = toPrices(toDraft(price));
   const changes =
     prices && savedPrices && from !== "" ? { ...findChangedPrices(prices, savedPrices), from } : prices;
-  const { mutate, error, isPending } = useAction(
-    (baseVersion: number) =>
-      callApi("PUT /api/v1/prices/{price}", {
-        params: { price: name },
-        body: { ...changes, version: baseVersion } as never,
-      }),
+  const { mutate, error, isPending } = useApiAction(
+    "PUT /api/v1/prices/{price}",
+    (baseVersion: number) => ({ params: { price: name }, body: { ...changes, version: baseVersion } }),
     done,
   );
   const canSchedule = price !== undefined && from === "" && prices !== undefined && savedPrices !== undefined;
@@ -260,12 +257,9 @@ function NextMondayButton({ price, change, done }: NextMondayButtonProps) {
   const { say, language } = useWords();
   const zone = useZone();
   const [from] = useState(() => nextMonday(zone, Date.now()));
-  const { mutate, error, isPending } = useAction(
-    () =>
-      callApi("PUT /api/v1/prices/{price}", {
-        params: { price: price.name },
-        body: { ...change, from, version: price.version } as never,
-      }),
+  const { mutate, error, isPending } = useApiAction(
+    "PUT /api/v1/prices/{price}",
+    { params: { price: price.name }, body: { ...change, from, version: price.version } },
     done,
   );
   const day = new Intl.DateTimeFormat(language, {
@@ -326,12 +320,9 @@ function ScheduledChange({
 }: Required<Pick<Props, "price">> & Pick<Props, "done"> & { readonly next: NonNullable<PriceView["next"]> }) {
   const words = useWords();
   const { say, language } = words;
-  const { mutate, error, isPending } = useAction(
-    () =>
-      callApi("PUT /api/v1/prices/{price}", {
-        params: { price: price.name },
-        body: { from: "never", version: price.version } as never,
-      }),
+  const { mutate, error, isPending } = useApiAction(
+    "PUT /api/v1/prices/{price}",
+    { params: { price: price.name }, body: { from: "never", version: price.version } },
     done,
   );
   const changes = comparePrices(words, price, next).flatMap(({ label, mine, theirs }) =>

@@ -9,11 +9,11 @@ import { defaultPriceName, priceTitle } from "../../../daemon/words/price-names.
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
+import { LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
 import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { printersQuery } from "../parts/queries.ts";
@@ -34,7 +34,7 @@ export function PricesPage() {
   const { addressOf } = aside;
   const columns = useMemo(() => buildColumns(words, printers ?? [], addressOf), [words, printers, addressOf]);
   const selected = prices?.find(({ name }) => name === aside.open);
-  if (error && !prices) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !prices) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.prices")} hint={say("admin.prices.hint")}>

@@ -2,10 +2,9 @@
 import { Button, Menu, Text } from "@mantine/core";
 import { useLocation } from "wouter";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
-import { useAction } from "../../shared/actions.ts";
+import { useAction, useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { MoreMenu } from "../parts/record.tsx";
 
@@ -13,22 +12,22 @@ import { MoreMenu } from "../parts/record.tsx";
 export function usePrinterActions(printer: PrinterView) {
   const [, navigate] = useLocation();
   const { say } = useWords();
-  const showToast = useToast();
   const { name, uri, price, comment = "", title = "" } = printer;
   const params = { printer: name };
   const savePrinter = (extra: { kept?: string } = {}) =>
     callApi("PUT /api/v1/printers/{printer}", { params, body: { uri, price, title, comment, ...extra } });
   const refresh = useAction(() => savePrinter());
-  const calibrate = useAction(() => callApi("POST /api/v1/printers/{printer}/calibration", { params }));
-  const testPage = useAction(() => callApi("POST /api/v1/printers/{printer}/test-page", { params }));
-  const remove = useAction(
-    () => callApi("DELETE /api/v1/printers/{printer}", { params }),
-    ({ kept }) => {
-      navigate("/admin/printers");
-      showToast({
+  const calibrate = useApiAction("POST /api/v1/printers/{printer}/calibration", { params });
+  const testPage = useApiAction("POST /api/v1/printers/{printer}/test-page", { params });
+  const remove = useApiAction(
+    "DELETE /api/v1/printers/{printer}",
+    { params },
+    {
+      onSuccess: () => navigate("/admin/printers"),
+      toast: ({ kept }) => ({
         sentence: say("admin.printer.removed", { name: title || name }),
         undo: () => savePrinter({ kept }),
-      });
+      }),
     },
   );
   /** Clear the previous action's result, so that it is not mistaken for this one's. */

@@ -6,8 +6,7 @@ import { priceTitle } from "../../../daemon/words/price-names.ts";
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
@@ -17,12 +16,10 @@ import { pricesQuery } from "./queries.ts";
 export function PrinterCost({ printer }: { readonly printer: PrinterView }) {
   const { say, language } = useWords();
   const { data: prices = [] } = useQuery(pricesQuery);
-  const { mutate, error, isPending } = useAction((price: string) =>
-    callApi("PUT /api/v1/printers/{printer}", {
-      params: { printer: printer.name },
-      body: { uri: printer.uri, price, version: printer.version },
-    }),
-  );
+  const { mutate, error, isPending } = useApiAction("PUT /api/v1/printers/{printer}", (price: string) => ({
+    params: { printer: printer.name },
+    body: { uri: printer.uri, price, version: printer.version },
+  }));
   const price = prices.find(({ name }) => name === printer.price);
   return (
     <Stack>

@@ -4,11 +4,9 @@ import { useForm } from "@mantine/form";
 import { IconCircleCheck, IconPlugConnectedX } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { priceTitle } from "../../../daemon/words/price-names.ts";
-import type { Contract } from "../../../daemon/contract.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
-import type { ClientAnswer } from "../../../daemon/http/route.ts";
 import { useAction } from "../../shared/actions.ts";
-import { callApi, Problem } from "../../shared/api.ts";
+import { type Answer, callApi, Problem } from "../../shared/api.ts";
 import { toPrinterUri } from "../../shared/names.ts";
 import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -215,7 +213,7 @@ export function PrinterContactNotice({
   printer,
   reached,
   sentence,
-}: ClientAnswer<Contract["PUT /api/v1/printers/{printer}"]>) {
+}: Answer<"PUT /api/v1/printers/{printer}">) {
   const { say } = useWords();
   return (
     <Alert

@@ -2,8 +2,7 @@
 import { TagsInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
@@ -17,11 +16,9 @@ export function PrinterGroups({
   const { say } = useWords();
   const mayChange = usePermissions()("printers.change");
   const { data: printers = [] } = useQuery(printersQuery);
-  const { mutate, error, isPending } = useAction((newGroups: string[]) =>
-    callApi("PUT /api/v1/printers/{printer}", {
-      params: { printer: name },
-      body: { uri, groups: newGroups, version },
-    }),
+  const { mutate, error, isPending } = useApiAction(
+    "PUT /api/v1/printers/{printer}",
+    (newGroups: string[]) => ({ params: { printer: name }, body: { uri, groups: newGroups, version } }),
   );
   return (
     <>

@@ -4,8 +4,7 @@ import { Checkbox, Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { queuesQuery } from "./queries.ts";
@@ -13,12 +12,12 @@ import { queuesQuery } from "./queries.ts";
 export function PrinterQueues({ printer }: { readonly printer: PrinterView }) {
   const { say, printerName } = useWords();
   const { data: queues } = useQuery(queuesQuery);
-  const { mutate, error, isPending } = useAction(
-    ({ queue, printers }: { queue: QueueView; printers: readonly string[] }) =>
-      callApi("PUT /api/v1/queues/{queue}", {
-        params: { queue: queue.name },
-        body: { mode: queue.mode, printers: [...printers], version: queue.version },
-      }),
+  const { mutate, error, isPending } = useApiAction(
+    "PUT /api/v1/queues/{queue}",
+    ({ queue, printers }: { queue: QueueView; printers: readonly string[] }) => ({
+      params: { queue: queue.name },
+      body: { mode: queue.mode, printers: [...printers], version: queue.version },
+    }),
   );
   if (!queues) return <Skeleton h={160} />;
   const candidateQueues = queues.filter(

@@ -4,8 +4,7 @@ import { useForm } from "@mantine/form";
 import type { ReactNode } from "react";
 import { useSearchParams } from "wouter";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ProblemOrConflict } from "../parts/conflict.tsx";
 import { EditableFact, Facts } from "../parts/facts.tsx";
@@ -119,12 +118,12 @@ function SettingForm({ printer, setting, close }: FormProps) {
   const { values } = form;
   const set = setterOf(form);
   const concernsConnection = setting === "uri" || setting === "snmp";
-  const { mutate, data, error, isPending } = useAction(
-    (version: number) =>
-      callApi("PUT /api/v1/printers/{printer}", {
-        params: { printer: printer.name },
-        body: { uri: printer.uri, version, ...toChange(printer, setting, values) },
-      }),
+  const { mutate, data, error, isPending } = useApiAction(
+    "PUT /api/v1/printers/{printer}",
+    (version: number) => ({
+      params: { printer: printer.name },
+      body: { uri: printer.uri, version, ...toChange(printer, setting, values) },
+    }),
     (response) => {
       if (concernsConnection && response.sentence !== undefined) set("version")(response.printer.version);
       else close();

@@ -7,7 +7,6 @@ import type { PrinterView } from "../../../daemon/features/printers/routes/print
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { printersQuery } from "../parts/queries.ts";
@@ -82,17 +81,17 @@ function AddPrinterSelect({
   readonly others: readonly PrinterView[];
 }) {
   const { say, printerName } = useWords();
-  const showToast = useToast();
   const { mutate, error, isPending } = useAction(
     async (printer: PrinterView) => {
       await moveToSite(printer, unit.name);
       return printer;
     },
-    (printer) =>
-      showToast({
+    {
+      toast: (printer) => ({
         sentence: say("site.printer.added", { printer: printerName(printer.name), site: unitTitle(unit) }),
         undo: () => moveToSite(printer, printer.site ?? ""),
       }),
+    },
   );
   if (others.length === 0) return null;
   return (

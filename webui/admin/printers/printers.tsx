@@ -9,11 +9,10 @@ import type { PriceView } from "../../../daemon/features/printers/routes/prices.
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
-import { StatusBadge } from "../../shared/states.tsx";
+import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { printersQuery, statusQuery, terminalsQuery } from "../parts/queries.ts";
@@ -28,7 +27,7 @@ import { findLowestSupply, formatSupplies, LowestSupply } from "./supplies.tsx";
 export function PrintersPage() {
   const words = useWords();
   const { say } = words;
-  const { data: printers, error, refetch } = useQuery(printersQuery);
+  const { data: printers, error } = useQuery(printersQuery);
   const { data: prices } = useQuery(pricesQuery);
   const { data: queues } = useQuery(queuesQuery);
   const { data: terminals } = useQuery(terminalsQuery);
@@ -50,7 +49,7 @@ export function PrintersPage() {
       <Redirect to={`${printerUrl(aside.open)}${tab ? `?${new URLSearchParams({ tab })}` : ""}`} replace />
     );
   }
-  if (error && !printers) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !printers) return <LoadError error={error} />;
   const addButton = (
     <Allowed to="printers.change">
       <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>

@@ -3,11 +3,10 @@
 // on in that way for which the printer counted more pages than the box did.
 import { Alert, Button, Group, MultiSelect, Radio, Select, Stack, Text, TextInput } from "@mantine/core";
 import { IconAlertTriangle } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import type { QueueDriverView } from "../../../daemon/features/printers/routes/drivers.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
+import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
@@ -118,12 +117,10 @@ export function DriverFields({ value: { kind, driver }, change, printers }: Prop
  */
 export function Overruns() {
   const { say, printerName } = useWords();
-  const { data, refetch } = useQuery({
-    queryKey: ["queues", "overruns"],
-    queryFn: () => callApi("GET /api/v1/overruns"),
-  });
-  const { mutate, error } = useAction(
-    (job: string) => callApi("DELETE /api/v1/overruns/{job}", { params: { job } }),
+  const { data, refetch } = useApi("GET /api/v1/overruns");
+  const { mutate, error } = useApiAction(
+    "DELETE /api/v1/overruns/{job}",
+    (job: string) => ({ params: { job } }),
     () => void refetch(),
   );
   if (!data?.overruns.length) return null;

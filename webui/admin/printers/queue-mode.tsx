@@ -4,21 +4,20 @@ import { SegmentedControl, Text } from "@mantine/core";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { putQueue, queueModes } from "./queue-form.tsx";
 
 export function QueueModeSwitch({ queue }: { readonly queue: QueueView }) {
   const { say } = useWords();
-  const showToast = useToast();
   const { version: _version, ...previous } = queue;
   const { mutate, error, isPending, variables } = useAction(
     (mode: QueueView["mode"]) => putQueue({ ...queue, mode }),
-    (_response, mode) =>
-      showToast({
+    {
+      toast: (_, mode) => ({
         sentence: say("admin.queue.switched", { name: queue.name, mode: say(`mode.${mode}`) }),
         undo: () => putQueue(previous),
       }),
+    },
   );
   const mode = (isPending && variables) || queue.mode;
   const isPool = mode !== "pull" && queue.printers.length > 1;

@@ -2,18 +2,18 @@
 import { Anchor, Badge, Button, Group, Stack, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconAlertTriangle, IconCircleCheck, IconPlus } from "@tabler/icons-react";
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { useApi } from "../../shared/queries.ts";
+import { LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
 import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { PlainPrinting } from "./plain-printing.tsx";
@@ -26,13 +26,13 @@ import { describeSenders } from "./queue-senders.tsx";
 export function QueuesPage() {
   const words = useWords();
   const { say } = words;
-  const { data: queues, error, refetch } = useQuery(queuesQuery);
+  const { data: queues, error } = useQuery(queuesQuery);
   const aside = useAside();
   const [isZoneOpen, setZoneOpen] = useState(false);
   const { addressOf } = aside;
   const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
   const selected = queues?.find(({ name }) => name === aside.open);
-  if (error && !queues) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !queues) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.queues")} hint={say("admin.queues.hint")}>
@@ -80,11 +80,8 @@ export function QueuesPage() {
 /** Shows the DNS records that let devices on other networks discover the queues. */
 function DnsZone() {
   const { say } = useWords();
-  const { data, error, refetch } = useQuery({
-    queryKey: ["queues", "zone"],
-    queryFn: () => callApi("GET /api/v1/queues/zone"),
-  });
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  const { data, error } = useApi("GET /api/v1/queues/zone");
+  if (error && !data) return <LoadError error={error} />;
   return (
     <Stack>
       <Text>{say("admin.queues.zone.hint")}</Text>
@@ -109,9 +106,11 @@ function ZoneCheck() {
   const { say } = useWords();
   const form = useForm({ initialValues: { domain: "" } });
   const { domain } = form.values;
-  const { mutate, data, error, isPending } = useMutation({
-    mutationFn: () => callApi("POST /api/v1/queues/zone/check", { body: { domain } }),
-  });
+  const { mutate, data, error, isPending } = useApiAction(
+    "POST /api/v1/queues/zone/check",
+    { body: { domain } },
+    { refetch: false },
+  );
   return (
     <form
       onSubmit={(event) => {

@@ -1,8 +1,7 @@
 // Lists, per day, the pages that a printer counted but no job accounts for. Renders nothing if the printer
 // reports no counter.
 import { Box, Text, Title } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
-import { callApi } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
 import { useWords } from "../../shared/words.tsx";
 import { formatLongDay } from "../parts/day-name.ts";
 import { Facts } from "../parts/facts.tsx";
@@ -10,10 +9,7 @@ import { Facts } from "../parts/facts.tsx";
 export function UnexplainedPages({ printer }: { readonly printer: string }) {
   const words = useWords();
   const { say, money } = words;
-  const { data } = useQuery({
-    queryKey: ["printers", printer, "unexplained"],
-    queryFn: () => callApi("GET /api/v1/printers/{printer}/unexplained", { params: { printer } }),
-  });
+  const { data } = useApi("GET /api/v1/printers/{printer}/unexplained", { params: { printer } });
   if (!data?.counted) return null;
   const { days } = data;
   return (

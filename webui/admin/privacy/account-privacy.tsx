@@ -6,8 +6,8 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
-import { useAction } from "../../shared/actions.ts";
-import { apiUrl, callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
+import { apiUrl } from "../../shared/api.ts";
 import { useSession } from "../../shared/session.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { dayMs } from "../../shared/time-units.ts";
@@ -50,9 +50,9 @@ function ErasureForm({ user }: { readonly user: UserView }) {
   const { typed } = form.values;
   const [now] = useState(() => Date.now());
   const { data: retention } = useQuery(privacyQuery);
-  const { mutate, data, error, isPending } = useAction(() =>
-    callApi("DELETE /api/v1/users/{login}/data", { params: { login: user.closed ? user.id : user.login } }),
-  );
+  const { mutate, data, error, isPending } = useApiAction("DELETE /api/v1/users/{login}/data", {
+    params: { login: user.closed ? user.id : user.login },
+  });
   if (data) return <Text role="status">{say("privacy.erased", { day: formatDate(data.backupsEnd) })}</Text>;
   if (user.debt !== undefined)
     return (

@@ -5,11 +5,10 @@ import { IconDownload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { PrivacyView } from "../../../daemon/features/privacy/routes/privacy.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { useApiAction } from "../../shared/actions.ts";
+import { apiQuery } from "../../shared/queries.ts";
+import { LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
 
@@ -17,7 +16,7 @@ const kinds = ["titles", "history", "log", "money", "backups"] as const;
 type Days = Partial<Record<(typeof kinds)[number], number>>;
 const maxDays = 36_525;
 
-export const privacyQuery = { queryKey: ["privacy"], queryFn: () => callApi("GET /api/v1/privacy", {}) };
+export const privacyQuery = apiQuery("GET /api/v1/privacy");
 
 /**
  * Shows the retention periods, any ledger rows that still hold names in clear text, and the compliance
@@ -25,8 +24,8 @@ export const privacyQuery = { queryKey: ["privacy"], queryFn: () => callApi("GET
  */
 export function PrivacyPage() {
   const { say } = useWords();
-  const { data, error, refetch } = useQuery(privacyQuery);
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  const { data, error } = useQuery(privacyQuery);
+  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.privacy")} hint={say("privacy.hint")} />
@@ -43,8 +42,9 @@ function RetentionForm({ kept }: { readonly kept: PrivacyView }) {
   const { say } = useWords();
   const form = useForm<Days>({ initialValues: {} });
   const typed = form.values;
-  const { mutate, error, isPending, isSuccess } = useAction(
-    () => callApi("PATCH /api/v1/privacy", { body: typed }),
+  const { mutate, error, isPending, isSuccess } = useApiAction(
+    "PATCH /api/v1/privacy",
+    { body: typed },
     form.reset,
   );
   const isChanged = kinds.some((kind) => typed[kind] !== undefined && typed[kind] !== kept[kind]);

@@ -8,10 +8,10 @@ import type { AuditEntry, AuditPage } from "../../../daemon/features/reports/rou
 import { callApi } from "../../shared/api.ts";
 import { EmptyState } from "../../shared/empty.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { StatusBadge } from "../../shared/states.tsx";
+import { derivedKey } from "../../shared/queries.ts";
+import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { ChangeDetails } from "../parts/change-details.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
 import classes from "./audit.module.css";
@@ -52,8 +52,8 @@ function AuditList({ list, onlyLimits = false }: ListProps) {
     200,
   );
   const filter: Filter = Object.fromEntries(new URLSearchParams(address));
-  const { data, error, refetch, fetchNextPage, hasNextPage, isFetchingNextPage } = useInfiniteQuery({
-    queryKey: ["audit", list, address],
+  const { data, error, fetchNextPage, hasNextPage, isFetchingNextPage } = useInfiniteQuery({
+    queryKey: derivedKey(`GET /api/v1/audit/${list}`, address),
     queryFn: ({ pageParam: before, signal }): Promise<AuditPage> =>
       callApi(`GET /api/v1/audit/${list}`, { query: { ...filter, ...omitUndefined({ before }) }, signal }),
     initialPageParam: undefined as number | undefined,
@@ -81,7 +81,7 @@ function AuditList({ list, onlyLimits = false }: ListProps) {
       </PageHead>
       <Stack>
         <AuditFilters list={list} onlyLimits={onlyLimits} />
-        {error && <LoadError error={error} again={() => void refetch()} />}
+        {error && <LoadError error={error} />}
         {entries?.length === 0 && <EmptyState title={say("audit.none")}>{say("audit.none.hint")}</EmptyState>}
         {entries && entries.length > 0 && (
           <ul className={classes.entries} aria-label={say(`menu.audit.${list}`)}>

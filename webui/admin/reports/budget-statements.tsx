@@ -1,19 +1,17 @@
 // Closed months: closes the next one, and offers each budget's statement and the journal as files.
 import { Alert, Button, Select, Stack, Text } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { useSearchParams } from "wouter";
 import type { BudgetStatementView } from "../../../daemon/features/reports/routes/budget-statements.ts";
 import { formatMonth } from "../../../daemon/words/format.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
+import { useApi } from "../../shared/queries.ts";
 import { StatementLinks } from "../../shared/statement-links.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside } from "../parts/drawer.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 
@@ -22,12 +20,9 @@ export function BudgetStatementsPage() {
   const { say, language } = words;
   const [search, setSearch] = useSearchParams();
   const chosen = search.get("month");
-  const { data, error, refetch } = useQuery({
-    queryKey: ["budget-statements", chosen],
-    queryFn: () => callApi("GET /api/v1/budget-statements", { query: chosen ? { month: chosen } : {} }),
-  });
+  const { data, error } = useApi("GET /api/v1/budget-statements", { query: chosen ? { month: chosen } : {} });
   const columns = useMemo(() => buildColumns(words), [words]);
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   const { month, months = [], closable, silentBoxes = [] } = data ?? {};
   const empty = month === undefined ? "statement.none" : "statement.no-budget";
   return (
@@ -87,15 +82,8 @@ function JournalLinks({ month }: { readonly month: string }) {
 function CloseMonthButton({ month, onClosed }: { readonly month: string; readonly onClosed: () => void }) {
   const { say, language } = useWords();
   const [isAsking, setAsking] = useState(false);
-  const close = useAction(
-    () => callApi("PUT /api/v1/closed-months/{month}", { params: { month } }),
-    onClosed,
-  );
-  const { data } = useQuery({
-    queryKey: ["budgets"],
-    queryFn: () => callApi("GET /api/v1/budgets"),
-    enabled: isAsking,
-  });
+  const close = useApiAction("PUT /api/v1/closed-months/{month}", { params: { month } }, onClosed);
+  const { data } = useApi("GET /api/v1/budgets", { enabled: isAsking });
   const uncoded = data?.budgets.flatMap(({ code, title }) => (code ? [] : [title])) ?? [];
   const label = say("statement.close", { month: formatMonth(language, month) });
   return (

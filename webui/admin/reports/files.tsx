@@ -2,10 +2,9 @@
 // a day.
 import { Anchor, Button, Group, Menu, Progress, Stack, Text } from "@mantine/core";
 import { IconChevronDown, IconDownload } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import type { ReportFileView } from "../../../daemon/features/reports/routes/report-files.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
+import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
@@ -22,9 +21,9 @@ const formats = ["pdf", "xlsx", "csv"] as const;
 /** Offers each format as a direct link for a short report, or as a request to generate a long one. */
 export function ExportMenu({ name, query, isLong }: FileProps) {
   const { say } = useWords();
-  const generate = useAction((as: (typeof formats)[number]) =>
-    callApi("POST /api/v1/report-files", { body: { report: name, as, query } }),
-  );
+  const generate = useApiAction("POST /api/v1/report-files", (as: (typeof formats)[number]) => ({
+    body: { report: name, as, query },
+  }));
   return (
     <>
       <Menu position="bottom-end">
@@ -68,9 +67,7 @@ const pollMs = 1_000;
 /** Lists the requested report files, and polls while one is being generated. */
 export function ReportFiles() {
   const { say } = useWords();
-  const { data } = useQuery({
-    queryKey: ["report-files"],
-    queryFn: () => callApi("GET /api/v1/report-files"),
+  const { data } = useApi("GET /api/v1/report-files", {
     refetchInterval: ({ state }) => (state.data?.files.some(isGenerating) ? pollMs : false),
   });
   if (!data || data.files.length === 0) return null;

@@ -1,14 +1,12 @@
 // The page of scheduled mails: every report that is mailed, with a form that adds one.
 import { Button, Group, NativeSelect, SimpleGrid, Stack, Switch, TagsInput, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { useForm } from "@mantine/form";
 import { useSearchParams } from "wouter";
 import type { ReportMailView } from "../../../daemon/features/reports/routes/report-mails.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { useApiAction } from "../../shared/actions.ts";
+import { useApi } from "../../shared/queries.ts";
+import { LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
 import { SettingLink } from "../parts/setting-link.tsx";
@@ -35,14 +33,11 @@ const mailedReports = [...new Set(tabNames.flatMap(listReportsOf))].filter((name
 
 export function ScheduledMailsPage() {
   const { say } = useWords();
-  const { data, error, refetch } = useQuery({
-    queryKey: ["report-mails"],
-    queryFn: () => callApi("GET /api/v1/report-mails"),
-  });
+  const { data, error } = useApi("GET /api/v1/report-mails");
   return (
     <>
       <PageHead title={say("admin.page.report-mails")} />
-      {error && <LoadError error={error} again={() => void refetch()} />}
+      {error && <LoadError error={error} />}
       {data && (
         <Stack>
           {!data.ready && (
@@ -68,8 +63,8 @@ export function ScheduledMailsPage() {
 function MailLine({ mail }: { readonly mail: ReportMailView }) {
   const { say, printerName } = useWords();
   const params = { mail: mail.id };
-  const send = useAction(() => callApi("POST /api/v1/report-mails/{mail}/send", { params }));
-  const stop = useAction(() => callApi("DELETE /api/v1/report-mails/{mail}", { params }));
+  const send = useApiAction("POST /api/v1/report-mails/{mail}/send", { params });
+  const stop = useApiAction("DELETE /api/v1/report-mails/{mail}", { params });
   const { nameOf } = useRoleLabels();
   const to = [...mail.to.map(nameOf), ...(mail.heads ? [say("report.mail.heads")] : [])].join(", ");
   return (
@@ -113,16 +108,14 @@ function MailForm() {
   });
   const isMeters = form.values.report === "meters";
   const printer = isMeters ? search.get("printer") : null;
-  const add = useAction((values: typeof form.values) =>
-    callApi("POST /api/v1/report-mails", {
-      body: {
-        ...values,
-        to: values.to.map(recipientOf),
-        heads: values.heads && !isMeters,
-        ...(printer && { printer }),
-      },
-    }),
-  );
+  const add = useApiAction("POST /api/v1/report-mails", (values: typeof form.values) => ({
+    body: {
+      ...values,
+      to: values.to.map(recipientOf),
+      heads: values.heads && !isMeters,
+      ...(printer && { printer }),
+    },
+  }));
   return (
     <form onSubmit={form.onSubmit((values) => add.mutate(values, { onSuccess: form.reset }))}>
       <Stack gap="sm" maw={760}>

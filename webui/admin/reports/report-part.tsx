@@ -1,8 +1,7 @@
 // Excerpt of this month's report for use on another page: its largest rows and a link to the full report.
 import { Anchor } from "@mantine/core";
-import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
-import { callApi } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
 import { ReportBars } from "./bars.tsx";
@@ -17,15 +16,11 @@ interface Props {
 const maxShown = 5;
 
 export function ReportExcerpt({ name, query = {} }: Props) {
-  const { say, language } = useWords();
-  const { data } = useQuery({
-    queryKey: ["report", name, query, language],
-    queryFn: () =>
-      callApi("GET /api/v1/reports/{report}", {
-        params: { report: name },
-        query: { ...query, limit: maxShown },
-      }),
-    placeholderData: keepPreviousData,
+  const { say } = useWords();
+  const { data } = useApi("GET /api/v1/reports/{report}", {
+    params: { report: name },
+    query: { ...query, limit: maxShown },
+    keepsPrevious: true,
   });
   if (!data || data.rows.length === 0) return null;
   const fullReportLink = (

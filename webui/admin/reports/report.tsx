@@ -2,15 +2,14 @@
 // period and the filters are in the URL.
 import { Box, Button, NativeSelect, SegmentedControl, Skeleton, Text } from "@mantine/core";
 import { IconMail } from "@tabler/icons-react";
-import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { Link, useLocation, useSearchParams } from "wouter";
 import type { ReportView } from "../../../daemon/features/reports/routes/reports.ts";
 import { costColumnAt } from "../../../daemon/words/costs.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
-import { callApi } from "../../shared/api.ts";
 import { EmptyState } from "../../shared/empty.tsx";
+import { useApi } from "../../shared/queries.ts";
+import { LoadError } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { useIsServiceOn } from "../parts/services-on.ts";
@@ -59,12 +58,10 @@ export function ReportPage() {
 }
 
 function useReport(name: ReportName, query: Query, enabled: boolean, limit = maxRows) {
-  const { language } = useWords();
-  return useQuery({
-    queryKey: ["report", name, query, limit, language],
-    queryFn: () =>
-      callApi("GET /api/v1/reports/{report}", { params: { report: name }, query: { ...query, limit } }),
-    placeholderData: keepPreviousData,
+  return useApi("GET /api/v1/reports/{report}", {
+    params: { report: name },
+    query: { ...query, limit },
+    keepsPrevious: true,
     enabled,
   });
 }
@@ -88,7 +85,7 @@ function Report({ tab, name, allowed }: ReportProps) {
     ...(name === "costs" && { by: reportTabs[tab].by }),
   };
   const needsUser = name === "statement" && query["user"] === undefined;
-  const { data, error, refetch } = useReport(name, query, !needsUser);
+  const { data, error } = useReport(name, query, !needsUser);
   // The chart of the savings gets its monthly figures from the report of costs.
   const { data: costs } = useReport("costs", { ...query, by: "department" }, name === "savings", 1);
   const trend = data?.trend ?? costs?.trend;
@@ -127,7 +124,7 @@ function Report({ tab, name, allowed }: ReportProps) {
         )}
       </div>
       {!isOverview && <ReportOptions name={name} query={query} put={updateQuery} />}
-      {error && <LoadError error={error} again={() => void refetch()} />}
+      {error && <LoadError error={error} />}
       {needsUser && <EmptyState title={say("report.person.choose")}>{null}</EmptyState>}
       {!needsUser && !data && !error && <Skeleton h={320} />}
       {trend && (

@@ -1,8 +1,7 @@
 // Form that assigns an unclaimed scan to a user.
 import { Button, Group, Stack } from "@mantine/core";
 import { useForm } from "@mantine/form";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
@@ -11,8 +10,9 @@ export function AssignScanForm({ scan, done }: { readonly scan: string; readonly
   const { say } = useWords();
   const form = useForm({ initialValues: { login: undefined as string | undefined } });
   const { login } = form.values;
-  const { mutate, error, isPending } = useAction(
-    () => callApi("PUT /api/v1/scans/{scan}/owner", { params: { scan }, body: { login: login ?? "" } }),
+  const { mutate, error, isPending } = useApiAction(
+    "PUT /api/v1/scans/{scan}/owner",
+    { params: { scan }, body: { login: login ?? "" } },
     done,
   );
   return (

@@ -1,17 +1,16 @@
 // Turns text recognition on or off for the site, and says so if this box lacks the programs for it.
 import { Stack, Switch, Text } from "@mantine/core";
 import type { ScanningView } from "../../../daemon/features/scans/routes.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 
 export function RecognitionSwitch({ scanning }: { readonly scanning: ScanningView }) {
   const { say } = useWords();
-  const { mutate, error } = useAction((searchable: boolean) =>
-    callApi("PUT /api/v1/scanning", { body: { searchable } }),
-  );
+  const { mutate, error } = useApiAction("PUT /api/v1/scanning", (searchable: boolean) => ({
+    body: { searchable },
+  }));
   return (
     <Stack gap="xs" mt="md">
       <Allowed to="settings.change">

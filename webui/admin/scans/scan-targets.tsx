@@ -16,7 +16,7 @@ import { useForm } from "@mantine/form";
 import { bindField } from "../parts/bind-field.ts";
 import { IconTrash } from "@tabler/icons-react";
 import type { ScanningView } from "../../../daemon/features/scans/routes.ts";
-import { useAction } from "../../shared/actions.ts";
+import { useAction, useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -211,9 +211,7 @@ function FolderTrial() {
   const { say } = useWords();
   const form = useForm({ initialValues: { login: "" } });
   const { login } = form.values;
-  const { mutate, data, error, isPending } = useAction(() =>
-    callApi("POST /api/v1/scanning/trial", { body: { login } }),
-  );
+  const { mutate, data, error, isPending } = useApiAction("POST /api/v1/scanning/trial", { body: { login } });
   return (
     <Stack gap="xs">
       <Group align="flex-end" wrap="nowrap">

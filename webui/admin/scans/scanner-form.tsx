@@ -4,7 +4,7 @@ import { type UseFormReturnType, useForm } from "@mantine/form";
 import { bindField } from "../parts/bind-field.ts";
 import { useQuery } from "@tanstack/react-query";
 import type { ScannerView } from "../../../daemon/features/scans/routes.ts";
-import { useAction } from "../../shared/actions.ts";
+import { useAction, useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { LongSelect } from "../../shared/long-select.tsx";
@@ -37,8 +37,9 @@ export function ScannerForm({
     const body = { ...settings, ...(password === "" ? {} : { password }) };
     return callApi("PUT /api/v1/scanning/scanners/{scanner}", { params: { scanner: name }, body });
   }, done);
-  const remove = useAction(
-    () => callApi("DELETE /api/v1/scanning/scanners/{scanner}", { params: { scanner: name } }),
+  const remove = useApiAction(
+    "DELETE /api/v1/scanning/scanners/{scanner}",
+    { params: { scanner: name } },
     done,
   );
   return (

@@ -1,20 +1,17 @@
 // Scans page: the scanners, where scans are delivered, and the latest scans.
 import { Anchor, Button, Stack, Text, Title } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
-import type { Contract } from "../../../daemon/contract.ts";
 import type { ScannerView } from "../../../daemon/features/scans/routes.ts";
-import type { ClientAnswer } from "../../../daemon/http/route.ts";
 import { formatBytes } from "../../../daemon/words/format.ts";
-import { callApi } from "../../shared/api.ts";
+import type { Answer } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
 import { RecognitionNote } from "../../shared/recognition-note.tsx";
-import { StatusBadge } from "../../shared/states.tsx";
+import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { AssignScanForm } from "./assign-scan.tsx";
@@ -23,21 +20,18 @@ import { ScanTargets } from "./scan-targets.tsx";
 import { ScannerForm } from "./scanner-form.tsx";
 import { SettingLink } from "../parts/setting-link.tsx";
 
-type Scan = ClientAnswer<Contract["GET /api/v1/scans"]>["scans"][number];
+type Scan = Answer<"GET /api/v1/scans">["scans"][number];
 
 export function ScansPage() {
   const words = useWords();
   const { say } = words;
-  const { data, error, refetch } = useQuery({
-    queryKey: ["scanning"],
-    queryFn: () => callApi("GET /api/v1/scanning"),
-  });
+  const { data, error } = useApi("GET /api/v1/scanning");
   const aside = useAside();
   const { addressOf } = aside;
   const [isEditingTargets, setEditingTargets] = useState(false);
   const columns = useMemo(() => buildScannerColumns(words, addressOf), [words, addressOf]);
   const selected = data?.scanners.find(({ name }) => name === aside.open);
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.scans")} hint={say("admin.scans.hint")}>
@@ -108,11 +102,7 @@ const refreshMs = 10_000;
 function LatestScans() {
   const words = useWords();
   const { say } = words;
-  const { data } = useQuery({
-    queryKey: ["scans"],
-    queryFn: () => callApi("GET /api/v1/scans"),
-    refetchInterval: refreshMs,
-  });
+  const { data } = useApi("GET /api/v1/scans", { refetchInterval: refreshMs });
   const [scanToAssign, setScanToAssign] = useState<Scan>();
   const assign = usePermissions()("jobs.change") ? setScanToAssign : undefined;
   const columns = useMemo(() => buildScanColumns(words, assign), [words, assign]);

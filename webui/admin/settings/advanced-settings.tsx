@@ -16,9 +16,9 @@ import { SettingList } from "../parts/setting-list.tsx";
 import { settingGroupUrl } from "../parts/urls.ts";
 
 export function AdvancedSettingsPage() {
-  const { say, language } = useWords();
+  const { say } = useWords();
   const [search, setSearch] = useSearchParams();
-  const { data } = useQuery(settingsQuery(language));
+  const { data } = useQuery(settingsQuery);
   const filter = search.get("q") ?? "";
   const open = settingGroupNames.find((group) => group === search.get("group"));
   return (
@@ -73,8 +73,8 @@ function GroupIndex({
   readonly title: string;
   readonly groups: readonly SettingGroupName[];
 }) {
-  const { say, language } = useWords();
-  const { data } = useQuery(settingsQuery(language));
+  const { say } = useWords();
+  const { data } = useQuery(settingsQuery);
   const listLabels = (group: SettingGroupName): string =>
     settingGroups[group].names
       .flatMap((name) => data?.settings.find((setting) => setting.name === name)?.label ?? [])

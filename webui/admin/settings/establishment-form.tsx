@@ -3,11 +3,11 @@ import { Button, FileButton, Group, Input, Paper, Skeleton, Stack, Text, TextInp
 import { useForm } from "@mantine/form";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useRef } from "react";
-import type { EstablishmentView } from "../../../daemon/features/settings/routes/establishment.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import type { EstablishmentView } from "../../../daemon/features/system/routes/establishment.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { establishmentQuery, Mark } from "../../shared/establishment-mark.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { setAnswer } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { maxLogoFileMegabytes, type ScaledLogo, scaleLogoFile } from "./logo-file.ts";
@@ -49,13 +49,13 @@ function LoadedForm({ saved, id, onSaved }: Props & { readonly saved: Establishm
     initialValues: toValues(saved),
     validate: { name: (name) => (name.trim() === "" ? say("establishment.name.needed") : null) },
   });
-  const save = useAction(
-    ({ logo, ...rest }: Values) =>
-      callApi("PUT /api/v1/establishment", {
-        body: { ...rest, ...(logo === undefined ? {} : { logo: logo?.url.split(",")[1] ?? null }) },
-      }),
+  const save = useApiAction(
+    "PUT /api/v1/establishment",
+    ({ logo, ...rest }: Values) => ({
+      body: { ...rest, ...(logo === undefined ? {} : { logo: logo?.url.split(",")[1] ?? null }) },
+    }),
     (establishment) => {
-      client.setQueryData(establishmentQuery.queryKey, establishment);
+      setAnswer(client, "GET /api/v1/establishment", establishment);
       form.setValues(toValues(establishment));
       form.resetDirty(toValues(establishment));
       onSaved?.();

@@ -1,30 +1,25 @@
 // Page of what wrong tries have locked, and the same for one user on their page.
 import { Anchor, Button, Group, Stack, Text } from "@mantine/core";
-import { queryOptions, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import type { LockView } from "../../../daemon/features/sign-in/routes/locks.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
-import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { apiQuery } from "../../shared/queries.ts";
+import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 
-const locksQuery = queryOptions({
-  queryKey: ["locks"],
-  queryFn: () => callApi("GET /api/v1/locks"),
-  select: ({ locks }) => locks,
-  refetchInterval: 15_000,
-});
+const locksQuery = apiQuery("GET /api/v1/locks", { select: ({ locks }) => locks, refetchInterval: 15_000 });
 
 export function LocksPage() {
   const words = useWords();
   const { say } = words;
-  const { data: locks, error, refetch } = useQuery(locksQuery);
+  const { data: locks, error } = useQuery(locksQuery);
   const columns = useMemo(() => buildColumns(words), [words]);
-  if (error && !locks) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !locks) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.locks")} hint={say("locks.hint")} />

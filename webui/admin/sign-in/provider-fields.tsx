@@ -1,8 +1,7 @@
 // Fields that say where a sign-in service is, and where a SAML provider's keys come from.
 import { Button, Group, SegmentedControl, Text, Textarea, TextInput } from "@mantine/core";
 import type { SignInServiceView } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { type Draft, metadataSources, type PartProps, plainTextProps } from "./service-draft.ts";
@@ -116,9 +115,9 @@ function PastedFields({ draft, put }: PartProps) {
 
 function LastReading({ service: { name, metadataRead } }: { readonly service: SignInServiceView }) {
   const { say, when } = useWords();
-  const { mutate, error, isPending } = useAction(() =>
-    callApi("POST /api/v1/sign-in-services/{service}/refresh", { params: { service: name } }),
-  );
+  const { mutate, error, isPending } = useApiAction("POST /api/v1/sign-in-services/{service}/refresh", {
+    params: { service: name },
+  });
   if (!metadataRead) return null;
   const { at, failed } = metadataRead;
   const problem = failed && say(`detail.metadata-${failed.problem}` as "detail.metadata-unreachable", failed);

@@ -16,7 +16,7 @@ import { useForm } from "@mantine/form";
 import { IconAddressBook } from "@tabler/icons-react";
 import { useState } from "react";
 import type { SignInServiceView } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
-import { useAction } from "../../shared/actions.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -55,12 +55,12 @@ export function SignInServiceForm({ service, done, added, anew }: Props) {
   const put = (part: Partial<Draft>): void =>
     form.setFieldValue("draft", (previous) => ({ ...previous, ...part }));
   const [version] = useState(service?.version ?? 0);
-  const { mutate, error, isPending } = useAction(
-    (baseVersion: number) =>
-      callApi("PUT /api/v1/sign-in-services/{service}", {
-        params: { service: naming.name },
-        body: { ...toRequestBody(draft), title: titleToStore(naming), version: baseVersion },
-      }),
+  const { mutate, error, isPending } = useApiAction(
+    "PUT /api/v1/sign-in-services/{service}",
+    (baseVersion: number) => ({
+      params: { service: naming.name },
+      body: { ...toRequestBody(draft), title: titleToStore(naming), version: baseVersion },
+    }),
     (saved) => (added ? added(saved) : done()),
   );
   return (

@@ -1,17 +1,16 @@
 // Page of single sign-on services, through which users sign in with an account that they have elsewhere.
 import { Anchor, Button, Stack } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
-import { queryOptions, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import type { SignInServiceView } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
-import { callApi } from "../../shared/api.ts";
-import { StatusBadge } from "../../shared/states.tsx";
+import { apiQuery } from "../../shared/queries.ts";
+import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
 import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { SignInServiceForm } from "./sign-in-service-form.tsx";
 import { TrialResult } from "./trial-result.tsx";
@@ -20,21 +19,17 @@ import { settingGroups } from "../parts/setting-groups.ts";
 import { SettingList } from "../parts/setting-list.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 
-const servicesQuery = queryOptions({
-  queryKey: ["sign-in-services"],
-  queryFn: () => callApi("GET /api/v1/sign-in-services"),
-  select: ({ services }) => services,
-});
+const servicesQuery = apiQuery("GET /api/v1/sign-in-services", { select: ({ services }) => services });
 
 export function SignInServicesPage() {
   const words = useWords();
   const { say } = words;
-  const { data: services, error, refetch } = useQuery(servicesQuery);
+  const { data: services, error } = useQuery(servicesQuery);
   const aside = useAside();
   const { addressOf } = aside;
   const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
   const selected = services?.find(({ name }) => name === aside.open);
-  if (error && !services) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !services) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.sign-in")} hint={say("services.hint")}>

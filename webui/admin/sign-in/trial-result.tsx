@@ -1,13 +1,12 @@
 // The result of a test sign-in or sign-out, shown when the browser has just returned from the service.
 import { Alert, Button, Card, Group, List, Stack, Table, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useSearchParams } from "wouter";
 import type {
   SignInServiceView,
   SignInTrialView,
 } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
 import { consumeSignInResult } from "../../shared/sign-in-return.ts";
 import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -20,10 +19,8 @@ export function TrialResult({ services }: { readonly services: readonly SignInSe
   const service = parameters.get("trial");
   const signOut = signOutOutcomes.find((each) => each === parameters.get("sign-out"));
   const [arrival] = useState(consumeSignInResult);
-  const { data, error } = useQuery({
-    queryKey: ["sign-in-services", service, "trial"],
-    queryFn: () =>
-      callApi("GET /api/v1/sign-in-services/{service}/trial", { params: { service: service ?? "" } }),
+  const { data, error } = useApi("GET /api/v1/sign-in-services/{service}/trial", {
+    params: { service: service ?? "" },
     enabled: service !== null && arrival !== undefined,
     retry: false,
   });

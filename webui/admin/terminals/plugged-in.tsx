@@ -7,8 +7,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { PluggedInView } from "../../../daemon/features/terminals/routes/readers.ts";
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -124,8 +123,9 @@ interface AssignDeviceButtonProps {
 function AssignDeviceButton({ device, terminal, done }: AssignDeviceButtonProps) {
   const { say } = useWords();
   const params = { terminal };
-  const { mutate, error, isPending } = useAction(
-    () => callApi("POST /api/v1/terminals/{terminal}/devices", { params, body: toDeviceSettings(device) }),
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/terminals/{terminal}/devices",
+    () => ({ params, body: toDeviceSettings(device) }),
     () => done?.(),
   );
   return (

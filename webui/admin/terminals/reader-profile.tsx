@@ -5,8 +5,7 @@ import { bindField } from "../parts/bind-field.ts";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { ReaderProfileView } from "../../../daemon/features/terminals/routes/readers.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { NameInput } from "../parts/name-input.tsx";
@@ -20,13 +19,13 @@ interface Props {
 }
 
 export function ReaderProfile({ terminal, device, profile }: Props) {
-  const { say, language } = useWords();
-  const { data: profiles = [] } = useQuery(readerProfilesQuery(language));
+  const { say } = useWords();
+  const { data: profiles = [] } = useQuery(readerProfilesQuery);
   const [isLearning, setLearning] = useState(false);
   const params = { terminal, device };
-  const setProfile = useAction(
-    (name: string | null) =>
-      callApi("PATCH /api/v1/terminals/{terminal}/devices/{device}", { params, body: { profile: name } }),
+  const setProfile = useApiAction(
+    "PATCH /api/v1/terminals/{terminal}/devices/{device}",
+    (name: string | null) => ({ params, body: { profile: name } }),
     () => setLearning(false),
   );
   const current = profiles.find(({ name }) => name === profile);
@@ -66,12 +65,10 @@ function ProfileLearning({
   const form = useForm({ initialValues: { number: "" } });
   const { number } = form.values;
   const params = { terminal };
-  const reading = useAction(() =>
-    callApi("POST /api/v1/terminals/{terminal}/forms", {
-      params,
-      body: number.trim() === "" ? {} : { number: number.trim() },
-    }),
-  );
+  const reading = useApiAction("POST /api/v1/terminals/{terminal}/forms", {
+    params,
+    body: number.trim() === "" ? {} : { number: number.trim() },
+  });
   const { data: found } = reading;
   return (
     <Stack gap="sm">
@@ -114,12 +111,9 @@ function LearntProfileForm({
   const form = useForm({ initialValues: { selectedIndex: "0", name: "" } });
   const { selectedIndex, name } = form.values;
   const cardForm = forms[Number(selectedIndex)]?.form ?? {};
-  const { mutate, error, isPending } = useAction(
-    () =>
-      callApi("PUT /api/v1/reader-profiles/{profile}", {
-        params: { profile: name },
-        body: { form: cardForm },
-      }),
+  const { mutate, error, isPending } = useApiAction(
+    "PUT /api/v1/reader-profiles/{profile}",
+    { params: { profile: name }, body: { form: cardForm } },
     () => use(name),
   );
   return (

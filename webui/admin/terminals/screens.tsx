@@ -2,24 +2,20 @@
 // opens it acts as that terminal.
 import { Alert, Button, Group, Skeleton, Stack, Text, Title } from "@mantine/core";
 import { IconDeviceTablet } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
+import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 export function TerminalScreens({ terminal }: { readonly terminal: string }) {
   const { say, when } = useWords();
   const params = { terminal };
-  const { data } = useQuery({
-    queryKey: ["screens", terminal],
-    queryFn: () => callApi("GET /api/v1/terminals/{terminal}/screens", { params }),
-  });
-  const bind = useAction(() => callApi("POST /api/v1/terminals/{terminal}/screens", { params }));
-  const unbind = useAction((screen: string) =>
-    callApi("DELETE /api/v1/terminals/{terminal}/screens/{screen}", { params: { terminal, screen } }),
-  );
+  const { data } = useApi("GET /api/v1/terminals/{terminal}/screens", { params });
+  const bind = useApiAction("POST /api/v1/terminals/{terminal}/screens", { params });
+  const unbind = useApiAction("DELETE /api/v1/terminals/{terminal}/screens/{screen}", (screen: string) => ({
+    params: { terminal, screen },
+  }));
   return (
     <Stack mt="xl" component="section" gap="sm">
       <Title order={2} size="h4">

@@ -2,8 +2,7 @@
 import { Button, Group, Stack, Text, TextInput, Title } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords } from "../../shared/words.tsx";
@@ -73,9 +72,9 @@ const shortDeviceNameOf = (name: string): string => name.slice(name.indexOf("/")
 function RemoveDeviceButton({ terminal, device }: { readonly terminal: string; readonly device: string }) {
   const { say } = useWords();
   const params = { terminal, device };
-  const { mutate, error, isPending } = useAction(() =>
-    callApi("DELETE /api/v1/terminals/{terminal}/devices/{device}", { params }),
-  );
+  const { mutate, error, isPending } = useApiAction("DELETE /api/v1/terminals/{terminal}/devices/{device}", {
+    params,
+  });
   return (
     <>
       <ProblemNotice error={error} />
@@ -92,12 +91,9 @@ function NetworkReaderForm({ terminal }: { readonly terminal: string }) {
   const { say } = useWords();
   const form = useForm({ initialValues: { address: undefined as string | undefined } });
   const { address } = form.values;
-  const { mutate, error, isPending } = useAction(
-    (readerAddress: string) =>
-      callApi("POST /api/v1/terminals/{terminal}/devices", {
-        params: { terminal },
-        body: { address: readerAddress.trim() },
-      }),
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/terminals/{terminal}/devices",
+    (readerAddress: string) => ({ params: { terminal }, body: { address: readerAddress.trim() } }),
     () => form.setValues({ address: undefined }),
   );
   if (address === undefined)

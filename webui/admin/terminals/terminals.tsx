@@ -7,11 +7,11 @@ import { useMemo } from "react";
 import { Link } from "wouter";
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
+import { LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
 import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { terminalsQuery } from "../parts/queries.ts";
 import { listTerminalDevices } from "../printers/printer-words.ts";
@@ -23,12 +23,12 @@ import { TerminalForm } from "./terminal-form.tsx";
 export function TerminalsPage() {
   const words = useWords();
   const { say } = words;
-  const { data: terminals, error, refetch } = useQuery(terminalsQuery);
+  const { data: terminals, error } = useQuery(terminalsQuery);
   const aside = useAside();
   const { addressOf } = aside;
   const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
   const selected = terminals?.find(({ name }) => name === aside.open);
-  if (error && !terminals) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !terminals) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.terminals")} hint={say("admin.terminals.hint")}>

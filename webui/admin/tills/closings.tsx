@@ -1,5 +1,7 @@
 // Page of the tills' cash counts, and of the closing of their accounts for each day, month and year. It also
 // offers a year's archive for download, which can be verified without Quoin.
+import { useApi } from "../../shared/queries.ts";
+import { LoadError } from "../../shared/states.tsx";
 import { TillList } from "./tills.tsx";
 import { Box, Button, Select } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
@@ -8,10 +10,8 @@ import { useMemo } from "react";
 import { useSearchParams } from "wouter";
 import type { TillLineView } from "../../../daemon/features/tills/routes.ts";
 import { formatSpan } from "../../../daemon/words/format.ts";
-import { callApi } from "../../shared/api.ts";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { tillsQuery } from "./desk.tsx";
@@ -22,17 +22,13 @@ export function ClosingsPage() {
   const [search, setSearch] = useSearchParams();
   const { data: tillList } = useQuery(tillsQuery);
   const till = search.get("till") ?? tillList?.tills[0]?.name;
-  const { data, error, refetch } = useQuery({
-    queryKey: ["tills", till, "closings"],
-    queryFn: () =>
-      callApi("GET /api/v1/tills/{till}/lines", {
-        params: { till: till ?? "" },
-        query: { closings: "true", limit: 1_000 },
-      }),
+  const { data, error } = useApi("GET /api/v1/tills/{till}/lines", {
+    params: { till: till ?? "" },
+    query: { closings: "true", limit: 1_000 },
     enabled: till !== undefined,
   });
   const columns = useMemo(() => buildColumns(words), [words]);
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   const year = new Date().getFullYear();
   return (
     <>

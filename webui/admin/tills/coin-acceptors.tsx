@@ -5,8 +5,7 @@ import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { useState } from "react";
 import type { TillView } from "../../../daemon/features/tills/routes.ts";
-import { useIdempotentAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -75,9 +74,9 @@ function CountForm({ till, close }: { readonly till: TillView; readonly close: (
   });
   const { cash, left } = form.values;
   const [isConfirming, setConfirming] = useState(false);
-  const { mutate, error, isPending } = useIdempotentAction(
-    (body: { cash: number; left: number }, key) =>
-      callApi("POST /api/v1/tills/{till}/count", { params: { till: till.name }, body, key }),
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/tills/{till}/count",
+    (body: { cash: number; left: number }) => ({ params: { till: till.name }, body }),
     close,
   );
   const difference = (cash ?? 0) - till.held.cash;

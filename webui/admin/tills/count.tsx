@@ -3,8 +3,7 @@ import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { useState } from "react";
 import type { TillView } from "../../../daemon/features/tills/routes.ts";
-import { useIdempotentAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -37,13 +36,9 @@ function DepositForm({ till, close }: Omit<Props, "opened">) {
   const { say } = useWords();
   const initialAmounts: Amounts = { cash: till.beyond, cheque: till.held.cheque, card: till.held.card };
   const form = useForm({ initialValues: initialAmounts });
-  const { mutate, error, isPending } = useIdempotentAction(
-    (body: Amounts, key) =>
-      callApi("POST /api/v1/tills/{till}/deposits", {
-        params: { till: till.name },
-        body: omitBlankAmounts(body),
-        key,
-      }),
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/tills/{till}/deposits",
+    (body: Amounts) => ({ params: { till: till.name }, body: omitBlankAmounts(body) }),
     close,
   );
   return (
@@ -87,13 +82,12 @@ function CountForm({ till }: Pick<Props, "till">) {
   const form = useForm({ initialValues: { amounts: {} as Amounts, left: float as number | undefined } });
   const { amounts, left } = form.values;
   const [isConfirming, setConfirming] = useState(false);
-  const { mutate, error, isPending } = useIdempotentAction(
-    (body: Amounts & { left?: number | undefined }, key) =>
-      callApi("POST /api/v1/tills/{till}/count", {
-        params: { till: till.name },
-        body: { ...omitBlankAmounts(body), ...omitUndefined({ left: body.left }) },
-        key,
-      }),
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/tills/{till}/count",
+    (body: Amounts & { left?: number | undefined }) => ({
+      params: { till: till.name },
+      body: { ...omitBlankAmounts(body), ...omitUndefined({ left: body.left }) },
+    }),
   );
   const counted = paymentForms.reduce((sum, kind) => sum + (amounts[kind] ?? 0), 0);
   const difference = counted - paymentForms.reduce((sum, kind) => sum + till.held[kind], 0);

@@ -7,14 +7,13 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useSearchParams } from "wouter";
 import type { TillView } from "../../../daemon/features/tills/routes.ts";
-import { useIdempotentAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { EmptyState } from "../../shared/empty.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
+import { apiQuery } from "../../shared/queries.ts";
 import { useSession } from "../../shared/session.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
@@ -24,7 +23,7 @@ import { TillPayment } from "./payment.tsx";
 import { LastReceipts } from "./receipts.tsx";
 import { TillList } from "./tills.tsx";
 
-export const tillsQuery = { queryKey: ["tills"], queryFn: () => callApi("GET /api/v1/tills") };
+export const tillsQuery = apiQuery("GET /api/v1/tills");
 
 /**
  * Shows one of this box's tills: the one named in the URL, else the one this cashier opened, else the first.
@@ -33,8 +32,8 @@ export function CashDeskPage() {
   const { say } = useWords();
   const { login } = useSession();
   const [search, setSearch] = useSearchParams();
-  const { data, error, refetch } = useQuery(tillsQuery);
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  const { data, error } = useQuery(tillsQuery);
+  if (error && !data) return <LoadError error={error} />;
   const [automatic, manned] = [true, false].map((isAutomatic) =>
     (data?.tills ?? []).filter((till) => till.automatic === isAutomatic),
   );
@@ -122,11 +121,11 @@ function OpeningForm({ till }: { readonly till: TillView }) {
   const exceedsPreviousCash = previousCash > 0 && (float ?? 0) > previousCash;
   const addition = exceedsPreviousCash ? typedAddition : undefined;
   const difference = previousCash === 0 || float === undefined ? 0 : float - previousCash - (addition ?? 0);
-  const { mutate, error, isPending } = useIdempotentAction((amount: number, key) =>
-    callApi("POST /api/v1/tills/{till}/opening", {
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/tills/{till}/opening",
+    (amount: number) => ({
       params: { till: till.name },
       body: { float: amount, ...(addition ? { topped: addition } : {}) },
-      key,
     }),
   );
   return (

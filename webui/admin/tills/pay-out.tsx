@@ -2,8 +2,7 @@
 import { Button, Group, Stack, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import type { TillPersonView, TillView } from "../../../daemon/features/tills/routes.ts";
-import { useIdempotentAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -20,13 +19,12 @@ export function PayOutForm({ till, person, done }: Props) {
     initialValues: { amount: Math.min(person.own, person.spendable) as number | undefined, reason: "" },
   });
   const { amount, reason } = form.values;
-  const { mutate, error, isPending } = useIdempotentAction(
-    (paidAmount: number, key) =>
-      callApi("POST /api/v1/tills/{till}/payouts", {
-        params: { till: till.name },
-        body: { login: person.login, amount: paidAmount, reason: reason.trim() },
-        key,
-      }),
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/tills/{till}/payouts",
+    (paidAmount: number) => ({
+      params: { till: till.name },
+      body: { login: person.login, amount: paidAmount, reason: reason.trim() },
+    }),
     ({ receipt, balance }, paidAmount) =>
       done(
         say("till.paid-out", {

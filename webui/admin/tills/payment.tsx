@@ -12,13 +12,13 @@ import {
 } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconArrowLeft, IconCircleCheck, IconSearch } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { TillPersonView, TillView } from "../../../daemon/features/tills/routes.ts";
-import { useIdempotentAction } from "../../shared/actions.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
@@ -69,11 +69,6 @@ export function TillPayment({ till }: { readonly till: TillView }) {
   );
 }
 
-const peopleQuery = (till: string, search: string) => ({
-  queryKey: ["tills", till, "people", search],
-  queryFn: () => callApi("GET /api/v1/tills/{till}/people", { params: { till }, query: { search } }),
-});
-
 function PersonSearch({
   till,
   choose,
@@ -85,17 +80,18 @@ function PersonSearch({
   const form = useForm({ initialValues: { typed: "" } });
   const { typed } = form.values;
   const search = typed.trim();
-  const { data, error } = useQuery({
-    ...peopleQuery(till.name, search),
+  const request = { params: { till: till.name }, query: { search } };
+  const { data, error } = useApi("GET /api/v1/tills/{till}/people", {
+    ...request,
     enabled: search.length > 1,
-    placeholderData: (previous) => previous,
+    keepsPrevious: true,
   });
   const showNotFound = (): void => form.setFieldError("typed", say("till.nobody"));
   const people = search.length > 1 ? (data?.people ?? []) : [];
   // A card reader types faster than the search responds, so on Enter look up the complete input directly.
   const chooseFirstMatch = async (): Promise<void> => {
     if (search === "") return;
-    const found = await peopleQuery(till.name, search).queryFn();
+    const found = await callApi("GET /api/v1/tills/{till}/people", request);
     const [first] = found.people;
     if (first) choose(first);
     else showNotFound();
@@ -199,14 +195,13 @@ function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
   const { amount, paidBy } = form.values;
   // Each preset button increments `times`, which remounts the amount field with `first` as its value.
   const [preset, setPreset] = useState<{ readonly times: number; readonly first?: number }>({ times: 0 });
-  const { mutate, error, isPending, failureCount } = useIdempotentAction(
-    (paidAmount: number, key) =>
-      callApi("POST /api/v1/tills/{till}/payments", {
-        params: { till: till.name },
-        body: { login: person.login, amount: paidAmount, form: paidBy },
-        key,
-      }),
-    ({ receipt, balance, alone, deferred }, paidAmount) => {
+  const { mutate, error, isPending, failureCount } = useApiAction(
+    "POST /api/v1/tills/{till}/payments",
+    (paidAmount: number) => ({
+      params: { till: till.name },
+      body: { login: person.login, amount: paidAmount, form: paidBy },
+    }),
+    ({ receipt, balance, alone }, paidAmount) => {
       const message = say("till.paid", {
         name: person.name,
         amount: money(paidAmount),

@@ -3,13 +3,12 @@
 import { ActionIcon, Alert, Button, Group, Stack, Text, TextInput, Title, Tooltip } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconArrowBackUp, IconMail, IconPrinter, IconReceipt } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { HandedReceiptView, TillReceiptView, TillView } from "../../../daemon/features/tills/routes.ts";
 import { formatPercent, formatTime } from "../../../daemon/words/format.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { Aside } from "../parts/drawer.tsx";
@@ -32,27 +31,28 @@ export function LastReceipts({ till }: { readonly till: TillView }) {
   const [receiptToReverse, setReceiptToReverse] = useState<TillReceiptView>();
   const [searchedNumber, setSearchedNumber] = useState("");
   const params = { till: till.name };
-  const searchResult = useQuery({
-    queryKey: ["tills", till.name, "receipts", searchedNumber],
-    queryFn: () =>
-      callApi("GET /api/v1/tills/{till}/receipts", { params, query: { receipt: searchedNumber } }),
+  const searchResult = useApi("GET /api/v1/tills/{till}/receipts", {
+    params,
+    query: { receipt: searchedNumber },
     enabled: searchedNumber !== "",
     retry: false,
   });
-  const issue = useAction(
-    (payment: string) => callApi("POST /api/v1/tills/{till}/receipts", { params, body: { payment } }),
+  const issue = useApiAction(
+    "POST /api/v1/tills/{till}/receipts",
+    (payment: string) => ({ params, body: { payment } }),
     setIssuedReceipt,
   );
   const isMailOn = useIsServiceOn()("mail");
-  const mail = useAction((payment: string) =>
-    callApi("POST /api/v1/tills/{till}/receipts", { params, body: { payment, mail: true } }),
-  );
-  const undo = useAction(
-    ({ payment, reason }: { payment: string; reason?: string }) =>
-      callApi("POST /api/v1/tills/{till}/reversals", {
-        params,
-        body: { payment, ...omitUndefined({ reason }) },
-      }),
+  const mail = useApiAction("POST /api/v1/tills/{till}/receipts", (payment: string) => ({
+    params,
+    body: { payment, mail: true },
+  }));
+  const undo = useApiAction(
+    "POST /api/v1/tills/{till}/reversals",
+    ({ payment, reason }: { payment: string; reason?: string }) => ({
+      params,
+      body: { payment, ...omitUndefined({ reason }) },
+    }),
     () => setReceiptToReverse(undefined),
   );
   return (

@@ -4,8 +4,7 @@ import { Button, Group, SimpleGrid, Stack, Switch, Text, TextInput } from "@mant
 import { useForm } from "@mantine/form";
 import { useState } from "react";
 import type { TillView } from "../../../daemon/features/tills/routes.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -76,15 +75,12 @@ function TillForm({ till, close }: { readonly till: TillView | undefined; readon
   const { title, cashLimit, paysOut } = form.values;
   const name = till?.name ?? toTillName(title);
   const version = till?.version ?? 0;
-  const save = useAction(
-    () =>
-      callApi("PUT /api/v1/tills/{till}", {
-        params: { till: name },
-        body: { title: title.trim(), mostHeld: cashLimit ?? 0, paysOut, version },
-      }),
+  const save = useApiAction(
+    "PUT /api/v1/tills/{till}",
+    { params: { till: name }, body: { title: title.trim(), mostHeld: cashLimit ?? 0, paysOut, version } },
     close,
   );
-  const remove = useAction(() => callApi("DELETE /api/v1/tills/{till}", { params: { till: name } }), close);
+  const remove = useApiAction("DELETE /api/v1/tills/{till}", { params: { till: name } }, close);
   return (
     <form onSubmit={form.onSubmit(() => save.mutate())}>
       <Stack>

@@ -1,8 +1,7 @@
 // Disk encryption of the appliance: the recovery key to write down, and where the disk key is stored.
 import { Button, Code, Stack, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
+import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
@@ -20,7 +19,7 @@ export function RecoveryKey({
   readonly done?: () => void;
 }) {
   const { say } = useWords();
-  const { mutate, error, isPending } = useAction(() => callApi("DELETE /api/v1/box/disk/recovery-key"), done);
+  const { mutate, error, isPending } = useApiAction("DELETE /api/v1/box/disk/recovery-key", {}, done);
   return (
     <form
       onSubmit={(event) => {
@@ -46,7 +45,7 @@ export function RecoveryKey({
  */
 export function DiskEncryption() {
   const { say } = useWords();
-  const { data } = useQuery({ queryKey: ["disk"], queryFn: () => callApi("GET /api/v1/box/disk") });
+  const { data } = useApi("GET /api/v1/box/disk");
   if (data?.key === undefined) return null;
   return (
     <Section title={say("disk.title")} id="disk">

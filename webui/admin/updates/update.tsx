@@ -2,11 +2,11 @@
 import { Button, FileInput, Group, Progress, Stack, Text } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconFileImport } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { UpdateView } from "../../../daemon/features/updates/routes/updates.ts";
 import { useAction } from "../../shared/actions.ts";
-import { apiUrl, callApi } from "../../shared/api.ts";
+import { apiUrl } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
 import { sendFile } from "../../shared/send-file.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -18,9 +18,7 @@ const pollMs = 5_000;
 
 export function UpdateSection() {
   const { say, when } = useWords();
-  const { data } = useQuery({
-    queryKey: ["update"],
-    queryFn: () => callApi("GET /api/v1/update"),
+  const { data } = useApi("GET /api/v1/update", {
     refetchInterval: ({ state }) => (isInstalling(state.data) ? pollMs : false),
   });
   if (data === undefined) return null;

@@ -2,12 +2,10 @@
 // any voucher becomes valid.
 import { Alert, Button, Group, Select, Stack, Table } from "@mantine/core";
 import { useForm } from "@mantine/form";
+import type { Answer } from "../../shared/api.ts";
 import { bindField } from "../parts/bind-field.ts";
-import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
-import type { Contract } from "../../../daemon/contract.ts";
 import type { VoucherFieldName, VoucherListPreview } from "../../../daemon/features/vouchers/routes.ts";
-import type { ClientAnswer } from "../../../daemon/http/route.ts";
 import { useAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -30,7 +28,7 @@ interface Upload {
   readonly preview: VoucherListPreview;
 }
 
-type ImportedBatch = ClientAnswer<Contract["POST /api/v1/vouchers/file"]>;
+type ImportedBatch = Answer<"POST /api/v1/vouchers/file">;
 
 const uploadWithChoices = (url: string, { file, columns, dates, creditAs }: ListChoices): Promise<unknown> =>
   uploadList(url, file, {
@@ -44,13 +42,14 @@ export function VoucherImport() {
   const [upload, setUpload] = useState<Upload>();
   const form = useForm({ initialValues: { creditAs: undefined as CreditOrigin | undefined } });
   const { creditAs } = form.values;
-  const previewMutation = useMutation({
-    mutationFn: async (choices: ListChoices) =>
+  const previewMutation = useAction(
+    async (choices: ListChoices) =>
       setUpload({
         choices,
         preview: (await uploadWithChoices("/api/v1/vouchers/preview", choices)) as VoucherListPreview,
       }),
-  });
+    { refetch: false },
+  );
   const importMutation = useAction(
     async (choices: ListChoices) =>
       (await uploadWithChoices("/api/v1/vouchers/file", choices)) as ImportedBatch,

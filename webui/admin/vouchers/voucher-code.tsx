@@ -2,8 +2,7 @@
 import { Button, Stack, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import type { TillPersonView } from "../../../daemon/features/tills/routes.ts";
-import { useIdempotentAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
@@ -16,13 +15,9 @@ export function VoucherCodeForm({ person, done }: Props) {
   const { say, money } = useWords();
   const form = useForm({ initialValues: { code: "" } });
   const { code } = form.values;
-  const { mutate, error, isPending } = useIdempotentAction(
-    (typed: string, key) =>
-      callApi("POST /api/v1/users/{login}/vouchers", {
-        params: { login: person.login },
-        body: { code: typed },
-        key,
-      }),
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/users/{login}/vouchers",
+    (typed: string) => ({ params: { login: person.login }, body: { code: typed } }),
     ({ amount, balance }) =>
       done(
         say("voucher.redeemed-for", { name: person.name, amount: money(amount), balance: money(balance) }),

@@ -2,22 +2,20 @@
 // program.
 import { Alert, Button, Group, NumberInput, Stack, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
+import { useApi } from "../../shared/queries.ts";
 import { bindField } from "../parts/bind-field.ts";
 import { IconDownload, IconUpload } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import type { VoucherBatchView } from "../../../daemon/features/vouchers/routes.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { CreditOriginInput, type NewCreditOrigin, newCreditOrigins } from "../parts/credit-origin.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
 import { ExpiryInput } from "../parts/expiry-input.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { VoucherImport } from "./import-vouchers.tsx";
 import { SheetsLink } from "./sheets-link.tsx";
@@ -26,19 +24,16 @@ export function VouchersPage() {
   const words = useWords();
   const { say } = words;
   const aside = useAside();
-  const { data, error, refetch } = useQuery({
-    queryKey: ["vouchers"],
-    queryFn: () => callApi("GET /api/v1/vouchers"),
-  });
-  const cancelBatch = useAction((batch: string) =>
-    callApi("DELETE /api/v1/vouchers/{batch}", { params: { batch } }),
-  );
+  const { data, error } = useApi("GET /api/v1/vouchers");
+  const cancelBatch = useApiAction("DELETE /api/v1/vouchers/{batch}", (batch: string) => ({
+    params: { batch },
+  }));
   const [isImporting, setImporting] = useState(false);
   const columns = useMemo(
     () => buildColumns(words, (batch) => cancelBatch.mutate(batch)),
     [words, cancelBatch.mutate],
   );
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.vouchers")} hint={say("voucher.hint")}>
@@ -93,16 +88,14 @@ function BatchForm() {
     },
   });
   const { title, amount, count, endsAt, creditAs } = form.values;
-  const create = useAction(() =>
-    callApi("POST /api/v1/vouchers", {
-      body: {
-        title: title.trim(),
-        amount: amount ?? 0,
-        count: Number(count),
-        ...omitUndefined({ endsAt, creditAs }),
-      },
-    }),
-  );
+  const create = useApiAction("POST /api/v1/vouchers", {
+    body: {
+      title: title.trim(),
+      amount: amount ?? 0,
+      count: Number(count),
+      ...omitUndefined({ endsAt, creditAs }),
+    },
+  });
   if (create.data) return <MadeBatch batch={create.data.batch} />;
   return (
     <form onSubmit={form.onSubmit(() => create.mutate())}>

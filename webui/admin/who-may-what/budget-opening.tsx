@@ -1,18 +1,16 @@
 // The two ways to a budget, anew or from a quota of money, and the section that offers them on the page of a
 // department or an activity.
 import { Anchor, Button, Group, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { Link, useLocation } from "wouter";
 import type {
   BudgetView,
   ConvertibleQuotaView,
 } from "../../../daemon/features/who-may-what/routes/budgets.ts";
 import { foldForSearch } from "../../../daemon/words/index.ts";
-import { useAction, useIdempotentAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { BudgetBalance } from "../../shared/budget-balance.tsx";
+import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
@@ -23,12 +21,9 @@ type Owner = Pick<BudgetView, "kind" | "name">;
 export function OpenBudgetButton({ kind, name }: Owner) {
   const { say } = useWords();
   const [, navigate] = useLocation();
-  const { mutate, error, isPending } = useAction(
-    () =>
-      callApi("PATCH /api/v1/budgets/{kind}/{name}", {
-        params: { kind, name },
-        body: { pays: true, version: 0 },
-      }),
+  const { mutate, error, isPending } = useApiAction(
+    "PATCH /api/v1/budgets/{kind}/{name}",
+    { params: { kind, name }, body: { pays: true, version: 0 } },
     ({ purse }) => navigate(budgetUrl(purse)),
   );
   return (
@@ -46,11 +41,11 @@ export function OpenBudgetButton({ kind, name }: Owner) {
 
 export function ConvertOffer({ quota }: { readonly quota: ConvertibleQuotaView }) {
   const { say, money } = useWords();
-  const showToast = useToast();
   const { kind, name, title, left, limit, span } = quota;
-  const { mutate, error, isPending } = useIdempotentAction(
-    (params: Owner, key) => callApi("POST /api/v1/budgets/{kind}/{name}/from-quota", { params, key }),
-    () => showToast({ sentence: say("budget.converted", { name: title }) }),
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/budgets/{kind}/{name}/from-quota",
+    (params: Owner) => ({ params }),
+    { toast: () => say("budget.converted", { name: title }) },
   );
   return (
     <>
@@ -74,10 +69,7 @@ export function ConvertOffer({ quota }: { readonly quota: ConvertibleQuotaView }
 
 export function UnitBudget({ kind, name }: Owner) {
   const { say } = useWords();
-  const { data } = useQuery({
-    queryKey: ["budgets", "search", name],
-    queryFn: () => callApi("GET /api/v1/budgets", { query: { search: name.slice(0, 64) } }),
-  });
+  const { data } = useApi("GET /api/v1/budgets", { query: { search: name.slice(0, 64) } });
   if (!data) return null;
   const isOwn = (other: Owner): boolean =>
     other.kind === kind && foldForSearch(other.name) === foldForSearch(name);

@@ -2,21 +2,18 @@
 import { Button, Group, Menu, Skeleton, Stack, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconArrowBackUp, IconCoins, IconPrinter } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { useLocation, useParams } from "wouter";
 import type { BudgetView } from "../../../daemon/features/who-may-what/routes/budgets.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
-import { useAction, useIdempotentAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { isRunningOut } from "../../shared/budget-balance.tsx";
 import { BudgetMembers, BudgetSpenders, useBudgetUse } from "../../shared/budget-use.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
-import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
+import { useApi } from "../../shared/queries.ts";
+import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside } from "../parts/drawer.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { Figure, Figures, MoreMenu, RecordColumns, RecordHead } from "../parts/record.tsx";
 import { RecordTabs } from "../parts/tabs.tsx";
@@ -36,14 +33,7 @@ export function BudgetPage() {
   // An address that names no kind of budget means that of a department.
   const [kind, ...rest] = /^(department|activity):/.test(purse) ? purse.split(":") : ["department", purse];
   const params = { kind: kind as BudgetView["kind"], name: rest.join(":") };
-  const {
-    data: budget,
-    error,
-    refetch,
-  } = useQuery({
-    queryKey: ["budget", purse],
-    queryFn: () => callApi("GET /api/v1/budgets/{kind}/{name}", { params }),
-  });
+  const { data: budget, error } = useApi("GET /api/v1/budgets/{kind}/{name}", { params });
   return (
     <>
       <RecordHead
@@ -64,7 +54,7 @@ export function BudgetPage() {
       >
         {budget && <BudgetActs budget={budget} />}
       </RecordHead>
-      {error && !budget && <LoadError error={error} again={() => void refetch()} />}
+      {error && !budget && <LoadError error={error} />}
       {!budget && !error && <Skeleton h={320} />}
       {budget && <BudgetBody key={purse} budget={budget} />}
     </>
@@ -157,9 +147,8 @@ function BudgetActs({ budget }: Props) {
   const [, navigate] = useLocation();
   const [act, setAct] = useState<Allocation>();
   const { kind, name, balance, reserved } = budget;
-  const remove = useAction(
-    () => callApi("DELETE /api/v1/budgets/{kind}/{name}", { params: { kind, name } }),
-    () => navigate("/admin/budgets"),
+  const remove = useApiAction("DELETE /api/v1/budgets/{kind}/{name}", { params: { kind, name } }, () =>
+    navigate("/admin/budgets"),
   );
   const mayTakeBack = may("money.correct") && balance > 0;
   const mayRemove = may("prices.change") && balance === 0 && reserved === 0;
@@ -197,18 +186,19 @@ function AllocationForm({
   close,
 }: Props & { readonly act: Allocation; readonly close: () => void }) {
   const { say, money } = useWords();
-  const showToast = useToast();
   const { kind, name, title, balance: before } = budget;
   const form = useForm({ initialValues: { amount: 0, reason: "" } });
   const { amount, reason } = form.values;
   const signed = act === "allocate" ? amount : -amount;
-  const { mutate, error, isPending } = useIdempotentAction(
-    (body: typeof form.values, key) =>
-      callApi("POST /api/v1/budgets/{kind}/{name}/allocations", { params: { kind, name }, body, key }),
-    ({ balance }) => {
-      const facts = { name: title, amount: money(amount), balance: money(balance) };
-      showToast({ sentence: say(signed > 0 ? "cli.budget.allocated" : "cli.budget.taken-back", facts) });
-      close();
+  const { mutate, error, isPending } = useApiAction(
+    "POST /api/v1/budgets/{kind}/{name}/allocations",
+    (body: typeof form.values) => ({ params: { kind, name }, body }),
+    {
+      onSuccess: close,
+      toast: ({ balance }) => {
+        const facts = { name: title, amount: money(amount), balance: money(balance) };
+        return say(signed > 0 ? "cli.budget.allocated" : "cli.budget.taken-back", facts);
+      },
     },
   );
   const isReady = amount > 0 && reason.trim() !== "" && (act === "allocate" || amount <= before);

@@ -6,11 +6,10 @@ import { useMemo, useState } from "react";
 import { Link, Redirect } from "wouter";
 import type { BudgetView } from "../../../daemon/features/who-may-what/routes/budgets.ts";
 import { isRunningOut } from "../../shared/budget-balance.tsx";
-import { StatusBadge } from "../../shared/states.tsx";
+import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable, RowLink } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
@@ -24,10 +23,10 @@ const maxOffers = 20;
 export function BudgetsPage() {
   const words = useWords();
   const { say } = words;
-  const { data, error, refetch } = useQuery(budgetsQuery);
+  const { data, error } = useQuery(budgetsQuery);
   const aside = useAside();
   const columns = useMemo(() => buildColumns(words), [words]);
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   if (aside.open !== undefined) return <Redirect to={budgetUrl(aside.open)} replace />;
   return (
     <>

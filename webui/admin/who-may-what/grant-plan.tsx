@@ -1,13 +1,12 @@
 // Section of a group's page for the free credit that each member receives periodically.
 import { Button, Group, Select, Skeleton, Stack, Switch, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { useForm } from "@mantine/form";
 import type { GrantPlanView } from "../../../daemon/features/credit/routes/grants.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { EditableFact, Facts } from "../parts/facts.tsx";
@@ -16,7 +15,7 @@ import { quotaSpans } from "./quotas.tsx";
 
 export function GrantPlanSection({ group }: { readonly group: string }) {
   const { say, money } = useWords();
-  const { data } = useQuery({ queryKey: ["grants"], queryFn: () => callApi("GET /api/v1/grants") });
+  const { data } = useApi("GET /api/v1/grants");
   const plan = data?.plans.find((each) => each.group.toLowerCase() === group.toLowerCase());
   return (
     <Section title={say("grant.title")}>
@@ -50,11 +49,12 @@ function PlanForm({ group, plan, close }: PlanFormProps) {
   });
   const { amount, span, adds } = form.values;
   const params = { group };
-  const save = useAction(
-    () => callApi("PUT /api/v1/grants/{group}", { params, body: { amount: amount ?? 0, span, adds } }),
+  const save = useApiAction(
+    "PUT /api/v1/grants/{group}",
+    { params, body: { amount: amount ?? 0, span, adds } },
     close,
   );
-  const remove = useAction(() => callApi("DELETE /api/v1/grants/{group}", { params }), close);
+  const remove = useApiAction("DELETE /api/v1/grants/{group}", { params }, close);
   const isReady = amount !== undefined && amount > 0;
   return (
     <form onSubmit={form.onSubmit(() => (isReady ? save.mutate() : undefined))}>

@@ -1,9 +1,8 @@
 // Lists the print rules that can apply at one printer, in order, each with an on/off switch.
 import { Anchor, Group, Skeleton, Stack, Switch, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
+import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { describeConditions, describeRuleAction, type Rule } from "./rule-words.ts";
@@ -11,10 +10,10 @@ import { describeConditions, describeRuleAction, type Rule } from "./rule-words.
 export function PrinterRules({ printer }: { readonly printer: string }) {
   const words = useWords();
   const { say } = words;
-  const { data } = useQuery({ queryKey: ["rules"], queryFn: () => callApi("GET /api/v1/rules") });
-  const { mutate, error } = useAction((rules: readonly Rule[]) =>
-    callApi("PUT /api/v1/rules", { body: { rules: rules as never, version: data?.now.version ?? 0 } }),
-  );
+  const { data } = useApi("GET /api/v1/rules");
+  const { mutate, error } = useApiAction("PUT /api/v1/rules", (rules: readonly Rule[]) => ({
+    body: { rules: [...rules], version: data?.now.version ?? 0 },
+  }));
   if (!data) return <Skeleton h={120} />;
   const { rules } = data.now;
   const applicable = rules.filter(

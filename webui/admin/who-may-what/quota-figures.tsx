@@ -1,9 +1,8 @@
 // Figures of what is left of the quotas of a user, a department or an activity.
 import { Box } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
-import type { QuotaLineView } from "../../../daemon/features/who-may-what/routes/quotas.ts";
+import type { QuotaLineView } from "../../../daemon/features/limits/routes/quotas.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
 import { StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { isRunningOut, QuotaLeftBar } from "../../shared/quota-bar.tsx";
@@ -16,10 +15,7 @@ export interface QuotaOwnerProps {
 }
 
 export const useQuotaLines = ({ kind, name }: QuotaOwnerProps): readonly QuotaLineView[] | undefined =>
-  useQuery({
-    queryKey: ["quota", kind, name],
-    queryFn: () => callApi("GET /api/v1/quotas/{kind}/{name}", { params: { kind, name } }),
-  }).data?.lines;
+  useApi("GET /api/v1/quotas/{kind}/{name}", { params: { kind, name } }).data?.lines;
 
 /** Where several quotas count the same unit, the one with the least left is shown. */
 export function QuotaFigures(owner: QuotaOwnerProps) {

@@ -1,11 +1,10 @@
 // Lists all quotas. Each leads to the page of its owner, where it is set.
-import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
-import type { QuotaView } from "../../../daemon/features/who-may-what/routes/quotas.ts";
-import { callApi } from "../../shared/api.ts";
+import type { QuotaView } from "../../../daemon/features/limits/routes/quotas.ts";
+import { useApi } from "../../shared/queries.ts";
+import { LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable, RowLink } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { unitUrl } from "../parts/unit-kinds.ts";
 import { accountUrl } from "../parts/urls.ts";
@@ -14,12 +13,9 @@ import { describeLimits } from "./quota-words.ts";
 export function QuotasPage() {
   const words = useWords();
   const { say } = words;
-  const { data, error, refetch } = useQuery({
-    queryKey: ["quotas"],
-    queryFn: () => callApi("GET /api/v1/quotas"),
-  });
+  const { data, error } = useApi("GET /api/v1/quotas");
   const columns = useMemo(() => buildColumns(words), [words]);
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.quotas")} hint={say("may.quotas.hint")} />

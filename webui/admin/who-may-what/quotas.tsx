@@ -12,12 +12,11 @@ import {
   Text,
 } from "@mantine/core";
 import { type UseFormReturnType, useForm } from "@mantine/form";
-import { useQuery } from "@tanstack/react-query";
-import type { QuotaView } from "../../../daemon/features/who-may-what/routes/quotas.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import type { QuotaView } from "../../../daemon/features/limits/routes/quotas.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { useApi } from "../../shared/queries.ts";
 import { QuotaBar } from "../../shared/quota-bar.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -34,11 +33,7 @@ export function QuotaSection({ kind, name }: QuotaOwnerProps) {
   const words = useWords();
   const { say } = words;
   const mayChange = usePermissions()("prices.change");
-  const { data: quotas } = useQuery({
-    queryKey: ["quotas"],
-    queryFn: () => callApi("GET /api/v1/quotas"),
-    enabled: mayChange,
-  });
+  const { data: quotas } = useApi("GET /api/v1/quotas", { enabled: mayChange });
   const ownQuota = quotas?.quotas.find((quota) => quota.kind === kind && quota.name === name);
   return (
     <Section id="quota" title={say("quota.title")}>
@@ -76,9 +71,7 @@ function QuotaUsage({ kind, name }: QuotaOwnerProps) {
   const mayChange = usePermissions()("prices.change");
   const params = { kind, name };
   const lines = useQuotaLines(params);
-  const { mutate, error, isPending } = useAction(() =>
-    callApi("POST /api/v1/quotas/{kind}/{name}/reset", { params }),
-  );
+  const { mutate, error, isPending } = useApiAction("POST /api/v1/quotas/{kind}/{name}/reset", { params });
   if (!lines) return <Skeleton h={48} />;
   if (lines.length === 0)
     return (
@@ -133,22 +126,22 @@ function QuotaForm({ kind, name, quota, close }: QuotaFormProps) {
   });
   const { pages, color, amount, span, sheets, pays, appliesNow } = form.values;
   const params = { kind, name };
-  const { mutate, error, isPending } = useAction(
-    () =>
-      callApi("PUT /api/v1/quotas/{kind}/{name}", {
-        params,
-        body: {
-          ...omitUndefined({ pages, color, amount }),
-          span,
-          sheets,
-          ...(pays === "cap" ? {} : { offered: true, beyond: pays }),
-          now: appliesNow,
-          version: quota?.version ?? 0,
-        },
-      }),
+  const { mutate, error, isPending } = useApiAction(
+    "PUT /api/v1/quotas/{kind}/{name}",
+    {
+      params,
+      body: {
+        ...omitUndefined({ pages, color, amount }),
+        span,
+        sheets,
+        ...(pays === "cap" ? {} : { offered: true, beyond: pays }),
+        now: appliesNow,
+        version: quota?.version ?? 0,
+      },
+    },
     close,
   );
-  const remove = useAction(() => callApi("DELETE /api/v1/quotas/{kind}/{name}", { params }), close);
+  const remove = useApiAction("DELETE /api/v1/quotas/{kind}/{name}", { params }, close);
   const isEmpty = pages === undefined && color === undefined && amount === undefined;
   return (
     <form onSubmit={form.onSubmit(() => (isEmpty ? undefined : mutate()))}>

@@ -2,15 +2,14 @@
 // function. The matrix applies to all printers, to a printer group, or to one printer.
 import { Button, Group, Select, Skeleton, Table, Text, TextInput, UnstyledButton } from "@mantine/core";
 import { useForm } from "@mantine/form";
+import { useApi } from "../../shared/queries.ts";
 import { bindField } from "../parts/bind-field.ts";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
 import { foldForSearch } from "../../../daemon/words/index.ts";
-import { callApi } from "../../shared/api.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { printersQuery } from "../parts/queries.ts";
 import { GroupInput } from "../parts/unit-input.tsx";
@@ -88,15 +87,12 @@ const groupPrefix = "/";
  */
 export function RightsTable(scope: PrinterSelection) {
   const { say } = useWords();
-  const { data, error, refetch } = useQuery({
-    queryKey: ["rights", scope.printer],
-    queryFn: () => callApi("GET /api/v1/rights", { query: { printer: scope.printer ?? "" } }),
-  });
+  const { data, error } = useApi("GET /api/v1/rights", { query: { printer: scope.printer ?? "" } });
   const { data: printers = [] } = useQuery(printersQuery);
   const { data: groups } = useQuery(unitsQuery("group"));
   const [filter, setFilter] = useState("");
   const { act, change, pressed } = useTicks(scope);
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   if (!data) return <Skeleton h={240} />;
   const rows = buildRows(data.rights, groups?.units ?? []);
   const found = rows.filter(({ title }) => foldForSearch(title ?? "").includes(foldForSearch(filter)));

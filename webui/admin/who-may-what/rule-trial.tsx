@@ -1,7 +1,6 @@
 // Tests a rule against recent jobs before it is enabled.
 import { Button, Group, List, Stack, Text } from "@mantine/core";
-import { useMutation } from "@tanstack/react-query";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import type { Rule } from "./rule-words.ts";
@@ -10,9 +9,11 @@ const maxShown = 5;
 
 export function RuleTrial({ rule }: { readonly rule: Rule }) {
   const { say, when, money } = useWords();
-  const { mutate, data, error, isPending } = useMutation({
-    mutationFn: () => callApi("POST /api/v1/rules/trial", { body: { rule: rule as never } }),
-  });
+  const { mutate, data, error, isPending } = useApiAction(
+    "POST /api/v1/rules/trial",
+    { body: { rule } },
+    { refetch: false },
+  );
   return (
     <Stack gap={4}>
       <Group>

@@ -13,17 +13,15 @@ import {
   TextInput,
 } from "@mantine/core";
 import { IconArrowDown, IconArrowUp, IconPlus, IconTrash } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Link } from "wouter";
 import type { RulesView } from "../../../daemon/features/who-may-what/routes/rules.ts";
 import { foldForSearch } from "../../../daemon/words/index.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { useApiAction } from "../../shared/actions.ts";
+import { useApi } from "../../shared/queries.ts";
+import { LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
-import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { RuleForm } from "./rule-form.tsx";
 import { describeConditions, describeRuleAction, type Rule } from "./rule-words.ts";
@@ -35,15 +33,12 @@ export function RulesPage() {
   const words = useWords();
   const { say } = words;
   const [filter, setFilter] = useState("");
-  const { data, error, refetch } = useQuery({
-    queryKey: ["rules"],
-    queryFn: () => callApi("GET /api/v1/rules"),
-  });
+  const { data, error } = useApi("GET /api/v1/rules");
   const aside = useAside();
-  const saveRules = useAction((rules: readonly Rule[]) =>
-    callApi("PUT /api/v1/rules", { body: { rules: rules as never, version: data?.now.version ?? 0 } }),
-  );
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  const saveRules = useApiAction("PUT /api/v1/rules", (rules: readonly Rule[]) => ({
+    body: { rules: [...rules], version: data?.now.version ?? 0 },
+  }));
+  if (error && !data) return <LoadError error={error} />;
   const rules = data?.now.rules ?? [];
   const openRule = rules.find(({ id }) => id === aside.open);
   const wanted = foldForSearch(filter).split(" ");

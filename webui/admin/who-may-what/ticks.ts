@@ -3,12 +3,11 @@
 
 import { useQueryClient } from "@tanstack/react-query";
 import { useRef, useState } from "react";
-import type { Contract } from "../../../daemon/contract.ts";
-import type { ClientAnswer } from "../../../daemon/http/route.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
+import type { Answer } from "../../shared/api.ts";
+import { refetchRoute } from "../../shared/queries.ts";
 
-export type GroupRights = ClientAnswer<Contract["GET /api/v1/rights"]>["rights"][number];
+export type GroupRights = Answer<"GET /api/v1/rights">["rights"][number];
 export type PrinterFunction = keyof GroupRights["all"];
 
 export const printerFunctions = [
@@ -63,19 +62,17 @@ const cellKeyOf = ({ group, name, printer, printerGroup }: Omit<Change, "tick">)
 
 export function useTicks(scope: PrinterSelection) {
   const client = useQueryClient();
-  const act = useAction(({ group, name, tick, ...target }: Change) =>
-    callApi("PUT /api/v1/rights/{group}", {
-      params: { group },
-      body: { ticks: { [name]: tick }, liftsNever: true, ...target },
-    }),
-  );
+  const act = useApiAction("PUT /api/v1/rights/{group}", ({ group, name, tick, ...target }: Change) => ({
+    params: { group },
+    body: { ticks: { [name]: tick }, liftsNever: true as const, ...target },
+  }));
   const queue = useRef<Promise<unknown>>(Promise.resolve());
   /** Edits to the rights table that the data from the box does not reflect yet, by cell. */
   const [pending, setPending] = useState<ReadonlyMap<string, Change>>(new Map());
   const send = async (change: Change): Promise<void> => {
     // Ignore the error here: it is shown below the rights table.
     await act.mutateAsync(change).catch(() => {});
-    await client.refetchQueries({ queryKey: ["rights"] });
+    await refetchRoute(client, "GET /api/v1/rights");
     const cell = cellKeyOf(change);
     setPending((changes) =>
       changes.get(cell) === change ? new Map([...changes].filter(([other]) => other !== cell)) : changes,

@@ -1,20 +1,15 @@
 // Lists the printer functions that a user is allowed or forbidden to use, each with the user group from which
 // that setting comes.
 import { Anchor, Group, Skeleton, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
 import { useWords } from "../../shared/words.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
 import { markOf, RightMark } from "./right-mark.tsx";
 
-const useRights = (login: string) =>
-  useQuery({
-    queryKey: ["rights", login],
-    queryFn: () => callApi("GET /api/v1/users/{login}/rights", { params: { login }, query: {} }),
-  }).data;
+const useRights = (login: string) => useApi("GET /api/v1/users/{login}/rights", { params: { login } }).data;
 
 /** Says in one sentence where a user's rights let them print, and whether in colour. */
 export function RightsSentence({ user: { login, name } }: { readonly user: UserView }) {

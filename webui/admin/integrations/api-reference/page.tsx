@@ -6,10 +6,10 @@ import type { ApiDocument } from "../../../../daemon/http/openapi-document.ts";
 import type { Language } from "../../../../daemon/words/index.ts";
 import { apiHeaders, readApiResponse, UnreachableError } from "../../../shared/api.ts";
 import { EmptyState } from "../../../shared/empty.tsx";
+import { LoadError } from "../../../shared/states.tsx";
 import { useTableView } from "../../../shared/table-view.ts";
 import { useWords } from "../../../shared/words.tsx";
 import { useAside } from "../../parts/drawer.tsx";
-import { LoadError } from "../../parts/load-error.tsx";
 import { PageHead } from "../../parts/page-head.tsx";
 import { Section } from "../../parts/section.tsx";
 import { aboutQuery } from "../../diagnosis/queries.ts";
@@ -39,8 +39,8 @@ export function ApiPage() {
   const words = useWords();
   const { say } = words;
   const { filter, setFilter } = useTableView();
-  const { data: document, error, refetch } = useQuery(documentQuery(words.language));
-  if (error && !document) return <LoadError error={error} again={() => void refetch()} />;
+  const { data: document, error } = useQuery(documentQuery(words.language));
+  if (error && !document) return <LoadError error={error} />;
   const describeAudience = (call: Call): string => say(`api.who.${call["x-quoin-who"]}`);
   const found =
     document && findCallsBySubject(document, filter, (call) => `${call.summary} ${describeAudience(call)}`);

@@ -2,13 +2,14 @@
 import { Button, Skeleton, Text, TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconPlus } from "@tabler/icons-react";
-import { keepPreviousData, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { useId, useState } from "react";
 import { Link } from "wouter";
 import type { ExceptionsView } from "../../../../daemon/features/who-may-what/routes/overview.ts";
 import { callApi } from "../../../shared/api.ts";
+import { derivedKey, useApi } from "../../../shared/queries.ts";
+import { LoadError } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
-import { LoadError } from "../../parts/load-error.tsx";
 import { PageHead } from "../../parts/page-head.tsx";
 import { Allowed } from "../../parts/permissions.tsx";
 import { PersonSelect } from "../../parts/person-select.tsx";
@@ -30,13 +31,12 @@ export function ExceptionsPage() {
   const [search] = useDebouncedValue(typed.trim(), 150);
   const [isAdding, setAdding] = useState(false);
   const [added, setAdded] = useState<string>();
-  const { data, error, refetch } = useQuery({
-    queryKey: ["limit-exceptions", search],
-    queryFn: ({ signal }) =>
-      callApi("GET /api/v1/limits/exceptions", { query: { search, limit: maxShown }, signal }),
-    placeholderData: keepPreviousData,
+  const { data, error } = useApi("GET /api/v1/limits/exceptions", {
+    query: { search, limit: maxShown },
+    isAbortable: true,
+    keepsPrevious: true,
   });
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.exceptions")} hint={say("may.exception.hint")}>
@@ -90,8 +90,8 @@ export function ExceptionsPage() {
 
 /** The card of a person who need not be an exception yet. */
 function ChosenPerson({ login, budgets }: { readonly login: string; readonly budgets: readonly Budget[] }) {
-  const { data, error, refetch } = useQuery({
-    queryKey: ["limit-exceptions", "of", login],
+  const { data, error } = useQuery({
+    queryKey: derivedKey("GET /api/v1/limits/exceptions", login),
     queryFn: async ({ signal }): Promise<Person> => {
       const [{ people }, { name }] = await Promise.all([
         callApi("GET /api/v1/limits/exceptions", { query: { search: login, limit: 1000 }, signal }),
@@ -100,7 +100,7 @@ function ChosenPerson({ login, budgets }: { readonly login: string; readonly bud
       return people.find((each) => each.login === login) ?? { login, name };
     },
   });
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   return data ? <PersonCard person={data} budgets={budgets} /> : <Skeleton h={76} />;
 }
 

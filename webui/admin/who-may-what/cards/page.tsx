@@ -3,15 +3,15 @@ import { Autocomplete, Button, Checkbox, Group, Skeleton, Text, TextInput } from
 import { useForm } from "@mantine/form";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconPlus } from "@tabler/icons-react";
-import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { type ReactNode, useMemo, useState } from "react";
 import type { OverviewView } from "../../../../daemon/features/who-may-what/routes/overview.ts";
 import { callApi } from "../../../shared/api.ts";
 import { LongSelect } from "../../../shared/long-select.tsx";
+import { useApi } from "../../../shared/queries.ts";
+import { LoadError } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
 import { bindField } from "../../parts/bind-field.ts";
 import { useClassChoices } from "../../parts/class-groups.ts";
-import { LoadError } from "../../parts/load-error.tsx";
 import { PageHead } from "../../parts/page-head.tsx";
 import { Allowed, usePermissions } from "../../parts/permissions.tsx";
 import { saveUnit } from "../../parts/unit-kinds.ts";
@@ -49,21 +49,17 @@ export function CardsPage() {
   const [filter, setFilter] = useState<Filter>({ search: "", warned: false, limit: pageSize });
   const [search] = useDebouncedValue(filter.search.trim(), 250);
   const query = { ...filter, search, ...(call ? { include: call.group } : {}) };
-  const {
-    data: view,
-    error,
-    refetch,
-  } = useQuery({
-    queryKey: ["group-overview", query],
-    queryFn: ({ signal }) => callApi("GET /api/v1/limits/overview", { query, signal }),
-    placeholderData: keepPreviousData,
+  const { data: view, error } = useApi("GET /api/v1/limits/overview", {
+    query,
+    isAbortable: true,
+    keepsPrevious: true,
     // A cached answer would show settings that were changed since.
     gcTime: 0,
     meta: { isCostly },
     refetchInterval: ({ state }) => isCostly(state.data) && costlyRefetchMs,
   });
   const data = useMemo(() => view && indexOverview(view), [view]);
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} />;
   const show = (group: string): void => setCall({ group });
   const label = (
     <>

@@ -1,13 +1,13 @@
 // The sentences about a group's print rules, and the drawer in which a rule is changed.
 import { Button, Skeleton } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { RulesView } from "../../../../daemon/features/who-may-what/routes/rules.ts";
-import { useAction } from "../../../shared/actions.ts";
-import { callApi, newIdempotencyKey } from "../../../shared/api.ts";
+import type { RulesView } from "../../../../daemon/features/limits/routes/rules.ts";
+import { useApiAction } from "../../../shared/actions.ts";
+import { newIdempotencyKey } from "../../../shared/api.ts";
+import { useApi } from "../../../shared/queries.ts";
+import { LoadError } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
 import { Aside } from "../../parts/drawer.tsx";
-import { LoadError } from "../../parts/load-error.tsx";
 import { usePermissions } from "../../parts/permissions.tsx";
 import { RuleForm } from "../rule-form.tsx";
 import { describeConditions, describeRuleAction, type Rule } from "../rule-words.ts";
@@ -66,12 +66,8 @@ export function RuleDrawer(props: FormProps) {
 }
 
 function RuleLoader(props: FormProps) {
-  const { data, error, refetch, isFetchedAfterMount } = useQuery({
-    queryKey: ["rules"],
-    queryFn: () => callApi("GET /api/v1/rules"),
-    refetchOnMount: "always",
-  });
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  const { data, error, isFetchedAfterMount } = useApi("GET /api/v1/rules", { refetchOnMount: "always" });
+  if (error && !data) return <LoadError error={error} />;
   return data && isFetchedAfterMount ? <LoadedRuleForm {...props} book={data.now} /> : <Skeleton h={240} />;
 }
 
@@ -84,8 +80,9 @@ function LoadedRuleForm({ card, rule: open, close, book }: FormProps & { readonl
     when: card.name === everybody ? {} : { groups: [card.name] },
     action: { do: "two-sided" },
   }));
-  const { mutate, error, isPending } = useAction(
-    (all: readonly Rule[]) => callApi("PUT /api/v1/rules", { body: { rules: all as never, version } }),
+  const { mutate, error, isPending } = useApiAction(
+    "PUT /api/v1/rules",
+    (all: readonly Rule[]) => ({ body: { rules: [...all], version } }),
     close,
   );
   const replace = (rule: Rule): readonly Rule[] => rules.map((each) => (each === stored ? rule : each));

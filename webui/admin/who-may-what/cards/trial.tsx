@@ -7,8 +7,9 @@ import { useId } from "react";
 import type { TrialView } from "../../../../daemon/features/who-may-what/routes/trial.ts";
 import { callApi } from "../../../shared/api.ts";
 import { LongSelect } from "../../../shared/long-select.tsx";
+import { derivedKey } from "../../../shared/queries.ts";
+import { LoadError } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
-import { LoadError } from "../../parts/load-error.tsx";
 import { PersonSelect } from "../../parts/person-select.tsx";
 import classes from "./cards.module.css";
 import { useOverview } from "./overview.ts";
@@ -40,8 +41,8 @@ export function Trial({ show }: Props) {
   const sides = isTwoSided ? "two-sided-long-edge" : "one-sided";
   const body =
     login && printer && ({ login, printer, pages, colorPages: isColor ? pages : 0, size, sides } as const);
-  const { data, error, refetch, isPlaceholderData } = useQuery({
-    queryKey: ["release-trial", body],
+  const { data, error, isPlaceholderData } = useQuery({
+    queryKey: derivedKey("POST /api/v1/limits/trial", body),
     queryFn: ({ signal }) => (body ? callApi("POST /api/v1/limits/trial", { body, signal }) : null),
     placeholderData: keepPreviousData,
   });
@@ -81,7 +82,7 @@ export function Trial({ show }: Props) {
         value={printer ?? ""}
         data={printers.map(({ name, title }) => ({ value: name, label: title }))}
       />
-      {error && <LoadError error={error} again={() => void refetch()} />}
+      {error && <LoadError error={error} />}
       <div aria-live="polite" aria-busy={isPlaceholderData}>
         {!body && <Text size="sm">{say(printer ? "may.trial.hint" : "may.trial.no-printer")}</Text>}
         {body && data && !error && <Answer answer={data} show={show} />}

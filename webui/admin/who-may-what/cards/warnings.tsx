@@ -1,10 +1,9 @@
 // The warnings at the foot of a card, with the buttons that mend them.
 import { Skeleton } from "@mantine/core";
 import { IconAlertTriangle, IconBan } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { Link } from "wouter";
-import { callApi } from "../../../shared/api.ts";
+import { useApi } from "../../../shared/queries.ts";
 import { ProblemNotice } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
 import { Allowed } from "../../parts/permissions.tsx";
@@ -153,10 +152,9 @@ function DisagreementWarning({ card, found }: CardProps & { readonly found: Disa
 function WinnerForm({ found }: { readonly found: Disagreement }) {
   const { about, function: name = "print", freesOnlyThem, winner } = found;
   const shown = useOverview().cardOf(winner);
-  const { data, error } = useQuery({
-    queryKey: ["group-overview", "card", winner],
-    queryFn: ({ signal }) =>
-      callApi("GET /api/v1/limits/overview", { query: { limit: 0, include: winner }, signal }),
+  const { data, error } = useApi("GET /api/v1/limits/overview", {
+    query: { limit: 0, include: winner },
+    isAbortable: true,
     enabled: !shown,
     // A form keeps the values with which it opened, so they must not come from the cache.
     gcTime: 0,

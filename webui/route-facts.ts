@@ -1,0 +1,62 @@
+// Vite plugin that fills `shared/route-table.ts` from the API's contract. A page thus knows the limits of its
+// routes without loading their schemas.
+import type { Plugin } from "vite";
+import { contract } from "../daemon/contract.ts";
+import type { Route } from "../daemon/http/route.ts";
+import { readAppSources } from "./catalogue-parts.ts";
+import type { FieldLimits, RouteFacts } from "./shared/route-table.ts";
+
+/** Creates the plugin for one app: admin, portal or kiosk. */
+export const routeFactsPlugin = (app: string): Plugin => ({
+  name: "quoin-route-facts",
+  load: (id) =>
+    id.endsWith("/shared/route-table.ts")
+      ? `export const routeTable = ${JSON.stringify(buildRouteTable(readAppSources(app).join("\n")))};`
+      : null,
+});
+
+const limitLookup = /\b(minLength|maxLength|maximum|maxItems)Of\(\s*"([^"]+)",\s*"([^"]+)"/g;
+
+/** Describes the routes that `source` names. Throws if it asks for a limit that the schema does not set. */
+export function buildRouteTable(source: string): Record<string, RouteFacts> {
+  const table = Object.fromEntries(
+    Object.entries<Route>(contract)
+      .filter(([name]) => source.includes(`"${name}"`))
+      .map(([name, route]) => [name, describeRoute(route)]),
+  );
+  for (const [, limit, route = "", field = ""] of source.matchAll(limitLookup))
+    if (table[route]?.fields[field]?.[limit as keyof FieldLimits] === undefined)
+      throw new Error(`a page asks for the ${limit} of "${field}", which ${route} does not set`);
+  return table;
+}
+
+function describeRoute({ subject, repeat, params, query, body }: Route): RouteFacts {
+  const fields: Record<string, FieldLimits> = {};
+  for (const part of [params, query, body])
+    if (part) collectLimits(part.toJSONSchema({ io: "input", unrepresentable: "any" }) as Schema, "", fields);
+  return { subject, repeat, fields };
+}
+
+/** The parts of a JSON schema that lead to limits. */
+interface Schema extends FieldLimits {
+  readonly properties?: Readonly<Record<string, Schema>>;
+  readonly additionalProperties?: Schema | false;
+  readonly items?: Schema;
+  readonly anyOf?: readonly Schema[];
+  readonly oneOf?: readonly Schema[];
+}
+
+/** The items of a list have the list's path. Where the variants of a union differ, the wider limit counts. */
+function collectLimits(schema: Schema, path: string, fields: Record<string, FieldLimits>): void {
+  for (const limit of ["minLength", "maxLength", "maximum", "maxItems"] as const) {
+    const figure = schema[limit];
+    if (figure === undefined || figure === Number.MAX_SAFE_INTEGER) continue;
+    const widen = limit === "minLength" ? Math.min : Math.max;
+    fields[path] = { ...fields[path], [limit]: widen(figure, fields[path]?.[limit] ?? figure) };
+  }
+  const { properties = {}, additionalProperties, items, anyOf = [], oneOf = [] } = schema;
+  for (const [name, field] of Object.entries(properties))
+    collectLimits(field, path === "" ? name : `${path}.${name}`, fields);
+  for (const inner of [additionalProperties, items, ...anyOf, ...oneOf])
+    if (inner) collectLimits(inner, path, fields);
+}
