@@ -1,8 +1,8 @@
 // Screen for signing in with a login and a password or PIN, or with the password that follows a card.
-import { useForm } from "@mantine/form";
 import { useEffect, useRef } from "react";
 import { useAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
+import { useFields } from "../shared/fields.ts";
 import { TextEntry } from "./text-entry.tsx";
 import { useWording } from "./wording.ts";
 
@@ -17,7 +17,7 @@ interface LoginScreenProps {
 
 export default function LoginScreen({ afterCard, done }: LoginScreenProps) {
   const { say } = useWording();
-  const form = useForm({ initialValues: { login: "", secret: "" } });
+  const form = useFields({ login: "", secret: "" });
   const texts = form.values;
   const { mutate, error, isPending } = useAction(
     () =>

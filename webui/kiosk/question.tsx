@@ -1,10 +1,10 @@
 // Screen that asks the user something before a document prints. The user either confirms a question from a
 // print rule, or picks the activity that the job is for. A long list of activities has a search.
 import { UnstyledButton } from "@mantine/core";
-import { useForm } from "@mantine/form";
 import { IconArrowLeft, IconDots, IconPrinter, IconSearch } from "@tabler/icons-react";
 import { useState } from "react";
 import { useApiAction } from "../shared/actions.ts";
+import { useFields } from "../shared/fields.ts";
 import { ButtonBar, Heading, KeyBadge, KeyButton, keepFocusProps, ScreenBody } from "./controls.tsx";
 import { usePress } from "./keys.ts";
 import css from "./kiosk.module.css";
@@ -55,7 +55,7 @@ function ActivityPicker({
 }) {
   const { say, title } = useWording();
   const { total = 0, search } = screen;
-  const form = useForm({ initialValues: { search: "" } });
+  const form = useFields({ search: "" });
   const [isTyping, setTyping] = useState(false);
   const { mutate, error, isPending } = useApiAction(
     "POST /api/v1/kiosk/activity",

@@ -1,10 +1,11 @@
 // The demo's simulation panel: named cards, a keypad, printer controls and the printed pages. It exists only
 // where devices are simulated.
-import { TextInput, UnstyledButton } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { UnstyledButton } from "@mantine/core";
 import { type Icon, IconCheck, IconFileAlert, IconFileOff, IconId, IconPower } from "@tabler/icons-react";
 import type { SimulationView } from "../../daemon/features/terminals/routes/simulation.ts";
 import { useApiAction } from "../shared/actions.ts";
+import { useFields } from "../shared/fields.ts";
+import { TextField } from "../shared/form.tsx";
 import { useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { keepFocusProps } from "./controls.tsx";
@@ -44,7 +45,7 @@ function SimulatedCards({
   readonly acted: () => void;
 }) {
   const { say } = useWording();
-  const form = useForm({ initialValues: { number: "" } });
+  const form = useFields({ number: "" });
   const { mutate, error } = useApiAction(
     "POST /api/v1/kiosk/card",
     (card: string) => ({ body: { number: card } }),
@@ -70,11 +71,11 @@ function SimulatedCards({
           </UnstyledButton>
         ))}
         <form className={css.other} onSubmit={form.onSubmit(({ number }) => presentCard(number))}>
-          <TextInput
+          <TextField
             aria-label={say("kiosk.simulation.card")}
             placeholder={say("kiosk.simulation.card")}
             classNames={{ input: css.field ?? "" }}
-            {...form.getInputProps("number")}
+            {...form.bind("number")}
             autoComplete="off"
             autoCapitalize="characters"
             spellCheck={false}

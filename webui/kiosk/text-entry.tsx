@@ -1,9 +1,9 @@
 // Text entry on the kiosk, by on-screen or physical keyboard: for a login, a password, or a document's
 // secret.
 import { TextInput, UnstyledButton } from "@mantine/core";
-import type { UseFormReturnType } from "@mantine/form";
 import { IconArrowLeft, IconArrowRight, IconCheck } from "@tabler/icons-react";
 import { type ReactNode, type Ref, useState } from "react";
+import type { Fields } from "../shared/fields.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { keepFocusProps } from "./controls.tsx";
 import { BackspaceKey, Keyboard } from "./keyboard.tsx";
@@ -29,7 +29,7 @@ export interface TextEntryField<N extends string> {
 interface TextEntryProps<N extends string> {
   readonly title: string;
   readonly fields: readonly TextEntryField<N>[];
-  readonly form: UseFormReturnType<Record<N, string>>;
+  readonly form: Fields<Record<N, string>>;
   /** Label of the submit button. */
   readonly sure: string;
   readonly busy: boolean;

@@ -1,8 +1,8 @@
 // Screen on which the user types the password or PIN of a locked document.
 import { Loader } from "@mantine/core";
-import { useForm } from "@mantine/form";
 import { IconArrowLeft, IconLockOpen } from "@tabler/icons-react";
 import { useApiAction } from "../shared/actions.ts";
+import { useFields } from "../shared/fields.ts";
 import { ButtonBar, Heading, KeyButton, ProblemBody, ScreenBody } from "./controls.tsx";
 import { useJobWording } from "./job-wording.ts";
 import { usePress } from "./keys.ts";
@@ -12,7 +12,7 @@ import { TextEntry } from "./text-entry.tsx";
 export default function SecretScreen({ screen }: { readonly screen: ScreenOf<"secret"> }) {
   const { say, title, problem } = useJobWording();
   const press = usePress();
-  const form = useForm({ initialValues: { secret: "" } });
+  const form = useFields({ secret: "" });
   const { mutate, error, isPending } = useApiAction(
     "POST /api/v1/kiosk/unlock",
     { body: form.values },

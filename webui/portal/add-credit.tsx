@@ -1,27 +1,16 @@
 // Online top-up in the portal: amount buttons that lead to the provider's page, and the latest payments.
-import {
-  Alert,
-  Anchor,
-  Button,
-  Card,
-  Group,
-  SegmentedControl,
-  SimpleGrid,
-  Stack,
-  Text,
-  Title,
-} from "@mantine/core";
-import { useForm } from "@mantine/form";
-import { IconCircleCheck } from "@tabler/icons-react";
+import { Anchor, Button, Card, Group, SegmentedControl, SimpleGrid, Stack, Text, Title } from "@mantine/core";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { Link } from "wouter";
 import type { MyPaymentView } from "../../daemon/features/payments/routes/payments.ts";
 import { useApiAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
+import { useFields } from "../shared/fields.ts";
+import { Form, SubmitButton } from "../shared/form.tsx";
 import { MoneyInput } from "../shared/money-input.tsx";
 import { apiQuery, refetchRoute } from "../shared/queries.ts";
-import { ProblemNotice } from "../shared/states.tsx";
+import { Hint, ProblemNotice, SuccessAlert } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { TransferForm } from "./transfer-form.tsx";
 
@@ -92,9 +81,9 @@ function PaymentReturnNotice({
   }, [isPaid, client]);
   if (!isPaid && !isAwaited) return null;
   return (
-    <Alert color="green" icon={<IconCircleCheck aria-hidden />} role="status">
+    <SuccessAlert>
       {isPaid ? say("pay.came", { amount: money(payment.amount) }) : say("pay.thanks")}
-    </Alert>
+    </SuccessAlert>
   );
 }
 
@@ -108,9 +97,7 @@ interface PaymentMethod {
 
 function TopUpForm({ ways, coins }: { readonly ways: readonly PaymentMethod[]; readonly coins: boolean }) {
   const { say, money } = useWords();
-  const form = useForm({
-    initialValues: { contract: ways[0]?.contract, amount: undefined as number | undefined },
-  });
+  const form = useFields({ contract: ways[0]?.contract, amount: undefined as number | undefined });
   const { contract: selectedContract, amount } = form.values;
   const [isOther, setOther] = useState(false);
   const method = ways.find(({ contract }) => contract === selectedContract) ?? ways[0];
@@ -127,7 +114,7 @@ function TopUpForm({ ways, coins }: { readonly ways: readonly PaymentMethod[]; r
         <SegmentedControl
           aria-label={say("pay.title")}
           value={method.contract}
-          onChange={(contract) => form.setValues({ contract })}
+          onChange={form.set("contract")}
           data={ways.map(({ contract, title }) => ({ value: contract, label: title }))}
         />
       )}
@@ -151,29 +138,20 @@ function TopUpForm({ ways, coins }: { readonly ways: readonly PaymentMethod[]; r
         )}
       </SimpleGrid>
       {isOther && (
-        <form
-          onSubmit={form.onSubmit(() => {
-            if (isReady) pay.mutate(amount);
-          })}
-        >
+        <Form action={pay} isReady={isReady} onSubmit={() => isReady && pay.mutate(amount)}>
           <Group align="flex-end">
-            <MoneyInput
-              flex={1}
-              label={say("pay.other")}
-              onAmount={(typed) => form.setValues({ amount: typed })}
-              autoFocus
-            />
-            <Button type="submit" className="figures" disabled={!isReady} loading={pay.isPending}>
+            <MoneyInput flex={1} label={say("pay.other")} onAmount={form.set("amount")} autoFocus />
+            <SubmitButton className="figures">
               {isReady ? say("pay.add", { amount: money(amount) }) : say("pay.title")}
-            </Button>
+            </SubmitButton>
           </Group>
-        </form>
+        </Form>
       )}
-      <Text size="sm" c="dimmed" className="figures">
+      <Hint className="figures">
         {method.trial
           ? say("pay.trial")
           : say(coins ? "pay.less.coins" : "pay.less", { amount: money(method.least) })}
-      </Text>
+      </Hint>
       <ProblemNotice error={pay.error} />
     </>
   );

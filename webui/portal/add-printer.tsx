@@ -8,7 +8,6 @@ import {
   Center,
   Group,
   List,
-  Select,
   Skeleton,
   Stack,
   Table,
@@ -17,11 +16,12 @@ import {
 } from "@mantine/core";
 import { IconArrowLeft } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
+import { SelectField } from "../shared/choices.tsx";
 import { EstablishmentMark } from "../shared/establishment-mark.tsx";
 import { HelpLink } from "../shared/help.tsx";
 import { LanguageChoice } from "../shared/language-choice.tsx";
 import { useApi } from "../shared/queries.ts";
-import { UnreachableNotice } from "../shared/states.tsx";
+import { Hint, UnreachableNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { type DeviceFiles, DeviceSteps } from "./device-steps.tsx";
 import { addPrinterHelp } from "./help.ts";
@@ -104,12 +104,11 @@ function SharedDeviceInstructions({ queues }: { readonly queues: readonly Queue[
   return (
     <>
       {queues.length > 1 && (
-        <Select
+        <SelectField
           label={say("adding.queue")}
           data={queues.map(({ name }) => name)}
           value={queue.name}
-          onChange={(name) => setSelectedName(name ?? undefined)}
-          allowDeselect={false}
+          change={setSelectedName}
         />
       )}
       <Part title={say("adding.shared")} what={say("adding.shared.what")}>
@@ -146,9 +145,7 @@ function SharedDeviceInstructions({ queues }: { readonly queues: readonly Queue[
             </List.Item>
           ))}
         </List>
-        <Text size="sm" c="dimmed">
-          {say("adding.fleet.untried")}
-        </Text>
+        <Hint>{say("adding.fleet.untried")}</Hint>
       </Part>
     </>
   );

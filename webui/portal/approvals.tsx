@@ -1,13 +1,14 @@
 // The prints that wait for the user's approval: a page to answer them, and a link to it above their own jobs.
-import { Button, Card, Group, Skeleton, Stack, Text, TextInput, Title } from "@mantine/core";
+import { Button, Card, Group, Skeleton, Stack, Text, Title } from "@mantine/core";
 import { useState } from "react";
 import { Link } from "wouter";
 import type { PrintToApprove } from "../../daemon/features/who-may-what/routes/print-approvals.ts";
 import { purseLabel } from "../../daemon/words/purses.ts";
 import { useApiAction } from "../shared/actions.ts";
+import { TextField } from "../shared/form.tsx";
 import { sanitizeName } from "../shared/names.ts";
 import { useApi } from "../shared/queries.ts";
-import { ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
+import { Hint, ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
 /** Polling interval, because the box sends live events only for the user's own jobs. */
@@ -27,7 +28,7 @@ export function ApprovalsLink() {
 
 export function ApprovalsPage() {
   const { say } = useWords();
-  const { data, error, refetch } = useRequests();
+  const { data, error } = useRequests();
   if (error && !data) return <UnreachableNotice />;
   return (
     <Stack component="section" gap="sm">
@@ -94,14 +95,9 @@ function RequestCard({ request }: { readonly request: PrintToApprove }) {
           {purse !== "credit" && (
             <Text size="sm">{say("purse.paid-by", { payer: purseLabel(language, purse) })}</Text>
           )}
-          <Text size="sm" c="dimmed">{`${request.printer} · ${when(request.askedAt)}`}</Text>
+          <Hint>{`${request.printer} · ${when(request.askedAt)}`}</Hint>
         </div>
-        <TextInput
-          label={say("print-approval.word")}
-          value={typed}
-          onChange={(event) => setTyped(event.currentTarget.value)}
-          maxLength={200}
-        />
+        <TextField label={say("print-approval.word")} value={typed} change={setTyped} maxLength={200} />
         <ProblemNotice error={error} />
         <Group grow>
           {renderAnswer(false)}

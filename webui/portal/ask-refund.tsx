@@ -1,9 +1,10 @@
 // Lets a user request a refund for a printed job, and shows the decision.
-import { Anchor, Button, Group, Input, NumberInput, Stack, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Anchor, Button, Group, Input, NumberInput, Text } from "@mantine/core";
 import { useState } from "react";
 import { describeDecision, isGranted } from "../../daemon/words/refunds.ts";
 import { useApiAction } from "../shared/actions.ts";
+import { useFields } from "../shared/fields.ts";
+import { Form, SubmitButton, TextField } from "../shared/form.tsx";
 import { useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
@@ -42,59 +43,63 @@ const usualReasons = ["pale", "blank", "crumpled"] as const;
 
 function RefundRequestForm({ job, printed }: { readonly job: string; readonly printed: number }) {
   const { say } = useWords();
-  const form = useForm<{ pages: number | string; reason: string }>({
-    initialValues: { pages: printed, reason: "" },
-    validate: { reason: (reason) => (reason.trim() === "" ? say("pay.refund.why.needed") : null) },
-  });
+  const form = useFields<{ pages: number | string; reason: string }>(
+    { pages: printed, reason: "" },
+    {
+      validate: { reason: (reason) => (reason.trim() === "" ? say("pay.refund.why.needed") : null) },
+    },
+  );
   const { pages } = form.values;
-  const { mutate, error, isPending } = useApiAction("POST /api/v1/me/refund-requests", (reason: string) => ({
+  const action = useApiAction("POST /api/v1/me/refund-requests", (reason: string) => ({
     body: { job, reason, ...(typeof pages === "number" ? { pages } : {}) },
   }));
   return (
-    <form style={{ width: "100%" }} onSubmit={form.onSubmit(({ reason }) => mutate(reason))}>
-      <Stack gap="xs" mt="xs">
-        {printed > 1 && (
-          <NumberInput
-            w={180}
-            label={say("pay.refund.pages")}
-            min={1}
-            max={printed}
-            allowDecimal={false}
-            {...form.getInputProps("pages")}
-          />
-        )}
-        <Input.Wrapper
-          size="md"
-          label={say("pay.refund.why")}
-          labelElement="div"
-          description={say("pay.refund.why.hint")}
-        >
-          <Group gap="xs" mt={4}>
-            {usualReasons.map((reason) => (
-              <Button
-                key={reason}
-                variant="default"
-                disabled={isPending}
-                onClick={() => mutate(say(`pay.refund.why.${reason}`))}
-              >
-                {say(`pay.refund.why.${reason}`)}
-              </Button>
-            ))}
-          </Group>
-        </Input.Wrapper>
-        <Group align="flex-end" gap="xs">
-          <TextInput
-            flex="1 1 160px"
-            label={say("pay.refund.why.other")}
-            maxLength={200}
-            {...form.getInputProps("reason")}
-          />
-          <Button type="submit" variant="default" loading={isPending}>
-            {say("pay.refund.send")}
-          </Button>
+    <Form
+      action={action}
+      onSubmit={form.onSubmit(({ reason }) => action.mutate(reason))}
+      style={{ width: "100%" }}
+      gap="xs"
+      mt="xs"
+    >
+      {printed > 1 && (
+        <NumberInput
+          w={180}
+          label={say("pay.refund.pages")}
+          min={1}
+          max={printed}
+          allowDecimal={false}
+          {...form.getInputProps("pages")}
+        />
+      )}
+      <Input.Wrapper
+        size="md"
+        label={say("pay.refund.why")}
+        labelElement="div"
+        description={say("pay.refund.why.hint")}
+      >
+        <Group gap="xs" mt={4}>
+          {usualReasons.map((reason) => (
+            <Button
+              key={reason}
+              variant="default"
+              disabled={action.isPending}
+              onClick={() => action.mutate(say(`pay.refund.why.${reason}`))}
+            >
+              {say(`pay.refund.why.${reason}`)}
+            </Button>
+          ))}
         </Group>
-        <ProblemNotice error={error} />
-      </Stack>
-    </form>
+      </Input.Wrapper>
+      <Group align="flex-end" gap="xs">
+        <TextField
+          flex="1 1 160px"
+          label={say("pay.refund.why.other")}
+          maxLength={200}
+          {...form.bind("reason")}
+        />
+        <SubmitButton variant="default">{say("pay.refund.send")}</SubmitButton>
+      </Group>
+      <ProblemNotice error={action.error} />
+    </Form>
   );
 }

@@ -2,7 +2,7 @@
 import { Button, Group, Text } from "@mantine/core";
 import { useApiAction } from "../shared/actions.ts";
 import { useApi } from "../shared/queries.ts";
-import { ProblemNotice } from "../shared/states.tsx";
+import { Hint, ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
 
@@ -20,14 +20,10 @@ export function SignedInBrowsers() {
         <Group key={id} justify="space-between" wrap="nowrap">
           <div style={{ minWidth: 0 }}>
             <Text lineClamp={1}>{describeUserAgent(agent) || address}</Text>
-            <Text size="sm" c="dimmed">
-              {`${address} · ${when(createdAt)}`}
-            </Text>
+            <Hint>{`${address} · ${when(createdAt)}`}</Hint>
           </div>
           {current ? (
-            <Text size="sm" c="dimmed">
-              {say("portal.mine.browsers.this")}
-            </Text>
+            <Hint>{say("portal.mine.browsers.this")}</Hint>
           ) : (
             <Button variant="default" flex="none" onClick={() => mutate(id)}>
               {say("portal.mine.browsers.out")}

@@ -1,13 +1,14 @@
 // Section for the user's cards. The user can remove a lost card or add a card by its number. A card can also
 // be added by presenting it at a terminal and then confirming it here.
-import { Alert, Button, Group, Select, Stack, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Alert, Button, Group, Select, Stack, Text } from "@mantine/core";
 import { IconCreditCard, IconNfc } from "@tabler/icons-react";
 import { useState } from "react";
 import { useAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
+import { useFields } from "../shared/fields.ts";
+import { Form, SubmitButton, TextField } from "../shared/form.tsx";
 import { useApi } from "../shared/queries.ts";
-import { ProblemNotice } from "../shared/states.tsx";
+import { Hint, ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
 
@@ -38,39 +39,39 @@ export function MyCards() {
   const { data } = useApi("GET /api/v1/me/cards", {
     refetchInterval: ({ state }) => (state.data?.reading ? pollMs : false),
   });
-  const form = useForm({ initialValues: { number: "" } });
+  const form = useFields({ number: "" });
   const { number } = form.values;
-  const { mutate, error, isPending } = useAction(sendCardChange, {
+  const action = useAction(sendCardChange, {
     onSuccess: () => form.setFieldValue("number", ""),
     refetch: "awaited",
   });
   return (
     <CollapsibleSection title={say("portal.cards")}>
-      <Text size="sm" c="dimmed">
-        {say(data?.cards.length === 0 ? "portal.cards.none" : "portal.cards.hint")}
-      </Text>
+      <Hint>{say(data?.cards.length === 0 ? "portal.cards.none" : "portal.cards.hint")}</Hint>
       {data?.cards.map((card) => (
-        <CardRow key={card.id} card={card} remove={() => mutate({ remove: card.id })} />
+        <CardRow key={card.id} card={card} remove={() => action.mutate({ remove: card.id })} />
       ))}
-      <form onSubmit={form.onSubmit(() => mutate({ add: number.trim() }))}>
+      <Form
+        action={action}
+        isReady={number.trim().length >= 4}
+        onSubmit={() => action.mutate({ add: number.trim() })}
+      >
         <Group align="flex-end">
-          <TextInput
+          <TextField
             flex={1}
             label={say("portal.card.add")}
             placeholder={say("portal.card.number")}
-            {...form.getInputProps("number")}
+            {...form.bind("number")}
             maxLength={64}
             autoComplete="off"
             autoCapitalize="characters"
             spellCheck={false}
           />
-          <Button type="submit" variant="default" loading={isPending} disabled={number.trim().length < 4}>
-            {say("portal.card.add-it")}
-          </Button>
+          <SubmitButton variant="default">{say("portal.card.add-it")}</SubmitButton>
         </Group>
-      </form>
-      {data && data.terminals.length > 0 && <CardEnrolment data={data} act={mutate} />}
-      <ProblemNotice error={error} />
+      </Form>
+      {data && data.terminals.length > 0 && <CardEnrolment data={data} act={action.mutate} />}
+      <ProblemNotice error={action.error} />
     </CollapsibleSection>
   );
 }
@@ -95,11 +96,7 @@ function CardRow({ card: { ends, addedAt }, remove }: CardRowProps) {
           <Text className="figures">
             {ends === undefined ? say("portal.card.plain") : say("portal.card", { ends })}
           </Text>
-          {addedAt !== undefined && (
-            <Text size="sm" c="dimmed">
-              {say("portal.card.since", { date: when(addedAt) })}
-            </Text>
-          )}
+          {addedAt !== undefined && <Hint>{say("portal.card.since", { date: when(addedAt) })}</Hint>}
         </div>
       </Group>
       {isConfirming ? (

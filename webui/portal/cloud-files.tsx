@@ -7,9 +7,10 @@ import { useState } from "react";
 import { formatBytes } from "../../daemon/words/format.ts";
 import { useApiAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
+import { ActionButton } from "../shared/buttons.tsx";
 import { isolateName } from "../shared/names.ts";
 import { derivedKey, refetchAfterChange, useApi } from "../shared/queries.ts";
-import { ProblemNotice } from "../shared/states.tsx";
+import { Hint, ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
 
@@ -66,9 +67,9 @@ export function CloudSignIn({ kind, purpose }: { readonly kind: CloudKind; reado
             {say("cloud.open", { cloud: cloudNames[kind] })}
           </Button>
         ) : (
-          <Button loading={begin.isPending} onClick={() => begin.mutate()}>
+          <ActionButton action={begin} variant="filled">
             {say("cloud.sign-in")}
-          </Button>
+          </ActionButton>
         )}
       </Group>
       <div role="status">
@@ -139,11 +140,7 @@ function CloudBrowser({ kind, login }: { readonly kind: CloudKind; readonly logi
               <Text flex={1} lineClamp={1} style={{ overflowWrap: "anywhere" }}>
                 {name}
               </Text>
-              {bytes !== undefined && (
-                <Text size="sm" c="dimmed" className="figures">
-                  {formatBytes(language, bytes)}
-                </Text>
-              )}
+              {bytes !== undefined && <Hint className="figures">{formatBytes(language, bytes)}</Hint>}
               {!folder &&
                 (send.isPending && send.variables === name ? (
                   <Loader size="xs" aria-hidden />
@@ -155,12 +152,8 @@ function CloudBrowser({ kind, login }: { readonly kind: CloudKind; readonly logi
         ))}
       </Stack>
       <Group justify="space-between">
-        <Text size="sm" c="dimmed">
-          {say("cloud.account", { login })}
-        </Text>
-        <Button variant="default" loading={disconnect.isPending} onClick={() => disconnect.mutate()}>
-          {say("cloud.end")}
-        </Button>
+        <Hint>{say("cloud.account", { login })}</Hint>
+        <ActionButton action={disconnect}>{say("cloud.end")}</ActionButton>
       </Group>
     </>
   );

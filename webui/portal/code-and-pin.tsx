@@ -1,11 +1,13 @@
 // Section for the user's code and PIN. The code is typed in place of a card; the box generates it and shows
 // it only once. The PIN is entered after a card or a code.
-import { Alert, Button, Group, PasswordInput, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Alert, Group, Stack, Text } from "@mantine/core";
 import { IconKey } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import type { MeView } from "../../daemon/features/people/routes/me.ts";
 import { useApiAction } from "../shared/actions.ts";
+import { ActionButton } from "../shared/buttons.tsx";
+import { useFields } from "../shared/fields.ts";
+import { Form, PasswordField, SubmitButton } from "../shared/form.tsx";
 import { setAnswer } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
@@ -23,7 +25,7 @@ export function CodeAndPin({ me }: { readonly me: MeView }) {
 
 function CodeGenerator({ me }: { readonly me: MeView }) {
   const { say } = useWords();
-  const { mutate, data, error, isPending } = useApiAction("POST /api/v1/me/code", {}, { refetch: "awaited" });
+  const action = useApiAction("POST /api/v1/me/code", {}, { refetch: "awaited" });
   return (
     <Stack gap="xs">
       <Group justify="space-between" wrap="nowrap">
@@ -35,21 +37,21 @@ function CodeGenerator({ me }: { readonly me: MeView }) {
             {say(me.code ? "portal.mine.code.there" : "portal.mine.code.none")}
           </Text>
         </div>
-        <Button variant="default" flex="none" loading={isPending} onClick={() => mutate()}>
+        <ActionButton action={action} flex="none">
           {say("portal.code.draw")}
-        </Button>
+        </ActionButton>
       </Group>
       <div role="status">
-        {data && (
+        {action.data && (
           <Alert color="teal" icon={<IconKey aria-hidden />}>
             <Text fw={650} className="figures" size="lg">
-              {say("portal.code.drawn", { code: data.code })}
+              {say("portal.code.drawn", { code: action.data.code })}
             </Text>
             {say("portal.code.drawn.hint")}
           </Alert>
         )}
       </div>
-      <ProblemNotice error={error} />
+      <ProblemNotice error={action.error} />
     </Stack>
   );
 }
@@ -57,9 +59,9 @@ function CodeGenerator({ me }: { readonly me: MeView }) {
 function PinForm({ me }: { readonly me: MeView }) {
   const { say } = useWords();
   const client = useQueryClient();
-  const form = useForm({ initialValues: { pin: "" } });
+  const form = useFields({ pin: "" });
   const { pin } = form.values;
-  const { mutate, error, isPending, isSuccess } = useApiAction(
+  const save = useApiAction(
     "PUT /api/v1/me/pin",
     { body: { pin } },
     {
@@ -71,27 +73,23 @@ function PinForm({ me }: { readonly me: MeView }) {
     },
   );
   return (
-    <form onSubmit={form.onSubmit(() => mutate())}>
-      <Stack gap="xs">
-        <Group align="flex-end">
-          <PasswordInput
-            flex={1}
-            label={say("portal.pin")}
-            description={say(me.pin ? "portal.pin.there" : "portal.pin.none")}
-            placeholder={say("portal.pin.new")}
-            value={pin}
-            onChange={(event) => form.setFieldValue("pin", event.currentTarget.value.replaceAll(/\D/g, ""))}
-            inputMode="numeric"
-            autoComplete="off"
-            maxLength={16}
-          />
-          <Button type="submit" variant="default" loading={isPending} disabled={pin.length < 4}>
-            {say("portal.mine.set")}
-          </Button>
-        </Group>
-        <ProblemNotice error={error} />
-        <div role="status">{isSuccess && <Text size="sm">{say("portal.pin.done")}</Text>}</div>
-      </Stack>
-    </form>
+    <Form action={save} isReady={pin.length >= 4} gap="xs">
+      <Group align="flex-end">
+        <PasswordField
+          flex={1}
+          label={say("portal.pin")}
+          description={say(me.pin ? "portal.pin.there" : "portal.pin.none")}
+          placeholder={say("portal.pin.new")}
+          value={pin}
+          change={(text) => form.setFieldValue("pin", text.replaceAll(/\D/g, ""))}
+          inputMode="numeric"
+          autoComplete="off"
+          maxLength={16}
+        />
+        <SubmitButton variant="default">{say("portal.mine.set")}</SubmitButton>
+      </Group>
+      <ProblemNotice error={save.error} />
+      <div role="status">{save.isSuccess && <Text size="sm">{say("portal.pin.done")}</Text>}</div>
+    </Form>
   );
 }

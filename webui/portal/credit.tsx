@@ -2,6 +2,7 @@
 import { Card, Group, Skeleton, Text } from "@mantine/core";
 import type { MeView } from "../../daemon/features/people/routes/me.ts";
 import { CreditParts } from "../shared/credit-parts.tsx";
+import { Hint } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
 /** The credit is shown first and large, because it is what most users come to check. */
@@ -11,9 +12,7 @@ export function CreditSummary({ me }: { readonly me: MeView | undefined }) {
     <Card bg="var(--quoin-card)" shadow="sm" p="md">
       <Group justify="space-between" align="flex-end" wrap="nowrap">
         <div>
-          <Text c="dimmed" size="sm">
-            {say("portal.credit")}
-          </Text>
+          <Hint>{say("portal.credit")}</Hint>
           {me ? (
             <Text className="figures" fz={36} fw={650} lh={1.15}>
               {me.limited ? money(me.spendable) : say("portal.unlimited")}
@@ -24,9 +23,9 @@ export function CreditSummary({ me }: { readonly me: MeView | undefined }) {
           {me?.limited && <CreditParts credit={me} />}
         </div>
         {me && me.reserved > 0 && (
-          <Text c="dimmed" size="sm" className="figures" ta="right">
+          <Hint className="figures" ta="right">
             {say("portal.reserved", { amount: money(me.reserved) })}
-          </Text>
+          </Hint>
         )}
       </Group>
     </Card>

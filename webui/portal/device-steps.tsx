@@ -1,6 +1,6 @@
 // Instructions for adding a queue on one operating system: the values to copy, a profile, or a script.
-import { Anchor, Button, Group, List, Stack, Text } from "@mantine/core";
-import { IconDownload } from "@tabler/icons-react";
+import { Anchor, Group, List, Stack, Text } from "@mantine/core";
+import { DownloadLink } from "../shared/buttons.tsx";
 import { CopyField } from "../shared/copy-field.tsx";
 import { lazyComponent } from "../shared/lazy-component.tsx";
 import { useApi } from "../shared/queries.ts";
@@ -48,14 +48,7 @@ export function DeviceSteps({ system, uri, name, files }: StepsProps) {
       ))}
       {usesProfile && (
         <Group>
-          <Button
-            component="a"
-            href={profile}
-            variant="default"
-            leftSection={<IconDownload size={18} aria-hidden />}
-          >
-            {say("adding.profile")}
-          </Button>
+          <DownloadLink href={profile}>{say("adding.profile")}</DownloadLink>
         </Group>
       )}
       {(system === "windows" || system === "mac" || system === "linux") && (

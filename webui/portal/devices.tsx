@@ -1,11 +1,13 @@
 // Section for the user's devices. It creates a personal print URI for each device, shows the setup steps for
 // the device's operating system, and lets the user revoke the URI.
-import { Accordion, Alert, Anchor, Button, Card, Group, Select, Stack, Text, Title } from "@mantine/core";
+import { Accordion, Alert, Anchor, Button, Card, Group, Stack, Text, Title } from "@mantine/core";
 import { IconKey } from "@tabler/icons-react";
 import { useState } from "react";
 import { useApiAction } from "../shared/actions.ts";
+import { ActionButton } from "../shared/buttons.tsx";
+import { SelectField } from "../shared/choices.tsx";
 import { useApi } from "../shared/queries.ts";
-import { ProblemNotice } from "../shared/states.tsx";
+import { Hint, ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { DeviceSteps } from "./device-steps.tsx";
 import { type DeviceSystem, detectSystem, deviceSystems, withHostname } from "./systems.ts";
@@ -26,12 +28,11 @@ export function MyDevices({ queues }: { readonly queues: readonly Queue[] }) {
         </Title>
         <Text>{say("adding.what")}</Text>
         {queues.length > 1 && (
-          <Select
+          <SelectField
             label={say("adding.queue")}
             data={queues.map(({ name }) => name)}
             value={queue}
-            onChange={(chosen) => setQueue(chosen ?? queue)}
-            allowDeselect={false}
+            change={setQueue}
           />
         )}
         <Accordion variant="separated" defaultValue={detectSystem(navigator) ?? null}>
@@ -55,18 +56,19 @@ export function MyDevices({ queues }: { readonly queues: readonly Queue[] }) {
 
 function SystemSetup({ system, queue }: { readonly system: DeviceSystem; readonly queue: string }) {
   const { say } = useWords();
-  const { mutate, data, error, isPending } = useApiAction(
+  const action = useApiAction(
     "POST /api/v1/me/addresses",
     { body: { queue, device: say(`trust.${system}`) } },
     { refetch: "awaited" },
   );
+  const { data } = action;
   if (!data)
     return (
       <Stack gap="xs" align="flex-start">
-        <Button loading={isPending} leftSection={<IconKey size={18} aria-hidden />} onClick={() => mutate()}>
+        <ActionButton action={action} variant="filled" leftSection={<IconKey size={18} aria-hidden />}>
           {say("adding.prepare")}
-        </Button>
-        <ProblemNotice error={error} />
+        </ActionButton>
+        <ProblemNotice error={action.error} />
       </Stack>
     );
   return (
@@ -103,9 +105,7 @@ function RegisteredDevices() {
         <Group key={id} justify="space-between" wrap="nowrap">
           <div style={{ minWidth: 0 }}>
             <Text lineClamp={1}>{device ?? say("adding.office")}</Text>
-            <Text size="sm" c="dimmed">
-              {`${queue} · ${when(createdAt)}`}
-            </Text>
+            <Hint>{`${queue} · ${when(createdAt)}`}</Hint>
           </div>
           <Button variant="default" flex="none" onClick={() => mutate(id)}>
             {say("adding.remove")}

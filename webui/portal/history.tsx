@@ -1,18 +1,6 @@
 // The user's history, in two views with their own URLs: ended jobs, and ledger entries. Both can be
 // downloaded as CSV.
-import {
-  Anchor,
-  Button,
-  Card,
-  Group,
-  SegmentedControl,
-  Select,
-  Skeleton,
-  Stack,
-  Text,
-  TextInput,
-  Title,
-} from "@mantine/core";
+import { Anchor, Button, Card, Group, SegmentedControl, Skeleton, Stack, Text, Title } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconDownload, IconSearch } from "@tabler/icons-react";
 import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
@@ -24,11 +12,13 @@ import { reviewSentence } from "../../daemon/words/reasons.ts";
 import { movementLabelOf } from "../../daemon/words/movement-label.ts";
 import { useAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
+import { SelectField } from "../shared/choices.tsx";
 import { downloadCsv } from "../shared/download.ts";
 import { EmptyState } from "../shared/empty.tsx";
+import { TextField } from "../shared/form.tsx";
 import { PriceLines } from "../shared/price-lines.tsx";
 import { derivedKey } from "../shared/queries.ts";
-import { ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
+import { Hint, ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
 import { useWords, type Words } from "../shared/words.tsx";
 import { RefundRequest } from "./ask-refund.tsx";
 import classes from "./history.module.css";
@@ -93,20 +83,19 @@ function JobHistory() {
   return (
     <>
       <Group gap="sm" wrap="nowrap">
-        <TextInput
+        <TextField
           flex={1}
           aria-label={say("portal.history.search")}
           placeholder={say("portal.history.search")}
           leftSection={<IconSearch size={18} aria-hidden />}
           value={typed}
-          onChange={(event) => setTyped(event.currentTarget.value)}
+          change={setTyped}
         />
-        <Select
+        <SelectField
           w={136}
           aria-label={say("portal.history.which")}
           value={outcome}
-          allowDeselect={false}
-          onChange={(chosen) => setOutcome(chosen as typeof outcome)}
+          change={(chosen) => setOutcome(chosen as typeof outcome)}
           data={(["all", "printed", "not"] as const).map((value) => ({
             value,
             label: say(`portal.history.which.${value}`),
@@ -351,19 +340,15 @@ function HistoryCard({ head, facts, amount, after, children }: HistoryCardProps)
           >
             {head}
           </Text>
-          <Text size="sm" c="dimmed" lineClamp={2} dir="auto" style={{ overflowWrap: "anywhere" }}>
+          <Hint lineClamp={2} dir="auto" style={{ overflowWrap: "anywhere" }}>
             {facts}
-          </Text>
+          </Hint>
         </div>
         <div style={{ whiteSpace: "nowrap", textAlign: "right" }}>
           <Text className="figures" fw={600}>
             {amount}
           </Text>
-          {after !== undefined && (
-            <Text className="figures" size="sm" c="dimmed">
-              {after}
-            </Text>
-          )}
+          {after !== undefined && <Hint className="figures">{after}</Hint>}
         </div>
       </Group>
       {children}

@@ -1,8 +1,9 @@
 // Print options of a waiting job. Each change is saved and repriced immediately.
-import { Input, NumberInput, SegmentedControl, Select, SimpleGrid, Stack, Switch } from "@mantine/core";
+import { Input, NumberInput, SegmentedControl, Select, SimpleGrid, Stack } from "@mantine/core";
 import { useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { useApiAction } from "../shared/actions.ts";
+import { SwitchField } from "../shared/choices.tsx";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { JobFields } from "./job-fields.tsx";
@@ -74,11 +75,11 @@ export function JobOptions({ job }: { readonly job: MyJobView }) {
       </SimpleGrid>
       <PrintOptions job={job} onChange={(options) => mutate({ options })} />
       {job.extras && !job.asked?.fields && <JobFields job={job} />}
-      <Switch
+      <SwitchField
         label={say("delegation.confidential")}
         styles={{ body: { alignItems: "center" }, label: { paddingBlock: 12 } }}
-        checked={job.confidential ?? false}
-        onChange={(event) => mutate({ confidential: event.currentTarget.checked })}
+        value={job.confidential ?? false}
+        change={(confidential) => mutate({ confidential })}
       />
       <ProblemNotice error={error} />
     </Stack>

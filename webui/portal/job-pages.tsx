@@ -1,7 +1,9 @@
 // Shows a long list of jobs a page at a time, since each job comes with its price at every printer.
-import { Button, Text, TextInput } from "@mantine/core";
+import { Button, Text } from "@mantine/core";
 import { useDebouncedCallback } from "@mantine/hooks";
 import { useState } from "react";
+import { TextField } from "../shared/form.tsx";
+import { Hint } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
 const jobsPerPage = 25;
@@ -31,16 +33,16 @@ export function JobSearch({ list, pages: { setSearch, query } }: Props) {
   if (typed === "" && query.search === undefined && (list?.total ?? 0) <= jobsPerPage) return null;
   return (
     <>
-      <TextInput
+      <TextField
         type="search"
         size="md"
         maxLength={64}
         aria-label={say("table.filter")}
         placeholder={say("table.filter")}
         value={typed}
-        onChange={(event) => {
-          setTyped(event.currentTarget.value);
-          searchSoon(event.currentTarget.value.trim());
+        change={(text) => {
+          setTyped(text);
+          searchSoon(text.trim());
         }}
       />
       {list?.total === 0 && <Text>{say("table.none")}</Text>}
@@ -55,9 +57,9 @@ export function MoreJobs({ list, pages: { showMore, query } }: Props) {
   if (total <= n) return null;
   return (
     <>
-      <Text c="dimmed" size="sm" ta="center" role="status">
+      <Hint ta="center" role="status">
         {say(showMore ? "table.shown" : "table.capped", { n, total })}
-      </Text>
+      </Hint>
       {showMore && (
         <Button variant="default" loading={n < query.limit} onClick={showMore}>
           {say("page.more")}

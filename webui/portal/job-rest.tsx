@@ -4,6 +4,7 @@ import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { priceOrOfferedText } from "../../daemon/words/offered-pages.ts";
 import { useAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
+import { ActionButton } from "../shared/buttons.tsx";
 import { RestNotice } from "../shared/rest-notice.tsx";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
@@ -15,13 +16,13 @@ const requestRest = ({ id }: MyJobView, body: { page?: number; copy?: number }) 
 /** Cancels a job at its stopped printer. Its rest then takes its place in the list. */
 export function FinishElsewhereButton({ job }: { readonly job: MyJobView }) {
   const { say } = useWords();
-  const { mutate, error, isPending } = useAction(() => requestRest(job, {}));
+  const action = useAction(() => requestRest(job, {}));
   return (
     <>
-      <ProblemNotice error={error} />
-      <Button size="lg" loading={isPending} onClick={() => mutate()}>
+      <ProblemNotice error={action.error} />
+      <ActionButton action={action} variant="filled" size="lg">
         {say("rest.finish")}
-      </Button>
+      </ActionButton>
     </>
   );
 }

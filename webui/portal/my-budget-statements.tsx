@@ -4,6 +4,7 @@ import { useState } from "react";
 import { formatMonth } from "../../daemon/words/format.ts";
 import { useApi } from "../shared/queries.ts";
 import { StatementLinks } from "../shared/statement-links.tsx";
+import { Hint } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
 
@@ -29,9 +30,9 @@ export function MyBudgetStatements() {
         <Group key={statement.number} justify="space-between" gap="xs">
           <div>
             <Text fw={550}>{statement.title}</Text>
-            <Text size="sm" c="dimmed" className="figures">
+            <Hint className="figures">
               {`${statement.number} · ${say("statement.closing")} ${money(statement.closing)}`}
-            </Text>
+            </Hint>
           </div>
           <StatementLinks statement={statement} path="/api/v1/me/budget-statements" />
         </Group>

@@ -1,9 +1,10 @@
 // The budgets of which the user is the head: their balances, their members and what these spent.
-import { Card, Text } from "@mantine/core";
+import { Card } from "@mantine/core";
 import { Fragment } from "react";
 import { BudgetBalance } from "../shared/budget-balance.tsx";
 import { BudgetUse } from "../shared/budget-use.tsx";
 import { useApi } from "../shared/queries.ts";
+import { Hint } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
 import { ProofDialog } from "./proof-dialog.ts";
@@ -20,9 +21,7 @@ export function MyBudgets() {
         component="section"
         aria-label={say("budget.title.of", { name: budget.title })}
       >
-        <Text c="dimmed" size="sm">
-          {say("budget.title.of", { name: budget.title })}
-        </Text>
+        <Hint>{say("budget.title.of", { name: budget.title })}</Hint>
         <BudgetBalance budget={budget} />
       </Card>
       <CollapsibleSection

@@ -1,8 +1,9 @@
 // Lets users download all of their personal data as one file.
-import { Button, Group, Text } from "@mantine/core";
-import { IconDownload } from "@tabler/icons-react";
+import { Group } from "@mantine/core";
 import { apiUrl } from "../shared/api.ts";
+import { DownloadLink } from "../shared/buttons.tsx";
 import { useApi } from "../shared/queries.ts";
+import { Hint } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
 
@@ -11,18 +12,11 @@ export function MyData() {
   const { data } = useApi("GET /api/v1/me/privacy");
   return (
     <CollapsibleSection title={say("portal.data")}>
-      <Text size="sm" c="dimmed">
+      <Hint>
         {say("portal.data.hint")} {data && say("portal.data.titles", { n: data.titles })}
-      </Text>
+      </Hint>
       <Group>
-        <Button
-          component="a"
-          variant="default"
-          href={apiUrl("GET /api/v1/me/data")}
-          leftSection={<IconDownload size={18} aria-hidden />}
-        >
-          {say("portal.data.get")}
-        </Button>
+        <DownloadLink href={apiUrl("GET /api/v1/me/data")}>{say("portal.data.get")}</DownloadLink>
       </Group>
     </CollapsibleSection>
   );

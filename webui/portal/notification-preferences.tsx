@@ -1,10 +1,11 @@
 // Notification preferences: for each event, whether it is ignored, shown, or must be confirmed.
-import { Checkbox, Select, Text } from "@mantine/core";
+import { Checkbox } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { useApiAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
+import { SelectField } from "../shared/choices.tsx";
 import { setAnswer, useApi } from "../shared/queries.ts";
-import { ProblemNotice } from "../shared/states.tsx";
+import { Hint, ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
 import { PushNotifications } from "./push.tsx";
@@ -22,15 +23,12 @@ export function NotificationSettings() {
   });
   return (
     <CollapsibleSection title={say("portal.notices")}>
-      <Text size="sm" c="dimmed">
-        {say("portal.notices.hint")}
-      </Text>
+      <Hint>{say("portal.notices.hint")}</Hint>
       {data?.events.map(({ event, notice, usual, own, mail }) => (
         <div key={event}>
-          <Select
+          <SelectField
             label={say(`portal.notice.${event}`)}
             value={own ? notice : "usual"}
-            allowDeselect={false}
             data={[
               {
                 value: "usual",
@@ -38,9 +36,7 @@ export function NotificationSettings() {
               },
               ...noticeLevels.map((value) => ({ value, label: say(`portal.notice.is.${value}`) })),
             ]}
-            onChange={(chosen) =>
-              chosen !== null && mutate({ event, notice: chosen as NoticeChoices["notice"] })
-            }
+            change={(chosen) => mutate({ event, notice: chosen })}
           />
           {data.mailTo !== undefined && (
             <Checkbox
@@ -56,9 +52,9 @@ export function NotificationSettings() {
         </div>
       ))}
       {data?.mailTo !== undefined && (
-        <Text size="sm" c="dimmed" style={{ overflowWrap: "anywhere" }}>
+        <Hint style={{ overflowWrap: "anywhere" }}>
           {say("portal.notice.mail.to", { email: data.mailTo })}
-        </Text>
+        </Hint>
       )}
       <PushNotifications />
       <ProblemNotice error={error} />

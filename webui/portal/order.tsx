@@ -1,16 +1,5 @@
 // Print room order for one waiting job: the request form, the quote and the order's state.
-import {
-  Anchor,
-  Button,
-  Group,
-  NativeSelect,
-  NumberInput,
-  Stack,
-  Text,
-  Textarea,
-  TextInput,
-} from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Anchor, Button, Group, NativeSelect, NumberInput, Stack, Text, Textarea } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
@@ -18,6 +7,8 @@ import type { MyOrderView } from "../../daemon/features/print-room/routes.ts";
 import { payerLabel } from "../../daemon/words/purses.ts";
 import { useApiAction } from "../shared/actions.ts";
 import { isWhollyOffered } from "../../daemon/words/offered-pages.ts";
+import { useFields } from "../shared/fields.ts";
+import { Form, SubmitButton, TextField } from "../shared/form.tsx";
 import { OfferNotice } from "../shared/offer-notice.tsx";
 import { apiQuery, useApi } from "../shared/queries.ts";
 import { PayAnywayButton } from "./pay-anyway.tsx";
@@ -59,68 +50,62 @@ interface OrderFormProps {
 
 function OrderForm({ job, papers, bindings, cancel }: OrderFormProps) {
   const { say } = useWords();
-  const form = useForm({
-    initialValues: {
-      copies: (job.copies ?? 1) as number | string,
-      paper: "",
-      binding: "",
-      due: "",
-      note: "",
-    },
+  const form = useFields({
+    copies: (job.copies ?? 1) as number | string,
+    paper: "",
+    binding: "",
+    due: "",
+    note: "",
   });
   const { copies, paper, binding, due, note } = form.values;
   const filledFields = Object.fromEntries(
     Object.entries({ paper, binding, due, note: note.trim() }).filter(([, text]) => text !== ""),
   );
-  const { mutate, error, isPending } = useApiAction("POST /api/v1/me/orders", {
+  const action = useApiAction("POST /api/v1/me/orders", {
     body: { job: job.id, copies: Number(copies), ...filledFields },
   });
   const refusal = useOrderRefusal(job, Number(copies));
   return (
-    <form onSubmit={form.onSubmit(() => mutate())}>
-      <Stack gap="xs">
-        <Group grow align="flex-end">
-          <NumberInput
-            label={say("portal.copies")}
-            {...form.getInputProps("copies")}
-            min={1}
-            max={9_999}
-            allowDecimal={false}
-          />
-          <TextInput type="date" label={say("orders.due")} {...form.getInputProps("due")} />
-        </Group>
-        {papers.length > 0 && (
-          <NativeSelect
-            label={say("orders.paper")}
-            {...form.getInputProps("paper")}
-            data={[{ value: "", label: say("order.paper.usual") }, ...papers]}
-          />
-        )}
-        {bindings.length > 0 && (
-          <NativeSelect
-            label={say("orders.binding")}
-            {...form.getInputProps("binding")}
-            data={[{ value: "", label: say("order.binding.none") }, ...bindings]}
-          />
-        )}
-        <Textarea
-          size="md"
-          label={say("orders.note")}
-          {...form.getInputProps("note")}
-          maxLength={1_000}
-          autosize
+    <Form action={action} isReady={Number(copies) >= 1 && refusal === undefined} gap="xs">
+      <Group grow align="flex-end">
+        <NumberInput
+          label={say("portal.copies")}
+          {...form.getInputProps("copies")}
+          min={1}
+          max={9_999}
+          allowDecimal={false}
         />
-        {refusal ? <ErrorAlert>{refusal}</ErrorAlert> : <ProblemNotice error={error} />}
-        <Group>
-          <Button type="submit" loading={isPending} disabled={Number(copies) < 1 || refusal !== undefined}>
-            {say("order.place")}
-          </Button>
-          <Button variant="subtle" onClick={cancel}>
-            {say("page.close")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+        <TextField type="date" label={say("orders.due")} {...form.bind("due")} />
+      </Group>
+      {papers.length > 0 && (
+        <NativeSelect
+          label={say("orders.paper")}
+          {...form.getInputProps("paper")}
+          data={[{ value: "", label: say("order.paper.usual") }, ...papers]}
+        />
+      )}
+      {bindings.length > 0 && (
+        <NativeSelect
+          label={say("orders.binding")}
+          {...form.getInputProps("binding")}
+          data={[{ value: "", label: say("order.binding.none") }, ...bindings]}
+        />
+      )}
+      <Textarea
+        size="md"
+        label={say("orders.note")}
+        {...form.getInputProps("note")}
+        maxLength={1_000}
+        autosize
+      />
+      {refusal ? <ErrorAlert>{refusal}</ErrorAlert> : <ProblemNotice error={action.error} />}
+      <Group>
+        <SubmitButton>{say("order.place")}</SubmitButton>
+        <Button variant="subtle" onClick={cancel}>
+          {say("page.close")}
+        </Button>
+      </Group>
+    </Form>
   );
 }
 

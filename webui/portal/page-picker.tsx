@@ -1,9 +1,10 @@
 // Lets a user choose the pages to print by their pictures, or by typing ranges.
-import { TextInput, UnstyledButton } from "@mantine/core";
+import { UnstyledButton } from "@mantine/core";
 import { IconCheck } from "@tabler/icons-react";
 import { useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { apiUrl } from "../shared/api.ts";
+import { TextField } from "../shared/form.tsx";
 import { useWords } from "../shared/words.tsx";
 import classes from "./page-picker.module.css";
 import { formatPageRanges, parsePageRanges } from "./page-ranges.ts";
@@ -52,12 +53,12 @@ export function PagePicker({ job, set }: { readonly job: MyJobView; readonly set
           ))}
         </fieldset>
       )}
-      <TextInput
+      <TextField
         label={say("portal.which-pages", { n: total })}
         placeholder={say("ticket.pages.all")}
         value={typed}
         maxLength={400}
-        onChange={(event) => setTyped(event.currentTarget.value)}
+        change={setTyped}
         onBlur={saveTyped}
         onKeyDown={(event) => event.key === "Enter" && saveTyped()}
       />

@@ -1,12 +1,13 @@
 // Portal page that lists the printers with their prices, and the URIs to print to.
-import { Card, Group, Skeleton, Stack, Text, TextInput, Title } from "@mantine/core";
+import { Card, Group, Skeleton, Stack, Text, Title } from "@mantine/core";
 import { useState } from "react";
 import { foldForSearch } from "../../daemon/words/index.ts";
 import { reasonSentence } from "../../daemon/words/reasons.ts";
 import { CopyField } from "../shared/copy-field.tsx";
 import { EmptyState } from "../shared/empty.tsx";
+import { TextField } from "../shared/form.tsx";
 import { useApi } from "../shared/queries.ts";
-import { StatusBadge, toneOfPrinter, UnreachableNotice } from "../shared/states.tsx";
+import { Hint, StatusBadge, toneOfPrinter, UnreachableNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { MyDevices } from "./devices.tsx";
 import { toKnownPrinterState } from "./printer-choice.tsx";
@@ -32,13 +33,13 @@ export function MyPrintersPage() {
         <EmptyState title={say("portal.printers.none")}>{say("portal.printers.none.hint")}</EmptyState>
       )}
       {(data?.printers.length ?? 0) > maxShown && (
-        <TextInput
+        <TextField
           type="search"
           size="md"
           aria-label={say("table.filter")}
           placeholder={say("table.filter")}
           value={search}
-          onChange={(event) => setSearch(event.currentTarget.value)}
+          change={setSearch}
         />
       )}
       {search !== "" && found.length === 0 && <Text>{say("table.none")}</Text>}
@@ -49,9 +50,7 @@ export function MyPrintersPage() {
             <Group justify="space-between" wrap="nowrap" align="flex-start">
               <div>
                 <Text fw={600}>{title}</Text>
-                <Text size="sm" c="dimmed">
-                  {makeModel}
-                </Text>
+                <Hint>{makeModel}</Hint>
                 <Text size="sm" className="figures">
                   {mono !== undefined && say("portal.price.black", { price: money(mono) })}
                   {color &&
@@ -83,9 +82,7 @@ export function MyPrintersPage() {
           <Title order={2} size="h4" mt="md">
             {say("portal.addresses")}
           </Title>
-          <Text c="dimmed" size="sm">
-            {say("portal.addresses.hint")}
-          </Text>
+          <Hint>{say("portal.addresses.hint")}</Hint>
           {data.queues.map(({ name, uri }) => (
             <Card key={name} bg="var(--quoin-card)" p="sm" withBorder>
               <CopyField label={name} value={uri} />

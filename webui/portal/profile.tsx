@@ -1,13 +1,15 @@
 // The user's profile: name, email address, language, and whether a card releases jobs automatically.
-import { Button, Group, Select, Switch, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Group } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import type { MeView } from "../../daemon/features/people/routes/me.ts";
 import { type OwnField, ownFields, personFields } from "../../daemon/words/person-fields.ts";
 import { useApiAction } from "../shared/actions.ts";
+import { SelectField, SwitchField } from "../shared/choices.tsx";
+import { useFields } from "../shared/fields.ts";
+import { Form, SubmitButton, TextField } from "../shared/form.tsx";
 import { LanguageChoice } from "../shared/language-choice.tsx";
 import { setAnswer } from "../shared/queries.ts";
-import { ProblemNotice } from "../shared/states.tsx";
+import { Hint, ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
 
@@ -25,9 +27,9 @@ export function Profile({ me }: { readonly me: MeView }) {
   );
   return (
     <CollapsibleSection title={say("portal.mine")}>
-      <Text c="dimmed" size="sm" dir="auto">
+      <Hint dir="auto">
         {[me.name, me.login, me.department].filter((part) => part !== undefined).join(" · ")}
-      </Text>
+      </Hint>
       {ownFields.map((field) => (
         <OwnFieldForm
           key={field}
@@ -38,26 +40,25 @@ export function Profile({ me }: { readonly me: MeView }) {
         />
       ))}
       <LanguageChoice chosen={(language) => change.mutate({ language })} />
-      <Select
+      <SelectField
         label={say("portal.mine.release")}
         description={me.release === "manual" ? say("portal.mine.release.manual.hint") : undefined}
         value={me.release}
-        allowDeselect={false}
         data={(["default", "manual", "automatic"] as const).map((value) => ({
           value,
           label: say(`portal.mine.release.${value}`),
         }))}
-        onChange={(release) => release !== null && change.mutate({ release: release as MeView["release"] })}
+        change={(release) => change.mutate({ release: release })}
       />
-      <Switch
+      <SwitchField
         label={say("portal.mine.titles")}
-        checked={me.titlesHidden}
-        onChange={(event) => change.mutate({ titlesHidden: event.currentTarget.checked })}
+        value={me.titlesHidden}
+        change={(titlesHidden) => change.mutate({ titlesHidden })}
       />
-      <Switch
+      <SwitchField
         label={say("portal.mine.time")}
-        checked={me.moreTime}
-        onChange={(event) => change.mutate({ moreTime: event.currentTarget.checked })}
+        value={me.moreTime}
+        change={(moreTime) => change.mutate({ moreTime })}
       />
       <ProblemNotice error={change.error} />
     </CollapsibleSection>
@@ -73,24 +74,24 @@ interface OwnFieldFormProps {
 
 function OwnFieldForm({ field, saved, isSaving, save }: OwnFieldFormProps) {
   const { say } = useWords();
-  const form = useForm({ initialValues: { value: saved } });
+  const form = useFields({ value: saved });
   const { value } = form.values;
   const { kind, maxLength } = personFields[field];
   return (
-    <form onSubmit={form.onSubmit(() => save(value.trim()))}>
+    <Form isReady={value.trim() !== saved} onSubmit={() => save(value.trim())}>
       <Group align="flex-end">
-        <TextInput
+        <TextField
           flex={1}
           label={say(`portal.mine.${field}`)}
           description={say(`portal.mine.${field}.hint`)}
-          {...form.getInputProps("value")}
+          {...form.bind("value")}
           maxLength={maxLength}
           {...(kind === "email" ? { type: "email", autoComplete: "email" } : {})}
         />
-        <Button type="submit" variant="default" disabled={value.trim() === saved} loading={isSaving}>
+        <SubmitButton variant="default" loading={isSaving}>
           {say("page.save")}
-        </Button>
+        </SubmitButton>
       </Group>
-    </form>
+    </Form>
   );
 }

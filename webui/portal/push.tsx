@@ -1,8 +1,8 @@
 // Switch for push notifications on this device. Browsers allow them only in a secure context.
-import { Switch } from "@mantine/core";
 import { useEffect, useState } from "react";
 import { useAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
+import { SwitchField } from "../shared/choices.tsx";
 import { useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
@@ -26,11 +26,11 @@ function PushSwitch() {
   );
   return (
     <>
-      <Switch
+      <SwitchField
         label={say("portal.push")}
-        checked={endpoint !== undefined && (data?.endpoints.includes(endpoint) ?? false)}
+        value={endpoint !== undefined && (data?.endpoints.includes(endpoint) ?? false)}
         disabled={!data || isPending}
-        onChange={({ currentTarget }) => mutate(currentTarget.checked)}
+        change={mutate}
       />
       <ProblemNotice error={error} />
     </>

@@ -1,7 +1,8 @@
 // Tells a user that some of their rights are on hold, and what they can do about it.
-import { Alert, Button, Stack, Text } from "@mantine/core";
+import { Alert, Stack, Text } from "@mantine/core";
 import type { MeView } from "../../daemon/features/people/routes/me.ts";
 import { useApiAction } from "../shared/actions.ts";
+import { ActionButton } from "../shared/buttons.tsx";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
@@ -9,7 +10,7 @@ type Kinds = NonNullable<MeView["untrusted"]>;
 
 export function MyRightsOnHold({ untrusted }: { readonly untrusted: Kinds }) {
   const { say } = useWords();
-  const { mutate, error, isPending } = useApiAction("POST /api/v1/me/confirmation", {});
+  const action = useApiAction("POST /api/v1/me/confirmation", {});
   const hasAny = (...kinds: Kinds): boolean => kinds.some((kind) => untrusted.includes(kind));
   // Whoever signs in with such a credential can vouch for nothing.
   const needsAdministrator = hasAny("password", "email", "logins");
@@ -27,12 +28,12 @@ export function MyRightsOnHold({ untrusted }: { readonly untrusted: Kinds }) {
         {!needsAdministrator && hasAny("cards", "addresses") && (
           <>
             <Text size="sm">{say("roles.untrusted.mine.confirm")}</Text>
-            <Button variant="default" size="md" loading={isPending} onClick={() => mutate()}>
+            <ActionButton action={action} size="md">
               {say("roles.untrusted.confirm")}
-            </Button>
+            </ActionButton>
           </>
         )}
-        <ProblemNotice error={error} />
+        <ProblemNotice error={action.error} />
       </Stack>
     </Alert>
   );

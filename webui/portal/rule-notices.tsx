@@ -4,6 +4,7 @@ import { Button, Group, Stack, Text } from "@mantine/core";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { priceOrOfferedText } from "../../daemon/words/offered-pages.ts";
 import { useApiAction } from "../shared/actions.ts";
+import { ActionButton } from "../shared/buttons.tsx";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords, type Words } from "../shared/words.tsx";
 import type { PrinterPlace } from "./printer-choice.tsx";
@@ -37,14 +38,14 @@ export function PrintInBlackOffer({
   readonly price: number;
 }) {
   const words = useWords();
-  const { mutate, isPending, error } = useColorChange(job, { color: "monochrome" });
+  const action = useColorChange(job, { color: "monochrome" });
   return (
     <Stack gap="sm">
       <Text size="sm">{sentence}</Text>
-      <ProblemNotice error={error} />
-      <Button size="lg" variant="default" className="figures" loading={isPending} onClick={() => mutate()}>
+      <ProblemNotice error={action.error} />
+      <ActionButton action={action} size="lg" className="figures">
         {inBlackLabel(words, price)}
-      </Button>
+      </ActionButton>
     </Stack>
   );
 }
@@ -66,20 +67,14 @@ export function ApprovalNotice({ job, place }: Omit<Props, "move">) {
       </Text>
       <ProblemNotice error={ask.error ?? inBlack.error} />
       {approval?.mayAsk && (
-        <Button size="lg" className="figures" loading={ask.isPending} onClick={() => ask.mutate()}>
+        <ActionButton action={ask} variant="filled" size="lg" className="figures">
           {`${words.say("print-approval.ask")} · ${priceOrOfferedText(words, place)}`}
-        </Button>
+        </ActionButton>
       )}
       {approval?.inBlack !== undefined && (
-        <Button
-          size="lg"
-          variant="default"
-          className="figures"
-          loading={inBlack.isPending}
-          onClick={() => inBlack.mutate()}
-        >
+        <ActionButton action={inBlack} size="lg" className="figures">
           {inBlackLabel(words, approval.inBlack)}
-        </Button>
+        </ActionButton>
       )}
     </Stack>
   );
@@ -99,14 +94,9 @@ export function RuleNotices({ job, place, move }: Props) {
         <Group key={change} gap="sm">
           <Text size="sm">{say(`rule.becomes.${change}`)}</Text>
           {change === "black" && keepsColor && (
-            <Button
-              size="compact-md"
-              variant="default"
-              loading={keepColor.isPending}
-              onClick={() => keepColor.mutate()}
-            >
+            <ActionButton action={keepColor} size="compact-md">
               {say("rule.keep-color")}
-            </Button>
+            </ActionButton>
           )}
         </Group>
       ))}

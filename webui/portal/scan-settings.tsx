@@ -1,18 +1,10 @@
 // What the user wants done with their scans: text recognition, blank and turned pages, and a cloud folder.
-import {
-  Button,
-  Checkbox,
-  Group,
-  PasswordInput,
-  SegmentedControl,
-  Stack,
-  Text,
-  TextInput,
-  Title,
-} from "@mantine/core";
+import { Checkbox, Group, PasswordInput, SegmentedControl, Text, TextInput, Title } from "@mantine/core";
 import { type ChangeEvent, useState } from "react";
 import { useApiAction } from "../shared/actions.ts";
 import type { Answer } from "../shared/api.ts";
+import { ActionButton } from "../shared/buttons.tsx";
+import { Form, FormFoot } from "../shared/form.tsx";
 import { useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
@@ -66,9 +58,7 @@ export function ScanSettings() {
           {cloud.kind === "nextcloud" && nextcloud === "signed-out" && <NextcloudSignIn />}
           <Checkbox {...bindChoice("prefersCloud")} />
           <Group>
-            <Button variant="default" loading={disconnect.isPending} onClick={() => disconnect.mutate()}>
-              {say("portal.scanning.disconnect")}
-            </Button>
+            <ActionButton action={disconnect}>{say("portal.scanning.disconnect")}</ActionButton>
           </Group>
         </>
       )}
@@ -118,7 +108,7 @@ function FolderForm({
   const { say } = useWords();
   const [values, setValues] = useState({ path: "Scans", url: "", login: "", password: "" });
   const { path, ...account } = values;
-  const { mutate, error, isPending } = useApiAction("PUT /api/v1/me/scanning/cloud", {
+  const save = useApiAction("PUT /api/v1/me/scanning/cloud", {
     body: { folder: isNextcloud ? { kind: "nextcloud", path } : { kind: "webdav", ...account } },
   });
   const bindField = (field: keyof typeof values) => ({
@@ -131,13 +121,7 @@ function FolderForm({
   });
   return (
     <>
-      <Stack
-        component="form"
-        onSubmit={(event) => {
-          event.preventDefault();
-          mutate();
-        }}
-      >
+      <Form action={save}>
         {isNextcloud ? (
           <TextInput {...bindField("path")} />
         ) : (
@@ -155,15 +139,10 @@ function FolderForm({
             />
           </>
         )}
-        <ProblemNotice error={error} />
-        <Group>
-          <Button type="submit" loading={isPending}>
-            {say("portal.scanning.connect")}
-          </Button>
-        </Group>
-      </Stack>
+        <FormFoot label={say("portal.scanning.connect")} />
+      </Form>
       {/* The app password may have been revoked in Nextcloud. */}
-      {isNextcloud && error && <NextcloudSignIn />}
+      {isNextcloud && save.error && <NextcloudSignIn />}
     </>
   );
 }

@@ -1,14 +1,16 @@
 // Lists the user's scans, to download, mail or save to their folder, and unclaimed scans that may be theirs.
-import { Button, Card, Group, Stack, Text, TextInput, Title } from "@mantine/core";
-import { IconCloud, IconDownload, IconFolder, IconMail, IconScan, IconSend } from "@tabler/icons-react";
+import { Button, Card, Group, Stack, Text, Title } from "@mantine/core";
+import { IconCloud, IconFolder, IconMail, IconScan, IconSend } from "@tabler/icons-react";
 import { useState } from "react";
 import type { ScanView } from "../../daemon/features/scans/routes.ts";
 import { formatBytes } from "../../daemon/words/format.ts";
 import { useApiAction } from "../shared/actions.ts";
 import { type Answer, apiUrl, callApi } from "../shared/api.ts";
+import { ActionButton, DownloadLink } from "../shared/buttons.tsx";
+import { Form, SubmitButton, TextField } from "../shared/form.tsx";
 import { useApi } from "../shared/queries.ts";
 import { RecognitionNote } from "../shared/recognition-note.tsx";
-import { ProblemNotice, StatusBadge } from "../shared/states.tsx";
+import { Hint, ProblemNotice, StatusBadge } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
 /** Polling interval, because the box sends live events for jobs but not for scans. */
@@ -42,9 +44,9 @@ function UnclaimedScan({ scan: { id, scanner, at } }: { readonly scan: ScanView 
     <Card bg="var(--quoin-card)" p="sm" withBorder>
       <Group justify="space-between" wrap="nowrap">
         <Text>{say("portal.scans.unclaimed", { scanner, at: when(at) })}</Text>
-        <Button flex="none" loading={claim.isPending} onClick={() => claim.mutate()}>
+        <ActionButton action={claim} variant="filled" flex="none">
           {say("portal.scans.claim")}
-        </Button>
+        </ActionButton>
       </Group>
       <ProblemNotice error={claim.error} />
     </Card>
@@ -64,9 +66,9 @@ function ScanCard({ scan, mine }: { readonly scan: ScanView; readonly mine: MySc
             <Text fw={600} truncate dir="auto">
               {name}
             </Text>
-            <Text size="sm" c="dimmed">
+            <Hint>
               {pages === undefined ? size : say("portal.scans.facts", { n: pages, size })} · {when(at)}
-            </Text>
+            </Hint>
           </div>
         </Group>
         <RecognitionNote scan={scan} />
@@ -124,14 +126,13 @@ function ScanActions({ scan, mine }: { readonly scan: ScanView; readonly mine: M
     <>
       <Group gap="xs">
         {targets.includes("portal") && (
-          <Button
-            component="a"
+          <DownloadLink
+            variant="filled"
             href={apiUrl("GET /api/v1/me/scans/{scan}/document", params)}
             download={name}
-            leftSection={<IconDownload size={18} aria-hidden />}
           >
             {say("portal.scans.download")}
-          </Button>
+          </DownloadLink>
         )}
         {targets.includes("mail") && !isBeingSent("mail") && (
           <Button
@@ -175,9 +176,7 @@ function ScanActions({ scan, mine }: { readonly scan: ScanView; readonly mine: M
       </Group>
       {isAddressing && <RecipientForm id={id} allowed={recipients} done={() => setAddressing(false)} />}
       {isTooLarge && targets.includes("mail") && (
-        <Text size="sm" c="dimmed">
-          {say("portal.scans.mail.most", { size: formatBytes(language, mailBytes) })}
-        </Text>
+        <Hint>{say("portal.scans.mail.most", { size: formatBytes(language, mailBytes) })}</Hint>
       )}
       <ProblemNotice error={send.error} />
     </>
@@ -193,22 +192,15 @@ interface RecipientFormProps {
 function RecipientForm({ id, allowed, done }: RecipientFormProps) {
   const { say } = useWords();
   const [address, setAddress] = useState("");
-  const { mutate, error, isPending } = useApiAction(
+  const save = useApiAction(
     "PUT /api/v1/me/scans/{scan}",
     { params: { scan: id }, body: { to: "mail", address } },
     done,
   );
   return (
-    <Stack
-      component="form"
-      gap="xs"
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate();
-      }}
-    >
+    <Form action={save} gap="xs">
       <Group align="flex-end" gap="xs" wrap="nowrap">
-        <TextInput
+        <TextField
           flex={1}
           type="email"
           autoFocus
@@ -217,21 +209,19 @@ function RecipientForm({ id, allowed, done }: RecipientFormProps) {
           label={say("portal.scans.other.address")}
           description={say("portal.scans.allowed", { list: allowed.join(", ") })}
           value={address}
-          onChange={(event) => setAddress(event.currentTarget.value)}
+          change={setAddress}
         />
-        <Button type="submit" loading={isPending}>
-          {say("portal.scans.other.send")}
-        </Button>
+        <SubmitButton>{say("portal.scans.other.send")}</SubmitButton>
       </Group>
-      <ProblemNotice error={error} />
-    </Stack>
+      <ProblemNotice error={save.error} />
+    </Form>
   );
 }
 
 function DeleteScanButton({ id, name }: Pick<ScanView, "id" | "name">) {
   const { say } = useWords();
   const params = { scan: id };
-  const { mutate, isPending } = useApiAction(
+  const remove = useApiAction(
     "DELETE /api/v1/me/scans/{scan}",
     { params },
     {
@@ -242,8 +232,8 @@ function DeleteScanButton({ id, name }: Pick<ScanView, "id" | "name">) {
     },
   );
   return (
-    <Button variant="subtle" color="gray" loading={isPending} onClick={() => mutate()}>
+    <ActionButton action={remove} variant="subtle" color="gray">
       {say("portal.delete")}
-    </Button>
+    </ActionButton>
   );
 }

@@ -1,8 +1,9 @@
 // Form that transfers credit to another user, if the site allows it. Common amounts take one tap.
-import { Button, Group, Stack, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Button, Group, Text } from "@mantine/core";
 import { useState } from "react";
 import { useApiAction } from "../shared/actions.ts";
+import { useFields } from "../shared/fields.ts";
+import { Form, SubmitButton, TextField } from "../shared/form.tsx";
 import { MoneyInput } from "../shared/money-input.tsx";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
@@ -13,10 +14,12 @@ const usualAmounts = [10_000, 20_000, 50_000] as const;
 
 export function TransferForm() {
   const { say, money } = useWords();
-  const form = useForm<{ to: string; amount: number | undefined }>({
-    initialValues: { to: "", amount: undefined },
-    validate: { to: (to) => (to.trim() === "" ? say("pay.give.to.needed") : null) },
-  });
+  const form = useFields<{ to: string; amount: number | undefined }>(
+    { to: "", amount: undefined },
+    {
+      validate: { to: (to) => (to.trim() === "" ? say("pay.give.to.needed") : null) },
+    },
+  );
   // The amount field keeps its own text, so it is mounted anew after each transfer.
   const [transferCount, setTransferCount] = useState(0);
   const transfer = useApiAction(
@@ -35,55 +38,47 @@ export function TransferForm() {
   return (
     <CollapsibleSection title={say("pay.give")} open>
       {to !== "" && <ProofDialog />}
-      <form onSubmit={form.onSubmit(({ amount }) => give(amount))}>
-        <Stack gap="sm">
-          <TextInput
-            label={say("pay.give.to")}
-            description={say("pay.give.hint")}
-            autoCapitalize="none"
-            autoComplete="off"
-            spellCheck={false}
-            maxLength={64}
-            {...form.getInputProps("to")}
-          />
-          <Group gap="xs" grow>
-            {usualAmounts.map((amount) => (
-              <Button
-                key={amount}
-                variant="default"
-                h="auto"
-                mih={48}
-                px={4}
-                className="figures"
-                styles={{ label: { whiteSpace: "normal", lineHeight: 1.2 } }}
-                disabled={transfer.isPending}
-                onClick={() => give(amount)}
-              >
-                {say("pay.give.act", { amount: money(amount) })}
-              </Button>
-            ))}
-          </Group>
-          <MoneyInput
-            key={transferCount}
-            label={say("pay.give.other")}
-            onAmount={(amount) => form.setFieldValue("amount", amount)}
-          />
-          {typedAmount !== undefined && typedAmount > 0 && (
-            <Button type="submit" className="figures" loading={transfer.isPending}>
-              {say("pay.give.act", { amount: money(typedAmount) })}
+      <Form action={transfer} onSubmit={form.onSubmit(({ amount }) => give(amount))} gap="sm">
+        <TextField
+          label={say("pay.give.to")}
+          description={say("pay.give.hint")}
+          isVerbatim
+          maxLength={64}
+          {...form.bind("to")}
+        />
+        <Group gap="xs" grow>
+          {usualAmounts.map((amount) => (
+            <Button
+              key={amount}
+              variant="default"
+              h="auto"
+              mih={48}
+              px={4}
+              className="figures"
+              styles={{ label: { whiteSpace: "normal", lineHeight: 1.2 } }}
+              disabled={transfer.isPending}
+              onClick={() => give(amount)}
+            >
+              {say("pay.give.act", { amount: money(amount) })}
             </Button>
-          )}
-          <ProblemNotice error={transfer.error} />
-          {transfer.isSuccess && (
-            <Text role="status">
-              {say("pay.given", {
-                amount: money(transfer.variables.amount),
-                login: transfer.data.toName ?? transfer.variables.to,
-              })}
-            </Text>
-          )}
-        </Stack>
-      </form>
+          ))}
+        </Group>
+        <MoneyInput key={transferCount} label={say("pay.give.other")} onAmount={form.set("amount")} />
+        {typedAmount !== undefined && typedAmount > 0 && (
+          <SubmitButton className="figures">
+            {say("pay.give.act", { amount: money(typedAmount) })}
+          </SubmitButton>
+        )}
+        <ProblemNotice error={transfer.error} />
+        {transfer.isSuccess && (
+          <Text role="status">
+            {say("pay.given", {
+              amount: money(transfer.variables.amount),
+              login: transfer.data.toName ?? transfer.variables.to,
+            })}
+          </Text>
+        )}
+      </Form>
     </CollapsibleSection>
   );
 }

@@ -14,14 +14,15 @@ import {
   Text,
   Title,
 } from "@mantine/core";
-import { IconArrowLeft, IconDownload } from "@tabler/icons-react";
+import { IconArrowLeft } from "@tabler/icons-react";
 import type { ReactNode } from "react";
+import { DownloadLink } from "../shared/buttons.tsx";
 import { EstablishmentMark } from "../shared/establishment-mark.tsx";
 import { Fingerprint } from "../shared/fingerprint.tsx";
 import { HelpLink } from "../shared/help.tsx";
 import { LanguageChoice } from "../shared/language-choice.tsx";
 import { useApi } from "../shared/queries.ts";
-import { UnreachableNotice } from "../shared/states.tsx";
+import { Hint, UnreachableNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { trustHelp } from "./help.ts";
 import { detectSystem } from "./systems.ts";
@@ -85,15 +86,11 @@ function TrustSteps({ trust: { box, source, https, authority } }: { readonly tru
       <Step title={say("trust.first")}>
         <Text>{say("trust.compare")}</Text>
         <Fingerprint of={authority.fingerprint} />
-        <Text size="sm" c="dimmed">
-          {`${authority.subject} · ${say("trust.until", { at: when(authority.until) })}`}
-        </Text>
+        <Hint>{`${authority.subject} · ${say("trust.until", { at: when(authority.until) })}`}</Hint>
       </Step>
       <Step title={say("trust.second")}>
         <InstallInstructions />
-        <Text size="sm" c="dimmed">
-          {say("trust.only")}
-        </Text>
+        <Hint>{say("trust.only")}</Hint>
       </Step>
       <Step title={say("trust.third")}>
         <Box>
@@ -133,15 +130,9 @@ function InstallInstructions() {
           <Accordion.Panel>
             <Stack gap="sm">
               <Group>
-                <Button
-                  component="a"
-                  href={`/trust/${fileNames[file]}`}
-                  download
-                  variant="default"
-                  leftSection={<IconDownload size={18} aria-hidden />}
-                >
+                <DownloadLink href={`/trust/${fileNames[file]}`} download>
                   {say(`trust.file.${file}`)}
-                </Button>
+                </DownloadLink>
               </Group>
               <List type="ordered" spacing={4}>
                 {say(`trust.${key}.steps`)

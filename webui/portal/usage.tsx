@@ -5,6 +5,7 @@ import { IconLeaf } from "@tabler/icons-react";
 import { useState } from "react";
 import { formatDecimal } from "../../daemon/words/format.ts";
 import { useApi } from "../shared/queries.ts";
+import { Hint } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
 import classes from "./use.module.css";
@@ -121,9 +122,7 @@ function PaperUse({ trees, sheetsPerTree, source, sheets, spared }: PaperUseProp
           })}
         </Text>
         {spared > 0 && <Text className="figures">{say("portal.paper.spared", { n: spared })}</Text>}
-        <Text size="sm" c="dimmed" className="figures">
-          {say("portal.paper.source", { n: sheetsPerTree, source })}
-        </Text>
+        <Hint className="figures">{say("portal.paper.source", { n: sheetsPerTree, source })}</Hint>
       </div>
     </Group>
   );

@@ -1,12 +1,11 @@
 // Payment options for a visitor without an account: by card on a provider's page, with a voucher, or at the
 // desk.
-import { Alert, Button, Stack, Text } from "@mantine/core";
-import { IconCircleCheck } from "@tabler/icons-react";
+import { Button, Stack, Text } from "@mantine/core";
 import { useEffect, useState } from "react";
 import { useApiAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
 import { useApi } from "../shared/queries.ts";
-import { ProblemNotice } from "../shared/states.tsx";
+import { ProblemNotice, SuccessAlert } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { VoucherForm } from "./voucher.tsx";
 
@@ -32,11 +31,7 @@ export function VisitPayment({ missing }: { readonly missing: number }) {
   const minPayment = Math.max(missing, Math.min(...ways.map((way) => way.least)));
   return (
     <Stack gap="sm">
-      {isAwaited && (
-        <Alert color="green" icon={<IconCircleCheck aria-hidden />} role="status">
-          {say("pay.thanks")}
-        </Alert>
-      )}
+      {isAwaited && <SuccessAlert>{say("pay.thanks")}</SuccessAlert>}
       {!isAwaited &&
         ways.map(({ contract, title, least: providerMinimum }) => {
           const amount = Math.max(missing, providerMinimum);

@@ -10,7 +10,7 @@ import { EstablishmentMark } from "../shared/establishment-mark.tsx";
 import { LanguageChoice } from "../shared/language-choice.tsx";
 import { useApi } from "../shared/queries.ts";
 import { useSession } from "../shared/session.tsx";
-import { PageSpinner, ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
+import { Hint, PageSpinner, ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
 import { useWords, useZone } from "../shared/words.tsx";
 import { PrinterChoice, useChosenPrinter } from "./printer-choice.tsx";
 import { JobThumbnail } from "./thumbnail.tsx";
@@ -92,9 +92,7 @@ function DocumentCard({ job }: { readonly job: MyJobView }) {
                 .join(" · ")}
             </Text>
           ) : (
-            <Text size="sm" c="dimmed" role="status">
-              {say("visit.reading")}
-            </Text>
+            <Hint role="status">{say("visit.reading")}</Hint>
           )}
           {(job.sentence ?? place?.sentence) && <Text size="sm">{job.sentence ?? place?.sentence}</Text>}
           {job.impressions !== undefined && (
@@ -193,9 +191,7 @@ function AmountDue({ jobs }: { readonly jobs: readonly MyJobView[] }) {
             ? say("visit.code.later")
             : say("visit.code.at", { printer: printerName(place.printer) })}
         </Text>
-        <Text size="sm" c="dimmed">
-          {say("visit.until", { at: formatTime(language, visit.endsAt, zone) })}
-        </Text>
+        <Hint>{say("visit.until", { at: formatTime(language, visit.endsAt, zone) })}</Hint>
       </Card>
     </>
   );

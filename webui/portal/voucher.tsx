@@ -1,39 +1,43 @@
 // Form that redeems a voucher for the signed-in user.
-import { Alert, Button, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
-import { IconCircleCheck } from "@tabler/icons-react";
 import { useApiAction } from "../shared/actions.ts";
-import { ProblemNotice } from "../shared/states.tsx";
+import { useFields } from "../shared/fields.ts";
+import { Form, SubmitButton, TextField } from "../shared/form.tsx";
+import { ProblemNotice, SuccessAlert } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
 export function VoucherForm() {
   const { say, money } = useWords();
-  const form = useForm({ initialValues: { code: "" } });
-  const { mutate, data, error, isPending } = useApiAction(
+  const form = useFields({ code: "" });
+  const action = useApiAction(
     "POST /api/v1/me/vouchers",
     (typed: string) => ({ body: { code: typed } }),
     () => form.reset(),
   );
+  const { data } = action;
   return (
-    <form onSubmit={form.onSubmit(({ code }) => mutate(code))} style={{ display: "grid", gap: 12 }}>
-      <TextInput
+    <Form
+      action={action}
+      isReady={form.values.code.trim().length >= 4}
+      onSubmit={form.onSubmit(({ code }) => action.mutate(code))}
+      style={{ display: "grid", gap: 12 }}
+      gap={0}
+    >
+      <TextField
         size="md"
         label={say("voucher.code")}
         placeholder="ABCD-EFGH-JKLM"
         autoComplete="off"
         autoCapitalize="characters"
         maxLength={64}
-        {...form.getInputProps("code")}
+        {...form.bind("code")}
       />
-      <ProblemNotice error={error} />
+      <ProblemNotice error={action.error} />
       {data && (
-        <Alert color="green" role="status" icon={<IconCircleCheck aria-hidden />}>
+        <SuccessAlert>
           {say("voucher.redeemed", { amount: money(data.amount), balance: money(data.balance) })}
-        </Alert>
+        </SuccessAlert>
       )}
-      <Button type="submit" size="md" loading={isPending} disabled={form.values.code.trim().length < 4}>
-        {say("voucher.redeem")}
-      </Button>
-    </form>
+      <SubmitButton size="md">{say("voucher.redeem")}</SubmitButton>
+    </Form>
   );
 }

@@ -1,16 +1,18 @@
 // Card of one waiting job, with its options, printer, price and print button.
-import { ActionIcon, Box, Button, Card, Checkbox, Group, Stack, Text } from "@mantine/core";
+import { ActionIcon, Box, Button, Card, Group, Stack, Text } from "@mantine/core";
 import { IconAdjustments, IconPlayerStop, IconTrash } from "@tabler/icons-react";
 import { useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { priceOrOfferedText } from "../../daemon/words/offered-pages.ts";
 import { useApiAction } from "../shared/actions.ts";
 import { Problem } from "../shared/api.ts";
+import { ActionButton } from "../shared/buttons.tsx";
+import { CheckboxField } from "../shared/choices.tsx";
 import { lazySection } from "../shared/lazy-section.tsx";
 import { LongSelect } from "../shared/long-select.tsx";
 import { sanitizeName } from "../shared/names.ts";
 import { OfferNotice } from "../shared/offer-notice.tsx";
-import { ProblemNotice, StatusBadge, toneOfPrinter } from "../shared/states.tsx";
+import { Hint, ProblemNotice, StatusBadge, toneOfPrinter } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import {
   formatPrinterLabel,
@@ -83,11 +85,11 @@ export function JobCard({ job, remove, chosen, fixed = false }: JobCardProps) {
               // biome-ignore lint/a11y/noLabelWithoutControl: the checkbox names itself, and the picture is a part of its target
               <label className={classes.choice} data-chosen={chosen.is}>
                 <JobThumbnail job={job} />
-                <Checkbox
+                <CheckboxField
                   className={classes.check}
                   aria-label={say("portal.together.choose", { title })}
-                  checked={chosen.is}
-                  onChange={(event) => chosen.set(event.currentTarget.checked)}
+                  value={chosen.is}
+                  change={chosen.set}
                   size="md"
                 />
               </label>
@@ -205,11 +207,7 @@ function JobSummary({ job }: { readonly job: MyJobView }) {
           copies > 1 && !job.rest?.page ? say("portal.copies-of", { n: copies }) : "",
           job.pages === "" ? "" : say("portal.only-pages", { pages: job.pages }),
         ];
-  return (
-    <Text c="dimmed" size="sm" className="figures">
-      {facts.filter((fact) => fact !== "").join(" · ")}
-    </Text>
-  );
+  return <Hint className="figures">{facts.filter((fact) => fact !== "").join(" · ")}</Hint>;
 }
 
 /**
@@ -403,7 +401,7 @@ function OtherPrinterChoice({ job, wanted, place, choose }: OtherPrinterChoicePr
 function PrintingStatus({ job }: { readonly job: MyJobView }) {
   const { say, printerName } = useWords();
   // Report the outcome in a toast, because the job disappears from the list when it ends.
-  const { mutate, error, isPending } = useApiAction(
+  const action = useApiAction(
     "POST /api/v1/me/jobs/{job}/stop",
     { params: { job: job.id } },
     { toast: ({ sentence = "" }) => sentence },
@@ -418,15 +416,10 @@ function PrintingStatus({ job }: { readonly job: MyJobView }) {
       </StatusBadge>
       {isStopped && job.sentence !== undefined && <Text size="sm">{job.sentence}</Text>}
       {isStopped && job.order === undefined && <FinishElsewhereButton job={job} />}
-      <ProblemNotice error={error} />
-      <Button
-        variant="default"
-        leftSection={<IconPlayerStop size={18} aria-hidden />}
-        loading={isPending}
-        onClick={() => mutate()}
-      >
+      <ProblemNotice error={action.error} />
+      <ActionButton action={action} leftSection={<IconPlayerStop size={18} aria-hidden />}>
         {say("job.stop")}
-      </Button>
+      </ActionButton>
     </Stack>
   );
 }

@@ -1,12 +1,13 @@
 // The portal's list of waiting jobs. Users upload documents here and print them, singly or together, on the
 // printer selected at the top.
-import { Card, Checkbox, Group, Skeleton, Stack, Text, Title } from "@mantine/core";
+import { Card, Group, Skeleton, Stack, Text, Title } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { type DragEvent, useState } from "react";
 import type { MeView } from "../../daemon/features/people/routes/me.ts";
+import { CheckboxField } from "../shared/choices.tsx";
 import { lazySection } from "../shared/lazy-section.tsx";
 import { useApi } from "../shared/queries.ts";
-import { ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
+import { Hint, ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { BulkPrintBar } from "./bulk-print-bar.tsx";
 import { JobSearch, MoreJobs, useJobPages } from "./job-pages.tsx";
@@ -71,13 +72,11 @@ export function WaitingJobs({ me }: { readonly me: MeView | undefined }) {
       <JobSearch list={data} pages={pages} />
       {isEmpty && <EmptyJobList me={me} choice={picker} />}
       {choosable.length > 1 && nonDuplicates.length > 0 && (
-        <Checkbox
+        <CheckboxField
           label={say("portal.together.all", { n: nonDuplicates.length })}
-          checked={nonDuplicates.every(({ id }) => selectedIds.has(id))}
+          value={nonDuplicates.every(({ id }) => selectedIds.has(id))}
           indeterminate={selectedJobs.length > 0 && !nonDuplicates.every(({ id }) => selectedIds.has(id))}
-          onChange={(event) =>
-            setSelectedIds(new Set(event.currentTarget.checked ? nonDuplicates.map(({ id }) => id) : []))
-          }
+          change={(isOn) => setSelectedIds(new Set(isOn ? nonDuplicates.map(({ id }) => id) : []))}
           styles={{ body: { minHeight: 44, alignItems: "center" } }}
         />
       )}
@@ -125,9 +124,7 @@ function EmptyJobList({ me, choice }: { readonly me: MeView | undefined; readonl
       <Stack gap="sm" align="center" ta="center">
         <Text fw={600}>{say("portal.to-print.none")}</Text>
         <UploadButton choice={choice} size="lg" />
-        <Text size="sm" c="dimmed">
-          {say(`portal.to-print.taken.${formatGroup}`)}
-        </Text>
+        <Hint>{say(`portal.to-print.taken.${formatGroup}`)}</Hint>
       </Stack>
     </Card>
   );

@@ -2,6 +2,7 @@
 import { Button, Stack, Text } from "@mantine/core";
 import type { MyJobView, WayView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { useApiAction } from "../shared/actions.ts";
+import { omitUndefined } from "../shared/omit-undefined.ts";
 import { useApi } from "../shared/queries.ts";
 import { ErrorAlert, ProblemNotice } from "../shared/states.tsx";
 import { type PrinterPlace, wrappingButtonProps } from "./printer-choice.tsx";
@@ -34,7 +35,7 @@ export function WaysOut({ job, place, fixed }: Props) {
   });
   const { mutate, error, isPending } = useApiAction(
     "PATCH /api/v1/me/jobs/{job}",
-    (body: NonNullable<WayView["change"]>) => ({ params, body }),
+    (change: NonNullable<WayView["change"]>) => ({ params, body: omitUndefined(change) }),
     { refetch: "awaited" },
   );
   if (!data?.ways.length) return null;

@@ -2,7 +2,7 @@
 import { Group, Text } from "@mantine/core";
 import type { BudgetView } from "../../daemon/features/who-may-what/routes/budgets.ts";
 import { formatDay } from "../../daemon/words/format.ts";
-import { StatusBadge } from "./states.tsx";
+import { Hint, StatusBadge } from "./states.tsx";
 import { useWords } from "./words.tsx";
 
 export const isRunningOut = ({ balance, warnBelow, unlimited }: BudgetView): boolean =>
@@ -27,9 +27,7 @@ export function BudgetBalance({ budget }: { readonly budget: BudgetView }) {
           <StatusBadge tone="needs">{say(balance > 0 ? "budget.low" : "budget.empty")}</StatusBadge>
         )}
       </Group>
-      <Text c="dimmed" size="sm">
-        {notes.join(" · ")}
-      </Text>
+      <Hint>{notes.join(" · ")}</Hint>
     </div>
   );
 }

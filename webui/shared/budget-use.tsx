@@ -1,5 +1,5 @@
 // A budget's members, who spent what, and its last movements. The console and the head's page show the same.
-import { ActionIcon, Button, Group, Stack, Text, TextInput, Title } from "@mantine/core";
+import { ActionIcon, Button, Group, Stack, Text, Title } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconX } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
@@ -9,8 +9,9 @@ import { formatDay } from "../../daemon/words/format.ts";
 import { formatRecent } from "../../daemon/words/recent.ts";
 import { useAction } from "./actions.ts";
 import { callApi } from "./api.ts";
+import { Form, SubmitButton, TextField } from "./form.tsx";
 import { useApi } from "./queries.ts";
-import { ProblemNotice } from "./states.tsx";
+import { Hint, ProblemNotice } from "./states.tsx";
 import { useWords, useZone } from "./words.tsx";
 
 interface Props {
@@ -83,10 +84,7 @@ const Line = ({
 }) => (
   <Group justify="space-between" wrap="nowrap" gap="xs">
     <Text size="sm" style={{ overflowWrap: "anywhere" }}>
-      <bdi>{label}</bdi>{" "}
-      <Text span size="sm" c="dimmed">
-        {note}
-      </Text>
+      <bdi>{label}</bdi> <Hint span>{note}</Hint>
     </Text>
     <Text component="div" size="sm" className="figures" flex="none">
       {value}
@@ -141,13 +139,13 @@ export function BudgetMembers({
   return (
     <Part title={say("budget.members")}>
       {(search !== "" || use.hasMoreMembers || use.members.length > firstMemberCount) && (
-        <TextInput
+        <TextField
           type="search"
           aria-label={say("budget.members.search")}
           placeholder={say("budget.members.search")}
           maxLength={100}
           value={search}
-          onChange={(event) => setSearch(event.currentTarget.value)}
+          change={setSearch}
         />
       )}
       {members.length === 0 && <Text size="sm">{say(found ? "table.none" : "budget.members.none")}</Text>}
@@ -181,27 +179,18 @@ export function BudgetMembers({
         hasMoreMembers && <Text size="sm">{say("budget.members.more")}</Text>
       )}
       {mayChangeMembers && (
-        <form
-          onSubmit={(event) => {
-            event.preventDefault();
-            add.mutate(typed.trim());
-          }}
-        >
+        <Form action={add} isReady={typed.trim() !== ""} onSubmit={() => add.mutate(typed.trim())}>
           <Group align="flex-end" wrap="nowrap" gap="xs">
-            <TextInput
+            <TextField
               flex={1}
               label={say("budget.member.login")}
               value={typed}
-              onChange={(event) => setTyped(event.currentTarget.value)}
-              autoCapitalize="none"
-              autoComplete="off"
-              spellCheck={false}
+              change={setTyped}
+              isVerbatim
             />
-            <Button type="submit" variant="default" loading={add.isPending} disabled={typed.trim() === ""}>
-              {say("budget.member.add")}
-            </Button>
+            <SubmitButton variant="default">{say("budget.member.add")}</SubmitButton>
           </Group>
-        </form>
+        </Form>
       )}
       <ProblemNotice error={add.error ?? remove.error ?? error} />
     </Part>

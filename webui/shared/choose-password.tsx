@@ -1,10 +1,10 @@
 // The only page of a browser that has signed in with a slip or a link: the person chooses their password.
-import { Anchor, Button, PasswordInput, Stack, Text, Title } from "@mantine/core";
+import { Anchor, Text, Title } from "@mantine/core";
 import { useState } from "react";
 import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
 import { useApiAction } from "./actions.ts";
 import { EntryCard } from "./entry-card.tsx";
-import { ProblemNotice } from "./states.tsx";
+import { Form, FormFoot, PasswordField } from "./form.tsx";
 import { useWords } from "./words.tsx";
 
 interface Props {
@@ -17,7 +17,7 @@ export function ChoosePasswordPage({ session: { name, login }, signOut }: Props)
   const [password, setPassword] = useState("");
   const [repeated, setRepeated] = useState("");
   const [differs, setDiffers] = useState(false);
-  const { mutate, error, isPending, isSuccess } = useApiAction("PUT /api/v1/me/password", {
+  const save = useApiAction("PUT /api/v1/me/password", {
     body: { password },
   });
   const field = {
@@ -29,44 +29,44 @@ export function ChoosePasswordPage({ session: { name, login }, signOut }: Props)
   };
   return (
     <EntryCard>
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
+      <Form
+        action={save}
+        onSubmit={() => {
           setDiffers(password !== repeated);
-          if (password === repeated) mutate();
+          if (password === repeated) save.mutate();
         }}
       >
-        <Stack>
-          <Title order={2} size="h3">
-            {say("welcome.choose")}
-          </Title>
-          <Text style={{ overflowWrap: "anywhere" }}>{say("welcome.choose.hint", { name, login })}</Text>
-          {/* Hidden login field, so that password managers save it with the password. */}
-          <input type="text" name="username" autoComplete="username" value={login} readOnly hidden />
-          <PasswordInput
-            {...field}
-            label={say("welcome.password")}
-            description={say("welcome.password.hint")}
-            value={password}
-            onChange={(event) => setPassword(event.currentTarget.value)}
-            minLength={8}
-          />
-          <PasswordInput
-            {...field}
-            label={say("welcome.repeat")}
-            value={repeated}
-            onChange={(event) => setRepeated(event.currentTarget.value)}
-            error={differs && say("welcome.differs")}
-          />
-          <ProblemNotice error={error} />
-          <Button type="submit" size="md" loading={isPending || isSuccess}>
-            {say("welcome.save")}
-          </Button>
-          <Anchor component="button" type="button" size="sm" onClick={() => void signOut()}>
-            {say("welcome.leave")}
-          </Anchor>
-        </Stack>
-      </form>
+        <Title order={2} size="h3">
+          {say("welcome.choose")}
+        </Title>
+        <Text style={{ overflowWrap: "anywhere" }}>{say("welcome.choose.hint", { name, login })}</Text>
+        {/* Hidden login field, so that password managers save it with the password. */}
+        <input type="text" name="username" autoComplete="username" value={login} readOnly hidden />
+        <PasswordField
+          {...field}
+          label={say("welcome.password")}
+          description={say("welcome.password.hint")}
+          value={password}
+          change={setPassword}
+          minLength={8}
+        />
+        <PasswordField
+          {...field}
+          label={say("welcome.repeat")}
+          value={repeated}
+          change={setRepeated}
+          error={differs && say("welcome.differs")}
+        />
+        <FormFoot
+          label={say("welcome.save")}
+          size="md"
+          loading={save.isPending || save.isSuccess}
+          row={false}
+        />
+        <Anchor component="button" type="button" size="sm" onClick={() => void signOut()}>
+          {say("welcome.leave")}
+        </Anchor>
+      </Form>
     </EntryCard>
   );
 }

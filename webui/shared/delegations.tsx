@@ -1,10 +1,11 @@
 // A user's delegations: who may print their jobs, whose jobs they may print, and a form that adds one.
-import { Button, Group, Stack, Text, TextInput } from "@mantine/core";
+import { Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import type { DelegationsView } from "../../daemon/features/jobs/routes/delegations.ts";
 import { formatDay } from "../../daemon/words/format.ts";
 import { useAction } from "./actions.ts";
-import { ProblemNotice } from "./states.tsx";
+import { Form, SubmitButton, TextField } from "./form.tsx";
+import { Hint, ProblemNotice } from "./states.tsx";
 import { useWords, useZone } from "./words.tsx";
 
 interface Props {
@@ -31,50 +32,32 @@ export function Delegations({ delegations, give, end }: Props) {
   const isReady = to.trim() !== "" && until !== "";
   return (
     <Stack gap="sm">
-      <Text size="sm" c="dimmed">
-        {say("delegation.hint")}
-      </Text>
+      <Hint>{say("delegation.hint")}</Hint>
       {delegations?.given.map(({ login, name, until: at }) => (
         <Group key={login} justify="space-between" wrap="nowrap">
           <div>
             <Text dir="auto">{name}</Text>
-            <Text size="sm" c="dimmed">
-              {say("delegation.until.day", { day: formatLastDay(at) })}
-            </Text>
+            <Hint>{say("delegation.until.day", { day: formatLastDay(at) })}</Hint>
           </div>
           <Button variant="default" loading={revoke.isPending} onClick={() => revoke.mutate(login)}>
             {say("delegation.end")}
           </Button>
         </Group>
       ))}
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (isReady) add.mutate();
-        }}
-      >
+      <Form action={add} isReady={isReady}>
         <Group align="flex-end" gap="sm">
-          <TextInput
+          <TextField
             flex="1 1 160px"
             label={say("delegation.login")}
             value={to}
-            onChange={(event) => setTo(event.currentTarget.value)}
+            change={setTo}
             maxLength={200}
-            autoCapitalize="none"
-            autoComplete="off"
-            spellCheck={false}
+            isVerbatim
           />
-          <TextInput
-            type="date"
-            label={say("delegation.until")}
-            value={until}
-            onChange={(event) => setUntil(event.currentTarget.value)}
-          />
-          <Button type="submit" variant="default" loading={add.isPending} disabled={!isReady}>
-            {say("delegation.give")}
-          </Button>
+          <TextField type="date" label={say("delegation.until")} value={until} change={setUntil} />
+          <SubmitButton variant="default">{say("delegation.give")}</SubmitButton>
         </Group>
-      </form>
+      </Form>
       <ProblemNotice error={add.error ?? revoke.error} />
       {delegations?.received.map(({ login, name, until: at }) => (
         <Text key={login} size="sm">

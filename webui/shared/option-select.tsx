@@ -1,7 +1,7 @@
 // Select for the value of one print option.
-import { Select } from "@mantine/core";
 import type { OptionChoiceView } from "../../daemon/features/printers/routes/print-options.ts";
 import { optionLabel, optionValueLabel } from "../../daemon/words/option-labels.ts";
+import { SelectField } from "./choices.tsx";
 import { useWords } from "./words.tsx";
 
 interface Props {
@@ -13,12 +13,11 @@ interface Props {
 export function OptionSelect({ choice: { name, value, values }, onChange }: Props) {
   const { language } = useWords();
   return (
-    <Select
+    <SelectField
       label={optionLabel(language, name)}
       value={value}
       data={values.map((each) => ({ value: each, label: optionValueLabel(language, name, each) }))}
-      allowDeselect={false}
-      onChange={(chosen) => chosen !== null && onChange(chosen)}
+      change={onChange}
     />
   );
 }

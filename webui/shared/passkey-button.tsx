@@ -1,9 +1,10 @@
 // The button that asks for a passkey, at sign-in and in the proof dialog.
-import { Button, Stack } from "@mantine/core";
+import { Stack } from "@mantine/core";
 import { IconFingerprint } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useAction } from "./actions.ts";
 import { callApi } from "./api.ts";
+import { ActionButton } from "./buttons.tsx";
 import { apiQuery } from "./queries.ts";
 import { ErrorAlert, ProblemNotice } from "./states.tsx";
 import { PasskeyError, signWithPasskey } from "./webauthn.ts";
@@ -29,19 +30,18 @@ interface PasskeyButtonProps<T> {
 
 export function PasskeyButton<T>({ ask, done, variant }: PasskeyButtonProps<T>) {
   const { say } = useWords();
-  const { mutate, error, isPending } = useAction(ask, { onSuccess: done, refetch: false });
+  const action = useAction(ask, { onSuccess: done, refetch: false });
   return (
     <>
-      <Button
+      <ActionButton
+        action={action}
         variant={variant}
         size="md"
         leftSection={<IconFingerprint size={20} aria-hidden />}
-        loading={isPending}
-        onClick={() => mutate()}
       >
         {say("sign-in.passkey")}
-      </Button>
-      <PasskeyProblem error={error} />
+      </ActionButton>
+      <PasskeyProblem error={action.error} />
     </>
   );
 }

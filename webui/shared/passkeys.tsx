@@ -1,13 +1,15 @@
 // The signed-in user's passkeys: the list, and the forms that add, rename and remove one.
-import { ActionIcon, Button, Group, Stack, Text, TextInput } from "@mantine/core";
+import { ActionIcon, Group, Stack, Text } from "@mantine/core";
 import { IconPencil, IconTrash } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { PasskeyList } from "../../daemon/features/sign-in/routes/passkey-shapes.ts";
 import { useAction, useApiAction } from "./actions.ts";
 import { callApi } from "./api.ts";
+import { ActionButton } from "./buttons.tsx";
+import { Form, SubmitButton, TextField } from "./form.tsx";
 import { PasskeyProblem, passkeysQuery } from "./passkey-button.tsx";
-import { ProblemNotice } from "./states.tsx";
+import { Hint, ProblemNotice } from "./states.tsx";
 import { createPasskey } from "./webauthn.ts";
 import { useWords } from "./words.tsx";
 
@@ -34,9 +36,7 @@ export function Passkeys({ keepsLast, changed }: PasskeysProps) {
     <Stack gap="xs" mt="sm">
       <div>
         <Text fw={650}>{say("factor.passkeys")}</Text>
-        <Text size="sm" c="dimmed">
-          {available ? say("factor.passkey.hint") : whyNot}
-        </Text>
+        <Hint>{available ? say("factor.passkey.hint") : whyNot}</Hint>
       </div>
       {passkeys.map((passkey) => (
         <PasskeyRow
@@ -60,37 +60,28 @@ interface NameFormProps {
 function NameForm({ initial, action, save }: NameFormProps) {
   const { say } = useWords();
   const [name, setName] = useState(initial);
-  const { mutate, error, isPending } = useAction(() => save(name), {
+  const request = useAction(() => save(name), {
     onSuccess: () => setName(""),
     refetch: false,
   });
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate();
-      }}
-    >
-      <Stack gap="xs">
-        <Group align="flex-end" gap="xs">
-          <TextInput
-            label={say("factor.passkey.name")}
-            placeholder={say("factor.passkey.example")}
-            value={name}
-            onChange={(event) => setName(event.currentTarget.value)}
-            flex="1 1 180px"
-            maxLength={60}
-            pattern=".*\S.*"
-            required
-            withAsterisk={false}
-          />
-          <Button type="submit" variant="default" loading={isPending}>
-            {action}
-          </Button>
-        </Group>
-        <PasskeyProblem error={error} />
-      </Stack>
-    </form>
+    <Form action={request} gap="xs">
+      <Group align="flex-end" gap="xs">
+        <TextField
+          label={say("factor.passkey.name")}
+          placeholder={say("factor.passkey.example")}
+          value={name}
+          change={setName}
+          flex="1 1 180px"
+          maxLength={60}
+          pattern=".*\S.*"
+          required
+          withAsterisk={false}
+        />
+        <SubmitButton variant="default">{action}</SubmitButton>
+      </Group>
+      <PasskeyProblem error={request.error} />
+    </Form>
   );
 }
 
@@ -134,11 +125,11 @@ function PasskeyRow({
       <Group wrap="nowrap" gap={0}>
         <Stack gap={0} flex={1} miw={0}>
           <Text truncate>{name}</Text>
-          <Text size="sm" c="dimmed">
+          <Hint>
             {usedAt === undefined
               ? say("factor.passkey.added", { date: when(addedAt) })
               : say("factor.passkey.used", { date: when(usedAt) })}
-          </Text>
+          </Hint>
           {!usable && <Text size="sm">{say("factor.passkey.host", { host })}</Text>}
         </Stack>
         {toggle("rename", IconPencil)}
@@ -146,14 +137,9 @@ function PasskeyRow({
       </Group>
       {step === "rename" && <NameForm initial={name} action={say("factor.confirm")} save={rename} />}
       {step === "remove" && (
-        <Button
-          variant="default"
-          c="var(--quoin-danger)"
-          loading={remove.isPending}
-          onClick={() => remove.mutate()}
-        >
+        <ActionButton action={remove} c="var(--quoin-danger)">
           {say("factor.passkey.remove.sure")}
-        </Button>
+        </ActionButton>
       )}
       <ProblemNotice error={remove.error} />
     </Stack>

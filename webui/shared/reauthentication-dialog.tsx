@@ -1,11 +1,11 @@
 // Dialog that asks for a fresh proof, before a large amount is moved or somebody is given access.
-import { Button, Group, Modal, PasswordInput, Stack, Text } from "@mantine/core";
+import { Group, Modal, Text } from "@mantine/core";
 import { useEffect, useState } from "react";
 import { useApiAction } from "./actions.ts";
+import { Form, FormFoot, PasswordField } from "./form.tsx";
 import { PasskeyProofButton } from "./passkey-button.tsx";
 import { addProver } from "./reauthentication.ts";
 import { ServiceProofButtons } from "./service-proof-buttons.tsx";
-import { ProblemNotice } from "./states.tsx";
 import { useWords } from "./words.tsx";
 
 const zIndexAboveDrawers = 300;
@@ -46,36 +46,24 @@ export function ProofDialog() {
 function PasswordForm({ proven }: { readonly proven: () => void }) {
   const { say } = useWords();
   const [secret, setSecret] = useState("");
-  const { mutate, error, isPending } = useApiAction(
+  const action = useApiAction(
     "POST /api/v1/session/proof",
     { body: { secret } },
     { onSuccess: proven, onError: () => setSecret(""), refetch: false },
   );
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate();
-      }}
-    >
-      <Stack>
-        <Text>{say("proof.hint")}</Text>
-        <PasswordInput
-          label={say("proof.secret")}
-          value={secret}
-          onChange={(event) => setSecret(event.currentTarget.value)}
-          autoComplete="current-password"
-          required
-          withAsterisk={false}
-          data-autofocus
-        />
-        <ProblemNotice error={error} />
-        <Group>
-          <Button type="submit" loading={isPending}>
-            {say("factor.confirm")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <Form action={action}>
+      <Text>{say("proof.hint")}</Text>
+      <PasswordField
+        label={say("proof.secret")}
+        value={secret}
+        change={setSecret}
+        autoComplete="current-password"
+        required
+        withAsterisk={false}
+        data-autofocus
+      />
+      <FormFoot label={say("factor.confirm")} />
+    </Form>
   );
 }

@@ -1,6 +1,6 @@
 // Says what text recognition made of a scan, or why the scan stays as it came.
-import { Text } from "@mantine/core";
 import type { ScanView } from "../../daemon/features/scans/routes.ts";
+import { Hint } from "./states.tsx";
 import { useWords } from "./words.tsx";
 
 export function RecognitionNote({ scan: { recognition, textLayer } }: { readonly scan: ScanView }) {
@@ -12,9 +12,5 @@ export function RecognitionNote({ scan: { recognition, textLayer } }: { readonly
     textLayer?.droppedPages && say("scan.text.dropped", { n: textLayer.droppedPages }),
     textLayer?.turnedPages && say("scan.text.turned", { n: textLayer.turnedPages }),
   ];
-  return (
-    <Text size="sm" c="dimmed">
-      {sentences.filter(Boolean).join(" ")}
-    </Text>
-  );
+  return <Hint>{sentences.filter(Boolean).join(" ")}</Hint>;
 }

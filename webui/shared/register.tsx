@@ -1,11 +1,11 @@
 // Self-registration, if the settings allow it: users enter their email address, then the code that is mailed
 // to them.
-import { Anchor, Button, Center, Group, Modal, PasswordInput, Stack, Text, TextInput } from "@mantine/core";
+import { Anchor, Center, Group, Modal, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
 import { useApiAction } from "./actions.ts";
+import { Form, FormFoot, PasswordField, TextField } from "./form.tsx";
 import { useApi } from "./queries.ts";
-import { ProblemNotice } from "./states.tsx";
 import { useWords } from "./words.tsx";
 
 interface Props {
@@ -64,7 +64,7 @@ function DetailsForm({
 }) {
   const { say } = useWords();
   const [details, setDetails] = useState({ name: "", email: "", login: "" });
-  const { mutate, error, isPending } = useApiAction(
+  const action = useApiAction(
     "POST /api/v1/registration",
     { body: details },
     { onSuccess: ({ token }) => sent({ token, ...details }), refetch: false },
@@ -78,45 +78,35 @@ function DetailsForm({
     withAsterisk: false,
   });
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate();
-      }}
-    >
-      <Stack>
-        <TextInput
-          label={say("register.name")}
-          {...bindField("name")}
-          autoComplete="name"
-          maxLength={200}
-          data-autofocus
-        />
-        <TextInput
-          type="email"
-          label={say("register.email")}
-          {...(domains.length > 0
-            ? { description: say("register.domains", { domains: domains.join(", ") }) }
-            : {})}
-          {...bindField("email")}
-          autoComplete="email"
-          maxLength={254}
-        />
-        <TextInput
-          label={say("sign-in.login")}
-          description={say("register.login.hint")}
-          {...bindField("login")}
-          autoComplete="username"
-          autoCapitalize="none"
-          spellCheck={false}
-          maxLength={64}
-        />
-        <ProblemNotice error={error} />
-        <Button type="submit" size="md" loading={isPending}>
-          {say("register.send")}
-        </Button>
-      </Stack>
-    </form>
+    <Form action={action}>
+      <TextInput
+        label={say("register.name")}
+        {...bindField("name")}
+        autoComplete="name"
+        maxLength={200}
+        data-autofocus
+      />
+      <TextInput
+        type="email"
+        label={say("register.email")}
+        {...(domains.length > 0
+          ? { description: say("register.domains", { domains: domains.join(", ") }) }
+          : {})}
+        {...bindField("email")}
+        autoComplete="email"
+        maxLength={254}
+      />
+      <TextInput
+        label={say("sign-in.login")}
+        description={say("register.login.hint")}
+        {...bindField("login")}
+        autoComplete="username"
+        autoCapitalize="none"
+        spellCheck={false}
+        maxLength={64}
+      />
+      <FormFoot label={say("register.send")} size="md" row={false} />
+    </Form>
   );
 }
 
@@ -128,56 +118,46 @@ function ConfirmationForm({
   const { say } = useWords();
   const [code, setCode] = useState("");
   const [password, setPassword] = useState("");
-  const { mutate, error, isPending } = useApiAction(
+  const action = useApiAction(
     "POST /api/v1/registration/confirmation",
     { body: { token: sent.token, code: code.trim(), password } },
     { onSuccess: entered, refetch: false },
   );
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate();
-      }}
-    >
-      <Stack>
-        <Text role="status" style={{ overflowWrap: "anywhere" }}>
-          {say("register.sent", { email: sent.email })}
-        </Text>
-        <TextInput
-          label={say("register.code")}
-          value={code}
-          onChange={(event) => setCode(event.currentTarget.value)}
-          inputMode="numeric"
-          autoComplete="one-time-code"
-          size="md"
-          maxLength={16}
-          required
-          withAsterisk={false}
-          data-autofocus
-        />
-        {/* Hidden login field, so that password managers save it with the password. */}
-        <input type="text" name="username" autoComplete="username" value={sent.login} readOnly hidden />
-        <PasswordInput
-          label={say("register.password")}
-          description={say("register.password.hint")}
-          value={password}
-          onChange={(event) => setPassword(event.currentTarget.value)}
-          autoComplete="new-password"
-          size="md"
-          minLength={8}
-          maxLength={256}
-          required
-          withAsterisk={false}
-        />
-        <ProblemNotice error={error} />
-        <Button type="submit" size="md" loading={isPending}>
-          {say("register.make")}
-        </Button>
-        <Anchor component="button" type="button" onClick={back}>
-          {say("register.back")}
-        </Anchor>
-      </Stack>
-    </form>
+    <Form action={action}>
+      <Text role="status" style={{ overflowWrap: "anywhere" }}>
+        {say("register.sent", { email: sent.email })}
+      </Text>
+      <TextField
+        label={say("register.code")}
+        value={code}
+        change={setCode}
+        inputMode="numeric"
+        autoComplete="one-time-code"
+        size="md"
+        maxLength={16}
+        required
+        withAsterisk={false}
+        data-autofocus
+      />
+      {/* Hidden login field, so that password managers save it with the password. */}
+      <input type="text" name="username" autoComplete="username" value={sent.login} readOnly hidden />
+      <PasswordField
+        label={say("register.password")}
+        description={say("register.password.hint")}
+        value={password}
+        change={setPassword}
+        autoComplete="new-password"
+        size="md"
+        minLength={8}
+        maxLength={256}
+        required
+        withAsterisk={false}
+      />
+      <FormFoot label={say("register.make")} size="md" row={false} />
+      <Anchor component="button" type="button" onClick={back}>
+        {say("register.back")}
+      </Anchor>
+    </Form>
   );
 }

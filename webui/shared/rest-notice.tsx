@@ -1,10 +1,10 @@
 // Says where the rest of a stopped print begins, and lets a person choose that page.
-import { Button, Group, Stack, Text, TextInput } from "@mantine/core";
+import { Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import type { JobView } from "../../daemon/features/jobs/routes/jobs.ts";
 import { restSentences } from "../../daemon/words/rest.ts";
 import { useAction } from "./actions.ts";
-import { ProblemNotice } from "./states.tsx";
+import { Form, FormFoot, TextField } from "./form.tsx";
 import { useWords } from "./words.tsx";
 
 interface Props {
@@ -43,36 +43,21 @@ function ResumePointForm({ rest, choose }: Omit<Props, "isEditing">) {
   const { say } = useWords();
   const [page, setPage] = useState(String(rest.page));
   const [copy, setCopy] = useState(String(rest.copy ?? 1));
-  const { mutate, error, isPending } = useAction(() => choose({ page: Number(page), copy: Number(copy) }));
+  const action = useAction(() => choose({ page: Number(page), copy: Number(copy) }));
   return (
-    <Stack
-      component="form"
-      gap="sm"
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate();
-      }}
-    >
+    <Form action={action} gap="sm">
       <Group grow align="flex-end">
         {rest.copy !== undefined && (
-          <TextInput
-            {...numberProps}
-            label={say("rest.copy")}
-            value={copy}
-            onChange={(event) => setCopy(event.currentTarget.value)}
-          />
+          <TextField {...numberProps} label={say("rest.copy")} value={copy} change={setCopy} />
         )}
-        <TextInput
-          {...numberProps}
-          label={say("rest.page")}
-          value={page}
-          onChange={(event) => setPage(event.currentTarget.value)}
-        />
+        <TextField {...numberProps} label={say("rest.page")} value={page} change={setPage} />
       </Group>
-      <ProblemNotice error={error} />
-      <Button type="submit" size="md" variant={rest.suggested ? "filled" : "default"} loading={isPending}>
-        {say("rest.confirm")}
-      </Button>
-    </Stack>
+      <FormFoot
+        label={say("rest.confirm")}
+        size="md"
+        variant={rest.suggested ? "filled" : "default"}
+        row={false}
+      />
+    </Form>
   );
 }

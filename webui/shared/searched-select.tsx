@@ -1,6 +1,7 @@
 // A drop-down that shows the first choices which match what is typed.
-import { type ComboboxItem, Select } from "@mantine/core";
+import type { ComboboxItem } from "@mantine/core";
 import { foldForSearch } from "../../daemon/words/index.ts";
+import { SelectField } from "./choices.tsx";
 import { useWords } from "./words.tsx";
 
 export type ChoiceProps = FieldProps & ({ readonly label: string } | { readonly "aria-label": string });
@@ -26,12 +27,12 @@ export function SearchedSelect({ value, change, data, search, isOptional, ...pro
   const { say } = useWords();
   const chosen = data.find((choice) => choice.value === value)?.label;
   return (
-    <Select
+    <SelectField
       {...props}
       value={value === "" && !isOptional ? null : value}
       placeholder={data.find((choice) => choice.value === "")?.label ?? ""}
       data={data.filter((choice) => isOptional || choice.value !== "")}
-      onChange={(picked) => picked !== null && change(picked)}
+      change={change}
       onSearchChange={(typed) => search?.(typed === chosen ? "" : typed)}
       onFocus={(event) => event.currentTarget.select()}
       filter={({ options, search: typed }) => {
@@ -43,7 +44,6 @@ export function SearchedSelect({ value, change, data, search, isOptional, ...pro
       // If the list were in a React portal, a click on a choice would close the popover around this field.
       comboboxProps={{ keepMounted: false, withinPortal: false, floatingStrategy: "fixed" }}
       searchable
-      allowDeselect={false}
       nothingFoundMessage={say("table.none")}
     />
   );

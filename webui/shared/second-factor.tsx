@@ -1,10 +1,11 @@
 // The signed-in user's second factor: a code from an authenticator app or a passkey, given after the password.
-import { Alert, Button, Group, Stack, Text, TextInput } from "@mantine/core";
+import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconKey } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { useApiAction } from "./actions.ts";
 import { CopyField } from "./copy-field.tsx";
+import { Form, FormFoot, SubmitButton, TextField } from "./form.tsx";
 import { Passkeys } from "./passkeys.tsx";
 import Code from "./qr-code.tsx";
 import { refetchRoute, useApi } from "./queries.ts";
@@ -63,34 +64,22 @@ function AuthenticatorSetup({ secret, address, isOn, done }: AuthenticatorSetupP
   const { say } = useWords();
   const [code, setCode] = useState("");
   const [oldCode, setOldCode] = useState("");
-  const { mutate, error, isPending } = useApiAction(
+  const save = useApiAction(
     "PUT /api/v1/me/second-factor",
     { body: { secret, code, ...(isOn ? { before: oldCode } : {}) } },
     { onSuccess: ({ recovery }) => done(recovery), onError: () => setCode(""), refetch: false },
   );
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate();
-      }}
-    >
-      <Stack gap="sm">
-        <Text>{say("factor.scan")}</Text>
-        <div style={{ maxWidth: 220, background: "white", borderRadius: 8 }}>
-          <Code text={address} label={say("factor.picture")} className={undefined} />
-        </div>
-        <CopyField label={say("factor.typed")} value={secret} />
-        {isOn && <CodeInput label={say("factor.before")} value={oldCode} change={setOldCode} />}
-        <CodeInput label={say("factor.code")} value={code} change={setCode} />
-        <ProblemNotice error={error} />
-        <Group>
-          <Button type="submit" loading={isPending}>
-            {say("factor.confirm")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <Form action={save} gap="sm">
+      <Text>{say("factor.scan")}</Text>
+      <div style={{ maxWidth: 220, background: "white", borderRadius: 8 }}>
+        <Code text={address} label={say("factor.picture")} className={undefined} />
+      </div>
+      <CopyField label={say("factor.typed")} value={secret} />
+      {isOn && <CodeInput label={say("factor.before")} value={oldCode} change={setOldCode} />}
+      <CodeInput label={say("factor.code")} value={code} change={setCode} />
+      <FormFoot label={say("factor.confirm")} />
+    </Form>
   );
 }
 
@@ -101,13 +90,12 @@ interface CodeInputProps {
 }
 
 const CodeInput = ({ label, value, change }: CodeInputProps) => (
-  <TextInput
+  <TextField
     label={label}
     value={value}
-    onChange={(event) => change(event.currentTarget.value)}
+    change={change}
     autoComplete="one-time-code"
-    autoCapitalize="none"
-    spellCheck={false}
+    isVerbatim
     maxLength={40}
     required
     withAsterisk={false}
@@ -139,25 +127,20 @@ function RecoveryCodes({
 function DisableForm() {
   const { say } = useWords();
   const [code, setCode] = useState("");
-  const { mutate, error, isPending } = useApiAction(
+  const action = useApiAction(
     "POST /api/v1/me/second-factor/remove",
     { body: { code } },
     { onError: () => setCode(""), refetch: "awaited" },
   );
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate();
-      }}
-    >
+    <Form action={action} gap={0}>
       <Group align="flex-end">
         <CodeInput label={say("factor.code")} value={code} change={setCode} />
-        <Button type="submit" variant="default" c="var(--quoin-danger)" loading={isPending}>
+        <SubmitButton variant="default" c="var(--quoin-danger)">
           {say("factor.end")}
-        </Button>
+        </SubmitButton>
       </Group>
-      <ProblemNotice error={error} />
-    </form>
+      <ProblemNotice error={action.error} />
+    </Form>
   );
 }

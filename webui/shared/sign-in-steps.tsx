@@ -1,10 +1,11 @@
 // Later steps of signing in: the return from a single sign-on service, and the second factor.
-import { Anchor, Button, Center, Loader, Stack, Text, TextInput, Title } from "@mantine/core";
+import { Anchor, Center, Loader, Stack, Text, Title } from "@mantine/core";
 import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
 import type { Assertion } from "../../daemon/features/sign-in/routes/passkey-shapes.ts";
 import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
 import { useAction } from "./actions.ts";
 import { callApi, Problem } from "./api.ts";
+import { Form, FormFoot, TextField } from "./form.tsx";
 import { PasskeyButton } from "./passkey-button.tsx";
 import { consumeSignInResult, restoreReturnUrl } from "./sign-in-return.ts";
 import { ErrorAlert, ProblemNotice } from "./states.tsx";
@@ -77,53 +78,42 @@ export function CodeStep({ asked, send, entered }: CodeProps) {
   const { app, passkey, hosts } = asked.with;
   const { say } = useWords();
   const [code, setCode] = useState("");
-  const { mutate, error, isPending } = useAction(() => send({ code }), {
+  const action = useAction(() => send({ code }), {
     onSuccess: entered,
     onError: () => setCode(""),
     refetch: false,
   });
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate();
-      }}
-    >
-      <Stack>
-        <Title order={2} size="h3">
-          {say("factor.title")}
-        </Title>
-        {passkey !== undefined && (
-          <PasskeyButton ask={() => signInByPasskey(send)} done={entered} variant="filled" />
-        )}
-        {hosts !== undefined && <Text>{say("sign-in.passkey.elsewhere", { hosts })}</Text>}
-        <TextInput
-          label={say(app === "no" ? "sign-in.recovery" : "sign-in.code")}
-          description={say(app === "no" ? "sign-in.recovery.hint" : "sign-in.code.hint")}
-          value={code}
-          onChange={(event) => setCode(event.currentTarget.value)}
-          autoComplete="one-time-code"
-          autoCapitalize="none"
-          spellCheck={false}
-          size="md"
-          maxLength={40}
-          required
-          withAsterisk={false}
-          autoFocus={passkey === undefined}
-        />
-        <ProblemNotice error={error} />
-        <Button
-          type="submit"
-          variant={passkey === undefined ? "filled" : "default"}
-          size="md"
-          loading={isPending}
-        >
-          {say("sign-in.enter")}
-        </Button>
-        <Anchor component="button" type="button" size="sm" onClick={() => location.reload()}>
-          {say("sign-in.again")}
-        </Anchor>
-      </Stack>
-    </form>
+    <Form action={action}>
+      <Title order={2} size="h3">
+        {say("factor.title")}
+      </Title>
+      {passkey !== undefined && (
+        <PasskeyButton ask={() => signInByPasskey(send)} done={entered} variant="filled" />
+      )}
+      {hosts !== undefined && <Text>{say("sign-in.passkey.elsewhere", { hosts })}</Text>}
+      <TextField
+        label={say(app === "no" ? "sign-in.recovery" : "sign-in.code")}
+        description={say(app === "no" ? "sign-in.recovery.hint" : "sign-in.code.hint")}
+        value={code}
+        change={setCode}
+        autoComplete="one-time-code"
+        isVerbatim
+        size="md"
+        maxLength={40}
+        required
+        withAsterisk={false}
+        autoFocus={passkey === undefined}
+      />
+      <FormFoot
+        label={say("sign-in.enter")}
+        variant={passkey === undefined ? "filled" : "default"}
+        size="md"
+        row={false}
+      />
+      <Anchor component="button" type="button" size="sm" onClick={() => location.reload()}>
+        {say("sign-in.again")}
+      </Anchor>
+    </Form>
   );
 }

@@ -1,26 +1,16 @@
 // The sign-in page of the portal and the console.
-import {
-  Alert,
-  Button,
-  Card,
-  Center,
-  Group,
-  PasswordInput,
-  Stack,
-  Text,
-  TextInput,
-  Title,
-} from "@mantine/core";
-import { IconCircleCheck, IconDoorExit } from "@tabler/icons-react";
+import { Alert, Button, Card, Center, Group, Stack, Text, Title } from "@mantine/core";
+import { IconDoorExit } from "@tabler/icons-react";
 import { useState } from "react";
 import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
 import { useApiAction } from "./actions.ts";
 import { callApi, Problem } from "./api.ts";
 import { EstablishmentMark } from "./establishment-mark.tsx";
+import { Form, FormFoot, PasswordField, TextField } from "./form.tsx";
 import { HelpLink } from "./help.tsx";
 import { LanguageChoice } from "./language-choice.tsx";
 import { lazyComponent } from "./lazy-component.tsx";
-import { ProblemNotice } from "./states.tsx";
+import { Hint, SuccessAlert } from "./states.tsx";
 import { TrustLink } from "./trust-link.tsx";
 import { useWords } from "./words.tsx";
 
@@ -53,11 +43,7 @@ export function SignInPage({ entered, why, ended }: Props) {
     <Center mih="100dvh" p="md" component="main">
       <Stack w="100%" maw={380} gap="lg">
         <EstablishmentMark size={56} isStacked as="h1" />
-        {why !== undefined && (
-          <Alert color="green" icon={<IconCircleCheck aria-hidden />} role="status">
-            {why}
-          </Alert>
-        )}
+        {why !== undefined && <SuccessAlert>{why}</SuccessAlert>}
         {ended && (
           <Alert color="yellow" icon={<IconDoorExit aria-hidden />} role="alert">
             <Text fw={650}>{say("sign-in.ended")}</Text>
@@ -97,7 +83,7 @@ function SignInForm({
   const { say } = useWords();
   const [login, setLogin] = useState(initialLogin);
   const [password, setPassword] = useState("");
-  const { mutate, error, isPending } = useApiAction(
+  const action = useApiAction(
     "POST /api/v1/session",
     { body: { login, password } },
     {
@@ -108,55 +94,42 @@ function SignInForm({
       refetch: false,
     },
   );
-  if (needsCode(error))
+  if (needsCode(action.error))
     return (
       <CodeStep
-        asked={error}
+        asked={action.error}
         send={(answer) => callApi("POST /api/v1/session", { body: { login, password, ...answer } })}
         entered={entered}
       />
     );
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate();
-      }}
-    >
-      <Stack>
-        <Title order={2} size="h3">
-          {say("sign-in.title")}
-        </Title>
-        <TextInput
-          label={say("sign-in.login")}
-          value={login}
-          onChange={(event) => setLogin(event.currentTarget.value)}
-          autoComplete="username"
-          autoCapitalize="none"
-          spellCheck={false}
-          size="md"
-          required
-          withAsterisk={false}
-          autoFocus={initialLogin === ""}
-        />
-        <PasswordInput
-          label={say("sign-in.password")}
-          value={password}
-          onChange={(event) => setPassword(event.currentTarget.value)}
-          autoComplete="current-password"
-          size="md"
-          required
-          withAsterisk={false}
-        />
-        <ProblemNotice error={error} />
-        <Button type="submit" size="md" loading={isPending}>
-          {say("sign-in.enter")}
-        </Button>
-        <Text size="sm" c="dimmed">
-          {say("sign-in.hint")}
-        </Text>
-        <SignInServiceButtons />
-      </Stack>
-    </form>
+    <Form action={action}>
+      <Title order={2} size="h3">
+        {say("sign-in.title")}
+      </Title>
+      <TextField
+        label={say("sign-in.login")}
+        value={login}
+        change={setLogin}
+        autoComplete="username"
+        isVerbatim
+        size="md"
+        required
+        withAsterisk={false}
+        autoFocus={initialLogin === ""}
+      />
+      <PasswordField
+        label={say("sign-in.password")}
+        value={password}
+        change={setPassword}
+        autoComplete="current-password"
+        size="md"
+        required
+        withAsterisk={false}
+      />
+      <FormFoot label={say("sign-in.enter")} size="md" row={false} />
+      <Hint>{say("sign-in.hint")}</Hint>
+      <SignInServiceButtons />
+    </Form>
   );
 }

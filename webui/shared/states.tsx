@@ -1,5 +1,15 @@
-// Shared status components: loading spinner, unreachable notice, error alerts and status badges.
-import { Alert, Button, Center, Loader, Stack } from "@mantine/core";
+// Shared status components: loading spinner, unreachable notice, alerts, hints and status badges.
+import {
+  Alert,
+  type AlertProps,
+  Button,
+  Center,
+  type ElementProps,
+  Loader,
+  Stack,
+  Text,
+  type TextProps,
+} from "@mantine/core";
 import {
   IconAlertTriangle,
   IconCircleCheck,
@@ -97,6 +107,16 @@ export function ErrorAlert({ role, children }: { readonly role?: "alert"; readon
       {children}
     </Alert>
   );
+}
+
+/** Green alert that reports what was done. */
+export function SuccessAlert(props: AlertProps) {
+  return <Alert color="green" icon={<IconCircleCheck aria-hidden />} role="status" {...props} />;
+}
+
+/** Small dimmed text that explains what stands beside it. */
+export function Hint(props: TextProps & ElementProps<"p", keyof TextProps>) {
+  return <Text size="sm" c="dimmed" {...props} />;
 }
 
 export const toneIcons: Readonly<Record<Tone, typeof IconHelpCircle>> = {

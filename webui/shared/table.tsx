@@ -10,7 +10,6 @@ import {
   Stack,
   Table,
   Text,
-  TextInput,
   Tooltip,
   UnstyledButton,
   VisuallyHidden,
@@ -23,7 +22,9 @@ import { foldForSearch } from "../../daemon/words/index.ts";
 import { type Cell, toCsv } from "./csv.ts";
 import { downloadCsv } from "./download.ts";
 import { EmptyState } from "./empty.tsx";
+import { TextField } from "./form.tsx";
 import { type Selection, SelectionBar } from "./selection-bar.tsx";
+import { Hint } from "./states.tsx";
 import classes from "./table.module.css";
 import { collatorOf, type TableView, useTableView } from "./table-view.ts";
 import { useWords } from "./words.tsx";
@@ -198,9 +199,9 @@ function RowCount({
   const { say } = useWords();
   if (shown === undefined || found === undefined || found <= shown) return null;
   return (
-    <Text c="dimmed" size="sm" ta="center" className="figures" role="status">
+    <Hint ta="center" className="figures" role="status">
       {say("table.shown", { n: shown, total: found })}
-    </Text>
+    </Hint>
   );
 }
 
@@ -255,13 +256,13 @@ function Toolbar<Row>({
     return tools && <Group className={classes.acts}>{tools}</Group>;
   return (
     <Group gap="xs" className={classes.tools}>
-      <TextInput
+      <TextField
         className={classes.filter}
         leftSection={<IconSearch size={16} aria-hidden />}
         aria-label={say("table.filter")}
         placeholder={say("table.filter")}
         value={view.filter}
-        onChange={(event) => view.setFilter(event.currentTarget.value)}
+        change={view.setFilter}
         type="search"
       />
       <ColumnMenu columns={columns} view={view} />

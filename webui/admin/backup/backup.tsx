@@ -1,6 +1,5 @@
 // Backup page: creates and downloads a backup, and offers the restore form beside it.
-import { Alert, Button, Group, List, PasswordInput, SimpleGrid, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Alert, Group, List, SimpleGrid, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle, IconCircleCheck, IconDownload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
@@ -8,6 +7,8 @@ import { formatBytes } from "../../../daemon/words/format.ts";
 import { useAction } from "../../shared/actions.ts";
 import { apiUrl } from "../../shared/api.ts";
 import { downloadBlob, fetchFile } from "../../shared/download.ts";
+import { useFields } from "../../shared/fields.ts";
+import { Form, PasswordField, SubmitButton } from "../../shared/form.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
@@ -35,14 +36,10 @@ export function BackupPage() {
 function BackupForm() {
   const { say, language } = useWords();
   const { data: about } = useQuery(aboutQuery);
-  const form = useForm({ initialValues: { passphrase: "" } });
+  const form = useFields({ passphrase: "" });
   const { passphrase } = form.values;
-  const {
-    mutate,
-    data: backup,
-    error,
-    isPending,
-  } = useAction(() => downloadBackup(about?.name ?? "quoin", passphrase));
+  const action = useAction(() => downloadBackup(about?.name ?? "quoin", passphrase));
+  const { data: backup } = action;
   return (
     <Section title={say("backup.take")}>
       <TitledList title={say("backup.holds")}>
@@ -59,46 +56,39 @@ function BackupForm() {
         <Text fw={600}>{say("backup.keep")}</Text>
         {say("backup.keep.why")}
       </Alert>
-      <form
-        onSubmit={form.onSubmit(() => {
-          mutate();
-        })}
+      <Form
+        action={action}
+        isReady={about !== undefined && passphrase.trim().length >= minPassphraseLength}
+        gap="xs"
+        mih={72}
       >
-        <Stack gap="xs" mih={72}>
-          <PasswordInput
-            label={say("backup.passphrase")}
-            description={say("backup.passphrase.hint")}
-            {...form.getInputProps("passphrase")}
-            autoComplete="new-password"
-          />
-          <Group>
-            <Button
-              type="submit"
-              variant="default"
-              leftSection={<IconDownload size={18} aria-hidden />}
-              loading={isPending}
-              disabled={about === undefined || passphrase.trim().length < minPassphraseLength}
-            >
-              {say("backup.make")}
-            </Button>
-          </Group>
-          <div role="status">
-            {isPending && say("backup.making")}
-            {!isPending && backup && (
-              <Text span>
-                <IconCircleCheck
-                  size={18}
-                  color="var(--mantine-color-green-filled)"
-                  style={{ verticalAlign: "text-bottom" }}
-                  aria-hidden
-                />{" "}
-                {say("backup.made", { file: backup.file, size: formatBytes(language, backup.bytes) })}
-              </Text>
-            )}
-          </div>
-        </Stack>
-      </form>
-      <ProblemNotice error={error} />
+        <PasswordField
+          label={say("backup.passphrase")}
+          description={say("backup.passphrase.hint")}
+          {...form.bind("passphrase")}
+          autoComplete="new-password"
+        />
+        <Group>
+          <SubmitButton variant="default" leftSection={<IconDownload size={18} aria-hidden />}>
+            {say("backup.make")}
+          </SubmitButton>
+        </Group>
+        <div role="status">
+          {action.isPending && say("backup.making")}
+          {!action.isPending && backup && (
+            <Text span>
+              <IconCircleCheck
+                size={18}
+                color="var(--mantine-color-green-filled)"
+                style={{ verticalAlign: "text-bottom" }}
+                aria-hidden
+              />{" "}
+              {say("backup.made", { file: backup.file, size: formatBytes(language, backup.bytes) })}
+            </Text>
+          )}
+        </div>
+      </Form>
+      <ProblemNotice error={action.error} />
     </Section>
   );
 }

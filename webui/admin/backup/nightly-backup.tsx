@@ -1,24 +1,15 @@
 // Nightly backups: their schedule and the result of the last run.
-import {
-  Alert,
-  Button,
-  Code,
-  Group,
-  NumberInput,
-  PasswordInput,
-  SimpleGrid,
-  Stack,
-  Text,
-  TextInput,
-} from "@mantine/core";
-import { type UseFormReturnType, useForm } from "@mantine/form";
+import { Alert, Code, Group, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle, IconKey } from "@tabler/icons-react";
 import { useState } from "react";
 import type { NightlyBackupView } from "../../../daemon/features/backup/routes/nightly-backup.ts";
 import { formatBytes } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { type Fields, useFields } from "../../shared/fields.ts";
+import { Form, PasswordField, SubmitButton, TextField } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { Hint, LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
 
@@ -77,14 +68,14 @@ function BackupStatus({ backup: { plan, running, last, failure } }: { readonly b
           <StatusBadge tone={failure ? "waiting" : "ready"}>
             {say("backup.nightly.last", { at: when(last.at) })}
           </StatusBadge>
-          <Text size="sm" c="dimmed" style={{ overflowWrap: "anywhere" }}>
+          <Hint style={{ overflowWrap: "anywhere" }}>
             {say("backup.nightly.last.file", {
               name: last.name,
               size: formatBytes(language, last.bytes),
               n: last.files,
               folder,
             })}
-          </Text>
+          </Hint>
         </div>
       ) : (
         !running && !failure && <Text>{say("backup.nightly.none")}</Text>
@@ -114,15 +105,13 @@ function ScheduleForm({
   onKeyGenerated: drawn,
 }: ScheduleFormProps) {
   const { say } = useWords();
-  const form = useForm<ScheduleValues>({
-    initialValues: {
-      at: plan?.at ?? defaults.at,
-      folder: plan?.folder ?? "",
-      user: plan?.user ?? "",
-      password: "",
-      passphrase: "",
-      keep: plan?.keep ?? defaults.keep,
-    },
+  const form = useFields<ScheduleValues>({
+    at: plan?.at ?? defaults.at,
+    folder: plan?.folder ?? "",
+    user: plan?.user ?? "",
+    password: "",
+    passphrase: "",
+    keep: plan?.keep ?? defaults.keep,
   });
   const { at, folder, user, password, passphrase, keep } = form.values;
   const isNetworkShare = /^\s*[/\\]{2}/.test(folder);
@@ -139,48 +128,40 @@ function ScheduleForm({
   };
   const save = useApiAction("PUT /api/v1/nightly-backup", { body }, ({ key }) => drawn(key));
   return (
-    <form
-      onSubmit={form.onSubmit(() => {
-        save.mutate();
-      })}
-    >
-      <Stack gap="sm">
-        <TextInput
-          label={say("backup.nightly.folder")}
-          description={say("backup.nightly.folder.hint")}
-          {...form.getInputProps("folder")}
-          autoComplete="off"
-          required
-        />
-        {isNetworkShare && <ShareCredentials form={form} isKept={plan?.user !== undefined} />}
-        <Schedule form={form} />
-        <PasswordInput
-          label={say("backup.nightly.passphrase")}
-          description={say(plan ? "backup.nightly.kept" : "backup.nightly.passphrase.hint")}
-          {...form.getInputProps("passphrase")}
-          autoComplete="new-password"
-        />
-        <Text size="sm">{say("backup.nightly.apart")}</Text>
-        <Group>
-          <Button type="submit" loading={save.isPending} disabled={folder.trim() === ""}>
-            {say(plan ? "backup.nightly.save" : "backup.nightly.set")}
-          </Button>
-          {plan && (
-            <ScheduleButtons isRunning={running} isPaused={plan.paused} stopped={() => drawn(undefined)} />
-          )}
-        </Group>
-        <ProblemNotice error={save.error} />
-      </Stack>
-    </form>
+    <Form action={save} isReady={folder.trim() !== ""} gap="sm">
+      <TextField
+        label={say("backup.nightly.folder")}
+        description={say("backup.nightly.folder.hint")}
+        {...form.bind("folder")}
+        autoComplete="off"
+        required
+      />
+      {isNetworkShare && <ShareCredentials form={form} isKept={plan?.user !== undefined} />}
+      <Schedule form={form} />
+      <PasswordField
+        label={say("backup.nightly.passphrase")}
+        description={say(plan ? "backup.nightly.kept" : "backup.nightly.passphrase.hint")}
+        {...form.bind("passphrase")}
+        autoComplete="new-password"
+      />
+      <Text size="sm">{say("backup.nightly.apart")}</Text>
+      <Group>
+        <SubmitButton>{say(plan ? "backup.nightly.save" : "backup.nightly.set")}</SubmitButton>
+        {plan && (
+          <ScheduleButtons isRunning={running} isPaused={plan.paused} stopped={() => drawn(undefined)} />
+        )}
+      </Group>
+      <ProblemNotice error={save.error} />
+    </Form>
   );
 }
 
 /** Fields for the time of the backup and the number of backups to keep. */
-function Schedule({ form }: { readonly form: UseFormReturnType<ScheduleValues> }) {
+function Schedule({ form }: { readonly form: Fields<ScheduleValues> }) {
   const { say } = useWords();
   return (
     <SimpleGrid cols={2} style={{ alignItems: "end" }}>
-      <TextInput type="time" label={say("backup.nightly.at")} {...form.getInputProps("at")} required />
+      <TextField type="time" label={say("backup.nightly.at")} {...form.bind("at")} required />
       <NumberInput
         label={say("backup.nightly.keep")}
         {...form.getInputProps("keep")}
@@ -193,7 +174,7 @@ function Schedule({ form }: { readonly form: UseFormReturnType<ScheduleValues> }
 }
 
 interface ShareCredentialsProps {
-  readonly form: UseFormReturnType<ScheduleValues>;
+  readonly form: Fields<ScheduleValues>;
   readonly isKept: boolean;
 }
 
@@ -201,11 +182,11 @@ function ShareCredentials({ form, isKept }: ShareCredentialsProps) {
   const { say } = useWords();
   return (
     <SimpleGrid cols={{ base: 1, xs: 2 }} style={{ alignItems: "end" }}>
-      <TextInput label={say("backup.nightly.user")} {...form.getInputProps("user")} autoComplete="off" />
-      <PasswordInput
+      <TextField label={say("backup.nightly.user")} {...form.bind("user")} autoComplete="off" />
+      <PasswordField
         label={say("backup.nightly.password")}
         {...(isKept ? { placeholder: say("backup.nightly.kept") } : {})}
-        {...form.getInputProps("password")}
+        {...form.bind("password")}
         autoComplete="new-password"
       />
     </SimpleGrid>
@@ -225,13 +206,13 @@ function ScheduleButtons({ isRunning, isPaused, stopped }: ScheduleButtonsProps)
   return (
     <>
       {!isPaused && (
-        <Button variant="default" loading={run.isPending} disabled={isRunning} onClick={() => run.mutate()}>
+        <ActionButton action={run} disabled={isRunning}>
           {say("backup.nightly.run")}
-        </Button>
+        </ActionButton>
       )}
-      <Button variant="subtle" color="red" loading={stop.isPending} onClick={() => stop.mutate()}>
+      <ActionButton action={stop} variant="subtle" color="red">
         {say("backup.nightly.stop")}
-      </Button>
+      </ActionButton>
       <ProblemNotice error={run.error ?? stop.error} />
     </>
   );

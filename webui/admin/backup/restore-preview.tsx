@@ -1,13 +1,14 @@
 // Preview of an uploaded backup: its contents, and what would be lost by restoring it. The administrator
 // confirms the restore with a name and a password.
-import { Alert, Button, Group, List, PasswordInput, Stack, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Alert, List, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle } from "@tabler/icons-react";
 import type { RestoreView } from "../../../daemon/features/backup/routes/restore.ts";
 import { formatBytes, formatMoney } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { useFields } from "../../shared/fields.ts";
 import { Fingerprint } from "../../shared/fingerprint.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Form, FormFoot, PasswordField, TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 
@@ -115,7 +116,7 @@ function RestoreConfirmation({
   readonly restarts: (since: number) => void;
 }) {
   const { say } = useWords();
-  const form = useForm({ initialValues: { name: "", password: "" } });
+  const form = useFields({ name: "", password: "" });
   const { name, password } = form.values;
   const start = useApiAction(
     "POST /api/v1/restore/start",
@@ -125,40 +126,23 @@ function RestoreConfirmation({
   const discard = useApiAction("DELETE /api/v1/restore", {});
   const ready = name.trim().toLowerCase() === confirm.toLowerCase() && password !== "";
   return (
-    <form
-      onSubmit={form.onSubmit(() => {
-        if (ready) start.mutate();
-      })}
-    >
-      <Stack gap="sm">
-        <TextInput
-          label={say("restore.typed", { name: confirm })}
-          {...form.getInputProps("name")}
-          autoCapitalize="none"
-          autoComplete="off"
-          spellCheck={false}
-        />
-        <PasswordInput
-          label={say("restore.password")}
-          {...form.getInputProps("password")}
-          autoComplete="current-password"
-        />
-        <ProblemNotice error={start.error ?? discard.error} />
-        <Group>
-          <Button
-            type="submit"
-            variant="default"
-            c="var(--quoin-danger)"
-            loading={start.isPending}
-            disabled={!ready}
-          >
-            {say("restore.act")}
-          </Button>
-          <Button variant="subtle" loading={discard.isPending} onClick={() => discard.mutate()}>
-            {say("restore.away")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <Form action={start} isReady={ready} gap="sm">
+      <TextField label={say("restore.typed", { name: confirm })} {...form.bind("name")} isVerbatim />
+      <PasswordField
+        label={say("restore.password")}
+        {...form.bind("password")}
+        autoComplete="current-password"
+      />
+      <FormFoot
+        label={say("restore.act")}
+        variant="default"
+        c="var(--quoin-danger)"
+        otherError={discard.error}
+      >
+        <ActionButton action={discard} variant="subtle">
+          {say("restore.away")}
+        </ActionButton>
+      </FormFoot>
+    </Form>
   );
 }

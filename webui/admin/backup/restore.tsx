@@ -1,26 +1,16 @@
 // Restores a backup in three steps: upload, preview and confirm. It also shows the equivalent shell command.
-import {
-  Alert,
-  Button,
-  FileInput,
-  Group,
-  List,
-  PasswordInput,
-  Progress,
-  Skeleton,
-  Stack,
-  Text,
-} from "@mantine/core";
-import { useForm } from "@mantine/form";
-import { IconAlertTriangle, IconCircleCheck, IconFileImport } from "@tabler/icons-react";
+import { Alert, Button, FileInput, Group, List, Progress, Skeleton, Stack, Text } from "@mantine/core";
+import { IconAlertTriangle, IconFileImport } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useAction } from "../../shared/actions.ts";
 import { apiUrl, UnreachableError } from "../../shared/api.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, PasswordField, SubmitButton } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { sendFile } from "../../shared/send-file.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { useRestarting } from "../parts/restart.tsx";
 import { Section } from "../parts/section.tsx";
@@ -50,9 +40,7 @@ export function RestoreSection() {
           </Alert>
         )}
         {since !== undefined && !isRestarting && data !== undefined && data.failure === undefined && (
-          <Alert color="green" icon={<IconCircleCheck aria-hidden />} role="status">
-            {say("restore.done")}
-          </Alert>
+          <SuccessAlert>{say("restore.done")}</SuccessAlert>
         )}
         {isRestarting ? (
           <Alert color="yellow" icon={<IconFileImport aria-hidden />} role="status">
@@ -71,11 +59,11 @@ export function RestoreSection() {
 
 function BackupUploadForm() {
   const { say } = useWords();
-  const form = useForm({ initialValues: { file: null as File | null, passphrase: "" } });
+  const form = useFields({ file: null as File | null, passphrase: "" });
   const { file, passphrase } = form.values;
   const [percent, setPercent] = useState(0);
   const [request, setRequest] = useState<XMLHttpRequest>();
-  const { mutate, error, isPending } = useAction(async (chosen: File) => {
+  const action = useAction(async (chosen: File) => {
     const xhr = new XMLHttpRequest();
     setPercent(0);
     setRequest(xhr);
@@ -83,58 +71,50 @@ function BackupUploadForm() {
     await sendFile(xhr, apiUrl("POST /api/v1/restore"), chosen, setPercent, passphraseHeader);
   });
   return (
-    <form
-      onSubmit={form.onSubmit(() => {
-        if (file) mutate(file);
-      })}
-    >
-      <Stack gap="sm">
-        <Text>{say("backup.restore.what")}</Text>
-        <FileInput
-          clearable
-          label={say("restore.file")}
-          description={say("restore.file.hint")}
-          placeholder={say("restore.file.choose")}
-          leftSection={<IconFileImport size={18} aria-hidden />}
-          clearButtonProps={{ "aria-label": say("page.close") }}
-          styles={{ placeholder: { color: "var(--mantine-color-dimmed)" } }}
-          {...form.getInputProps("file")}
-          disabled={isPending}
-        />
-        <PasswordInput
-          label={say("restore.passphrase")}
-          description={say("restore.passphrase.hint")}
-          {...form.getInputProps("passphrase")}
-          autoComplete="off"
-          disabled={isPending}
-        />
-        {isPending && (
-          <div role="status">
-            <Progress value={percent} aria-label={say("restore.file")} mb={4} />
-            <Text size="sm">
-              {percent < 100 ? say("restore.sending", { percent }) : say("restore.checking")}
-            </Text>
-          </div>
-        )}
-        {!isPending && error instanceof UnreachableError ? (
-          <Alert color="red" icon={<IconAlertTriangle aria-hidden />} role="alert">
-            {say("restore.cut")}
-          </Alert>
-        ) : (
-          <ProblemNotice error={error} />
-        )}
-        <Group>
-          <Button type="submit" variant="default" loading={isPending} disabled={file === null}>
-            {say("restore.bring")}
+    <Form action={action} isReady={file !== null} onSubmit={() => file && action.mutate(file)} gap="sm">
+      <Text>{say("backup.restore.what")}</Text>
+      <FileInput
+        clearable
+        label={say("restore.file")}
+        description={say("restore.file.hint")}
+        placeholder={say("restore.file.choose")}
+        leftSection={<IconFileImport size={18} aria-hidden />}
+        clearButtonProps={{ "aria-label": say("page.close") }}
+        styles={{ placeholder: { color: "var(--mantine-color-dimmed)" } }}
+        {...form.getInputProps("file")}
+        disabled={action.isPending}
+      />
+      <PasswordField
+        label={say("restore.passphrase")}
+        description={say("restore.passphrase.hint")}
+        {...form.bind("passphrase")}
+        autoComplete="off"
+        disabled={action.isPending}
+      />
+      {action.isPending && (
+        <div role="status">
+          <Progress value={percent} aria-label={say("restore.file")} mb={4} />
+          <Text size="sm">
+            {percent < 100 ? say("restore.sending", { percent }) : say("restore.checking")}
+          </Text>
+        </div>
+      )}
+      {!action.isPending && action.error instanceof UnreachableError ? (
+        <Alert color="red" icon={<IconAlertTriangle aria-hidden />} role="alert">
+          {say("restore.cut")}
+        </Alert>
+      ) : (
+        <ProblemNotice error={action.error} />
+      )}
+      <Group>
+        <SubmitButton variant="default">{say("restore.bring")}</SubmitButton>
+        {action.isPending && percent < 100 && (
+          <Button variant="default" onClick={() => request?.abort()}>
+            {say("portal.send.cancel")}
           </Button>
-          {isPending && percent < 100 && (
-            <Button variant="default" onClick={() => request?.abort()}>
-              {say("portal.send.cancel")}
-            </Button>
-          )}
-        </Group>
-      </Stack>
-    </form>
+        )}
+      </Group>
+    </Form>
   );
 }
 

@@ -1,9 +1,10 @@
 // Confirmation form for an action on a box. The text above the form's fields explains what will happen, what
 // is required and how long the action takes. The form is shown as a panel with its own URL, even on phones.
-import { Button, Group, List, Stack, Text } from "@mantine/core";
+import { Button, Group, List, Text } from "@mantine/core";
 import { IconClock, IconListCheck, IconRoute } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import { ProblemNotice } from "../../shared/states.tsx";
+import type { Action } from "../../shared/actions.ts";
+import { Form, FormFoot } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 interface Props {
@@ -13,7 +14,7 @@ interface Props {
   /** Label of the button. */
   readonly act: string;
   readonly back: () => void;
-  readonly doing: { readonly mutate: () => void; readonly isPending: boolean; readonly error: unknown };
+  readonly doing: Action;
   /** False while a required field is still to be filled in, which disables the button. */
   readonly ready?: boolean;
   /** The action cannot be undone. */
@@ -34,33 +35,17 @@ export function BoxActionForm({
 }: Props) {
   const { say } = useWords();
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (ready && !doing.isPending) doing.mutate();
-      }}
-    >
-      <Stack>
-        <Part Icon={IconRoute} title={say("boxes.what")} lines={what} />
-        <Part Icon={IconListCheck} title={say("boxes.needs")} lines={needs} />
-        <Part Icon={IconClock} title={say("boxes.takes")} lines={[takes]} />
-        {children}
-        <ProblemNotice error={doing.error} />
-        <Group>
-          <Button
-            type="submit"
-            {...(final ? { variant: "default", c: "var(--quoin-danger)" } : {})}
-            loading={doing.isPending}
-            disabled={!ready}
-          >
-            {act}
-          </Button>
-          <Button variant="subtle" color="gray" onClick={back} disabled={doing.isPending}>
-            {say("boxes.back")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <Form action={doing} isReady={ready}>
+      <Part Icon={IconRoute} title={say("boxes.what")} lines={what} />
+      <Part Icon={IconListCheck} title={say("boxes.needs")} lines={needs} />
+      <Part Icon={IconClock} title={say("boxes.takes")} lines={[takes]} />
+      {children}
+      <FormFoot label={act} {...(final ? { variant: "default", c: "var(--quoin-danger)" } : {})}>
+        <Button variant="subtle" color="gray" onClick={back} disabled={doing.isPending}>
+          {say("boxes.back")}
+        </Button>
+      </FormFoot>
+    </Form>
   );
 }
 

@@ -1,8 +1,9 @@
 // Page of the boxes in the cluster: a status summary, the list, and the actions on the whole cluster.
 import { Button, Skeleton, Stack } from "@mantine/core";
-import { IconList, IconPlus } from "@tabler/icons-react";
+import { IconList } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ClusterView } from "../../../daemon/features/cluster/routes.ts";
+import { AddButton } from "../../shared/buttons.tsx";
 import { LoadError } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
@@ -42,11 +43,7 @@ export function BoxesPage() {
             {say("boxes.invite")}
           </Button>
         )}
-        {mayAddBox && (
-          <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={() => selection.read("token")}>
-            {say("boxes.token")}
-          </Button>
-        )}
+        {mayAddBox && <AddButton onClick={() => selection.read("token")}>{say("boxes.token")}</AddButton>}
       </PageHead>
       <Stack>
         {notice}

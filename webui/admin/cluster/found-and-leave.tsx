@@ -1,8 +1,8 @@
 // Forms for the two actions that restart this box: founding a cluster and leaving one.
-import { TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { useFields } from "../../shared/fields.ts";
+import { TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { BoxActionForm } from "./action-form.tsx";
 import type { BoxActionProps } from "./action-props.ts";
@@ -33,7 +33,7 @@ export function FoundClusterForm({ back, restarts }: BoxActionProps) {
 /** Form for leaving the cluster. The administrator confirms by typing the box's name. */
 export function LeaveClusterForm({ box, back, restarts }: BoxActionProps & { readonly box: ClusterBoxView }) {
   const { say } = useWords();
-  const form = useForm({ initialValues: { typed: "" } });
+  const form = useFields({ typed: "" });
   const { typed } = form.values;
   const mutation = useApiAction("DELETE /api/v1/cluster/membership", {}, ({ startedAt }) =>
     restarts({ act: "leave", since: startedAt }),
@@ -49,7 +49,7 @@ export function LeaveClusterForm({ box, back, restarts }: BoxActionProps & { rea
       ready={matchesBoxName(typed, box)}
       final
     >
-      <BoxNameConfirmation box={box} typed={typed} type={(value) => form.setFieldValue("typed", value)} />
+      <BoxNameConfirmation box={box} typed={typed} type={form.set("typed")} />
     </BoxActionForm>
   );
 }
@@ -69,14 +69,5 @@ export function BoxNameConfirmation({
   readonly type: (typed: string) => void;
 }) {
   const { say } = useWords();
-  return (
-    <TextInput
-      label={say("boxes.remove.typed", { name })}
-      value={typed}
-      onChange={(event) => type(event.currentTarget.value)}
-      autoCapitalize="none"
-      autoComplete="off"
-      spellCheck={false}
-    />
-  );
+  return <TextField label={say("boxes.remove.typed", { name })} value={typed} change={type} isVerbatim />;
 }

@@ -1,9 +1,9 @@
 // Form that takes back the users' credit that was set aside for a box to spend offline, when that box is not
 // expected back soon. The form first shows the amount, and the risk if the box is in fact still running.
-import { TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { useFields } from "../../shared/fields.ts";
+import { TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { BoxActionForm } from "./action-form.tsx";
 import type { BoxActionProps } from "./action-props.ts";
@@ -11,7 +11,7 @@ import { heldCreditOf } from "./status.ts";
 
 export function FreeCreditForm({ box, back }: BoxActionProps & { readonly box: ClusterBoxView }) {
   const { say, money } = useWords();
-  const form = useForm({ initialValues: { reason: "" } });
+  const form = useFields({ reason: "" });
   const { reason } = form.values;
   const { id, name } = box;
   const mutation = useApiAction(
@@ -34,7 +34,7 @@ export function FreeCreditForm({ box, back }: BoxActionProps & { readonly box: C
       doing={mutation}
       ready={reason.trim() !== ""}
     >
-      <TextInput label={say("boxes.remove.reason")} {...form.getInputProps("reason")} maxLength={200} />
+      <TextField label={say("boxes.remove.reason")} {...form.bind("reason")} maxLength={200} />
     </BoxActionForm>
   );
 }

@@ -1,12 +1,13 @@
 // The payments that a box took before a token brought it back. The administrator credits or dismisses each.
-import { Anchor, Button, Group, Stack, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Anchor, Button, Group, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Link } from "wouter";
 import type { HeldPaymentView } from "../../../daemon/features/cluster/routes.ts";
 import { useApiAction } from "../../shared/actions.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
+import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
 import { accountUrl } from "../parts/urls.ts";
@@ -55,9 +56,7 @@ function HeldPayment({ payment }: { readonly payment: HeldPaymentView }) {
               name
             )}
           </Text>
-          <Text size="sm" c="dimmed">
-            {[say("held.taken", { box, at: date(at) }), ...receipts].join(" · ")}
-          </Text>
+          <Hint>{[say("held.taken", { box, at: date(at) }), ...receipts].join(" · ")}</Hint>
         </div>
         {!isDismissing && (
           <Group gap="xs">
@@ -86,7 +85,7 @@ function DismissalForm({
   readonly cancel: () => void;
 }) {
   const { say, money } = useWords();
-  const form = useForm({ initialValues: { reason: "" } });
+  const form = useFields({ reason: "" });
   const reason = form.values.reason.trim();
   const dismiss = useApiAction(
     "POST /api/v1/cluster/payments/{payment}/dismissal",
@@ -94,25 +93,19 @@ function DismissalForm({
     { toast: () => say("held.dismissed", { amount: money(payment.amount) }) },
   );
   return (
-    <form onSubmit={form.onSubmit(() => dismiss.mutate({ reason }))}>
-      <Stack gap="xs">
-        <TextInput
-          label={say("boxes.remove.reason")}
-          description={say("held.dismiss.what")}
-          {...form.getInputProps("reason")}
-          maxLength={200}
-          autoFocus
-        />
-        <ProblemNotice error={dismiss.error} />
-        <Group gap="xs">
-          <Button type="submit" disabled={reason === ""} loading={dismiss.isPending}>
-            {say("held.dismiss")}
-          </Button>
-          <Button variant="default" onClick={cancel}>
-            {say("page.cancel")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <Form action={dismiss} isReady={reason !== ""} onSubmit={() => dismiss.mutate({ reason })} gap="xs">
+      <TextField
+        label={say("boxes.remove.reason")}
+        description={say("held.dismiss.what")}
+        {...form.bind("reason")}
+        maxLength={200}
+        autoFocus
+      />
+      <FormFoot label={say("held.dismiss")} row={{ gap: "xs" }}>
+        <Button variant="default" onClick={cancel}>
+          {say("page.cancel")}
+        </Button>
+      </FormFoot>
+    </Form>
   );
 }

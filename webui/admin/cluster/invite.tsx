@@ -1,14 +1,14 @@
 // Invites many boxes at once: the administrator uploads a list of names and places and downloads a file of
 // join tokens. Each token can be revoked.
-import { Alert, Button, FileButton, Group, Stack, Text } from "@mantine/core";
-import { IconCircleCheck, IconDownload, IconUpload } from "@tabler/icons-react";
+import { Button, FileButton, Group, Stack, Text } from "@mantine/core";
+import { IconDownload, IconUpload } from "@tabler/icons-react";
 import { useAction, useApiAction } from "../../shared/actions.ts";
 import type { Answer } from "../../shared/api.ts";
 import { toCsv } from "../../shared/csv.ts";
 import { downloadCsv } from "../../shared/download.ts";
 import { useApi } from "../../shared/queries.ts";
 import { sendFile } from "../../shared/send-file.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Hint, ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 type InvitationsResponse = Answer<"POST /api/v1/cluster/invitations">;
@@ -48,11 +48,11 @@ export function InvitationsPanel() {
         <Group key={name} justify="space-between" wrap="nowrap">
           <div>
             <Text fw={550}>{name}</Text>
-            <Text size="sm" c="dimmed">
+            <Hint>
               {[place, say("boxes.invite.expected", { until: date(until) })]
                 .filter((part) => part !== undefined)
                 .join(" · ")}
-            </Text>
+            </Hint>
           </div>
           <Button
             variant="subtle"
@@ -76,7 +76,7 @@ function CreatedInvitations({ invited: { boxes, until } }: { readonly invited: I
   const buildCsv = (): string =>
     toCsv(language, [head, ...boxes.map(({ name, place = "", token }) => [name, place, token])]);
   return (
-    <Alert color="green" icon={<IconCircleCheck aria-hidden />} role="status">
+    <SuccessAlert>
       <Stack gap="sm" align="flex-start">
         <Text>{say("boxes.invite.made", { n: boxes.length, until: date(until) })}</Text>
         <Button
@@ -86,6 +86,6 @@ function CreatedInvitations({ invited: { boxes, until } }: { readonly invited: I
           {say("boxes.invite.save")}
         </Button>
       </Stack>
-    </Alert>
+    </SuccessAlert>
   );
 }

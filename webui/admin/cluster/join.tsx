@@ -1,7 +1,7 @@
 // Form that joins this box to a cluster with a pasted token, as a new box or as one that was shut out.
 import { Textarea } from "@mantine/core";
-import { useForm } from "@mantine/form";
 import { useApiAction } from "../../shared/actions.ts";
+import { useFields } from "../../shared/fields.ts";
 import { useWords } from "../../shared/words.tsx";
 import { BoxActionForm } from "./action-form.tsx";
 import type { BoxActionProps } from "./action-props.ts";
@@ -14,7 +14,7 @@ const extractToken = (text: string): string =>
 
 export function JoinClusterForm({ back, restarts, returns }: BoxActionProps & { readonly returns?: true }) {
   const { say } = useWords();
-  const form = useForm({ initialValues: { text: "" } });
+  const form = useFields({ text: "" });
   const { text } = form.values;
   const mutation = useApiAction(
     "POST /api/v1/cluster/membership",

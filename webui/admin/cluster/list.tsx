@@ -1,10 +1,11 @@
 // List of boxes: this one first, then by name; removed ones only on request.
-import { Anchor, Badge, Group, Switch, Text } from "@mantine/core";
+import { Anchor, Badge, Group, Text } from "@mantine/core";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
 import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
 import { formatBytes } from "../../../daemon/words/format.ts";
-import { StatusBadge } from "../../shared/states.tsx";
+import { SwitchField } from "../../shared/choices.tsx";
+import { Hint, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import classes from "./boxes.module.css";
@@ -27,9 +28,9 @@ export function BoxList({ cluster }: { readonly cluster: ClusterView }) {
       empty={{ title: say("boxes.none"), hint: say("boxes.none.hint") }}
       tools={
         removedCount > 0 && (
-          <Switch
-            checked={showRemoved}
-            onChange={(event) => setShowRemoved(event.currentTarget.checked)}
+          <SwitchField
+            value={showRemoved}
+            change={setShowRemoved}
             label={say("boxes.removed.show", { n: removedCount })}
           />
         )
@@ -76,11 +77,7 @@ const buildStatusColumns = (words: Words, cluster: ClusterView): Column<ClusterB
       show: ({ role, executor }) => (
         <div>
           <Text style={{ whiteSpace: "nowrap" }}>{say(`cluster.role.${role}`)}</Text>
-          {executor && (
-            <Text size="sm" c="dimmed">
-              {say("boxes.decides")}
-            </Text>
-          )}
+          {executor && <Hint>{say("boxes.decides")}</Hint>}
         </div>
       ),
     },

@@ -1,9 +1,10 @@
 // Recovery forms for a box that cannot continue without an administrator. The box has halted, or has lost
 // contact with the other voting boxes of its cluster, or was removed from its cluster.
-import { Button, Group, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Button, Group, Text } from "@mantine/core";
 import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { useFields } from "../../shared/fields.ts";
+import { TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
 import { BoxActionForm } from "./action-form.tsx";
@@ -54,7 +55,7 @@ export function RecoverySection({
 /** Form that permanently makes this box the cluster's only voting member. */
 export function TakeoverForm({ box, back, restarts }: OwnBoxActionProps) {
   const { say } = useWords();
-  const form = useForm({ initialValues: { typed: "" } });
+  const form = useFields({ typed: "" });
   const { typed } = form.values;
   const mutation = useApiAction("POST /api/v1/cluster/takeover", { body: { name: typed } }, ({ startedAt }) =>
     restarts({ act: "recover", since: startedAt }),
@@ -70,7 +71,7 @@ export function TakeoverForm({ box, back, restarts }: OwnBoxActionProps) {
       ready={matchesBoxName(typed, box)}
       final
     >
-      <BoxNameConfirmation box={box} typed={typed} type={(value) => form.setFieldValue("typed", value)} />
+      <BoxNameConfirmation box={box} typed={typed} type={form.set("typed")} />
     </BoxActionForm>
   );
 }
@@ -81,7 +82,7 @@ export function TakeoverForm({ box, back, restarts }: OwnBoxActionProps) {
  */
 export function ResumeForm({ box, back }: OwnBoxActionProps) {
   const { say } = useWords();
-  const form = useForm({ initialValues: { reason: "", typed: "" } });
+  const form = useFields({ reason: "", typed: "" });
   const { reason, typed } = form.values;
   const mutation = useApiAction(
     "POST /api/v1/cluster/resumption",
@@ -99,8 +100,8 @@ export function ResumeForm({ box, back }: OwnBoxActionProps) {
       ready={reason.trim() !== "" && matchesBoxName(typed, box)}
       final
     >
-      <TextInput label={say("boxes.remove.reason")} {...form.getInputProps("reason")} maxLength={200} />
-      <BoxNameConfirmation box={box} typed={typed} type={(value) => form.setFieldValue("typed", value)} />
+      <TextField label={say("boxes.remove.reason")} {...form.bind("reason")} maxLength={200} />
+      <BoxNameConfirmation box={box} typed={typed} type={form.set("typed")} />
     </BoxActionForm>
   );
 }
@@ -108,7 +109,7 @@ export function ResumeForm({ box, back }: OwnBoxActionProps) {
 /** Form that wipes this box and leaves the cluster without being able to tell the other boxes. */
 export function ForgetClusterForm({ box, back, restarts }: OwnBoxActionProps) {
   const { say } = useWords();
-  const form = useForm({ initialValues: { typed: "" } });
+  const form = useFields({ typed: "" });
   const { typed } = form.values;
   const mutation = useApiAction(
     "DELETE /api/v1/cluster/membership",
@@ -127,7 +128,7 @@ export function ForgetClusterForm({ box, back, restarts }: OwnBoxActionProps) {
       ready={matchesBoxName(typed, box)}
       final
     >
-      <BoxNameConfirmation box={box} typed={typed} type={(value) => form.setFieldValue("typed", value)} />
+      <BoxNameConfirmation box={box} typed={typed} type={form.set("typed")} />
     </BoxActionForm>
   );
 }

@@ -1,8 +1,8 @@
 // Form that removes a box for good. It requires a reason and the box's name as confirmation.
-import { TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { useFields } from "../../shared/fields.ts";
+import { TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { BoxActionForm } from "./action-form.tsx";
 import type { BoxActionProps } from "./action-props.ts";
@@ -15,7 +15,7 @@ export function RemoveBoxForm({
   done,
 }: BoxActionProps & { readonly box: ClusterBoxView; readonly done: () => void }) {
   const { say, money } = useWords();
-  const form = useForm({ initialValues: { reason: "", typed: "" } });
+  const form = useFields({ reason: "", typed: "" });
   const { reason, typed } = form.values;
   const { id, name } = box;
   const mutation = useApiAction(
@@ -38,8 +38,8 @@ export function RemoveBoxForm({
       ready={reason.trim() !== "" && matchesBoxName(typed, box)}
       final
     >
-      <TextInput label={say("boxes.remove.reason")} {...form.getInputProps("reason")} maxLength={200} />
-      <BoxNameConfirmation box={box} typed={typed} type={(value) => form.setFieldValue("typed", value)} />
+      <TextField label={say("boxes.remove.reason")} {...form.bind("reason")} maxLength={200} />
+      <BoxNameConfirmation box={box} typed={typed} type={form.set("typed")} />
     </BoxActionForm>
   );
 }

@@ -1,8 +1,9 @@
 // Follows the restart that an action on the cluster causes, and tells the administrator about it.
 import { Alert } from "@mantine/core";
-import { IconCircleCheck, IconRefresh } from "@tabler/icons-react";
+import { IconRefresh } from "@tabler/icons-react";
 import { type ReactNode, useEffect, useState } from "react";
 import type { ClusterView } from "../../../daemon/features/cluster/routes.ts";
+import { SuccessAlert } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import type { PendingRestart } from "./action-props.ts";
 import { useRestartProgress } from "./restart-wait.ts";
@@ -31,11 +32,7 @@ export function useRestartNotice(cluster: ClusterView | undefined): {
         {say(`boxes.${restart.act}.waits`)}
       </Alert>
     ) : (
-      isFounded && (
-        <Alert color="green" mb="md" icon={<IconCircleCheck aria-hidden />} role="status">
-          {say("boxes.begin.done")}
-        </Alert>
-      )
+      isFounded && <SuccessAlert mb="md">{say("boxes.begin.done")}</SuccessAlert>
     );
   return { notice, isWaiting: progress === "coming", follow };
 }

@@ -1,7 +1,7 @@
 // Cluster status card: what works at this box now, what is pending, and how many boxes may fail.
 import { Card, Group, Text } from "@mantine/core";
 import type { ClusterView } from "../../../daemon/features/cluster/routes.ts";
-import { toneIcons } from "../../shared/states.tsx";
+import { Hint, toneIcons } from "../../shared/states.tsx";
 import { type Tone, toneColor } from "../../shared/theme.ts";
 import { useWords } from "../../shared/words.tsx";
 import { countVoters, isMember } from "./status.ts";
@@ -44,9 +44,7 @@ export function ClusterSummary({ cluster }: { readonly cluster: ClusterView }) {
             </Text>
           )}
           {upgrade !== undefined && <Text>{upgrade}</Text>}
-          <Text size="sm" c="dimmed" className="figures">
-            {numbers.join(" · ")}
-          </Text>
+          <Hint className="figures">{numbers.join(" · ")}</Hint>
         </div>
       </Group>
     </Card>

@@ -2,13 +2,15 @@
 // explains the step, then shows the token once with a countdown, and finally names the box that used the
 // token.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
-import { IconCircleCheck, IconHourglass, IconHourglassOff } from "@tabler/icons-react";
+import { IconHourglass, IconHourglassOff } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
 import { formatDuration } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
+import { SuccessAlert } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { statusQuery } from "../parts/queries.ts";
 import { BoxActionForm } from "./action-form.tsx";
@@ -78,9 +80,9 @@ function TokenDisplay({
         <Alert color="red" icon={<IconHourglassOff aria-hidden />} role="alert">
           {say("boxes.token.over")}
         </Alert>
-        <Button loading={again.isPending} onClick={() => again.mutate()}>
+        <ActionButton action={again} variant="filled">
           {say("boxes.token.again")}
-        </Button>
+        </ActionButton>
       </Stack>
     );
   return (
@@ -107,9 +109,7 @@ function JoinedNotice({
   const { say } = useWords();
   return (
     <Stack>
-      <Alert color="green" icon={<IconCircleCheck aria-hidden />} role="status">
-        {say("boxes.token.came", { name })}
-      </Alert>
+      <SuccessAlert>{say("boxes.token.came", { name })}</SuccessAlert>
       <Group>
         <Button onClick={() => show(id)}>{say("boxes.token.came.see", { name })}</Button>
       </Group>

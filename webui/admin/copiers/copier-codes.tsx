@@ -1,12 +1,13 @@
 // For a copier that manages its own user codes: exports the list of codes to load into the copier, and
 // imports the copier's page counters for each code.
 import { Alert, Button, FileButton, Group, NativeSelect, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
-import { IconDownload, IconFileUpload } from "@tabler/icons-react";
+import { IconFileUpload } from "@tabler/icons-react";
 import { useRef } from "react";
 import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
 import { useAction } from "../../shared/actions.ts";
 import { apiUrl } from "../../shared/api.ts";
+import { DownloadLink } from "../../shared/buttons.tsx";
+import { useFields } from "../../shared/fields.ts";
 import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { uploadList } from "../parts/list-upload.tsx";
@@ -31,7 +32,7 @@ export function CopierCodes({ copier: { name, alarm } }: { readonly copier: Copi
   const { say } = useWords();
   const params = { copier: name };
   const clearFileInput = useRef<() => void>(null);
-  const form = useForm({ initialValues: { reset: "none" } });
+  const form = useFields({ reset: "none" });
   const { reset } = form.values;
   const { mutate, data, error, isPending } = useAction(
     async (file: Blob) =>
@@ -53,15 +54,9 @@ export function CopierCodes({ copier: { name, alarm } }: { readonly copier: Copi
         {...form.getInputProps("reset")}
       />
       <Group gap="xs">
-        <Button
-          component="a"
-          href={apiUrl("GET /api/v1/copiers/{copier}/codes", params)}
-          download
-          variant="default"
-          leftSection={<IconDownload size={18} aria-hidden />}
-        >
+        <DownloadLink href={apiUrl("GET /api/v1/copiers/{copier}/codes", params)} download>
           {say("admin.copier.codes.list")}
-        </Button>
+        </DownloadLink>
         <FileButton
           resetRef={clearFileInput}
           onChange={(file) => {

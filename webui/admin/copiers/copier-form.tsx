@@ -1,8 +1,10 @@
 // Form for a copier: where it is and how its pages are counted. The box queries the machine to suggest a
 // manufacturer profile.
-import { Button, Checkbox, Group, NativeSelect, Stack, TextInput } from "@mantine/core";
-import { type UseFormReturnType, useForm } from "@mantine/form";
-import { bindField } from "../parts/bind-field.ts";
+import { Group, NativeSelect } from "@mantine/core";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { CheckboxField } from "../../shared/choices.tsx";
+import { type Fields, useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
@@ -69,10 +71,10 @@ const fetchProposal = ({ address }: Draft) => callApi("POST /api/v1/copiers/prop
 
 export function CopierForm({ copier, profiles, done, anew }: Props) {
   const { say } = useWords();
-  const form = useForm<CopierValues>({ initialValues: { name: copier?.name ?? "", ...toDraft(copier) } });
+  const form = useFields<CopierValues>({ name: copier?.name ?? "", ...toDraft(copier) });
   const { name, ...draft } = form.values;
   const [version] = useState(copier?.version ?? 0);
-  const { mutate, error, isPending } = useAction(
+  const action = useAction(
     async (baseVersion: number) => {
       const profile =
         draft.interface === "counters" && draft.profile === ""
@@ -87,41 +89,37 @@ export function CopierForm({ copier, profiles, done, anew }: Props) {
   );
   const theirs = toDraft(copier);
   return (
-    <form onSubmit={form.onSubmit(() => mutate(version))}>
-      <Stack>
-        {!copier && <NameInput {...bindField(form, "name")} hint={say("admin.terminal.name.hint")} />}
-        <LocationFields form={form} />
-        <CountingFields form={form} profiles={profiles} />
-        {copier && draft.interface === "counters" && (
-          <Checkbox
-            label={say("admin.copier.ignore-scans")}
-            description={say("admin.copier.ignore-scans.hint")}
-            {...form.getInputProps("ignoreScans", { type: "checkbox" })}
-          />
-        )}
-        <ProblemOrConflict
-          error={error}
-          fields={(["address", "terminal", "printer", "profile", "module"] as const).map((field) => ({
-            label: say(field === "printer" ? "admin.copier.machine" : `admin.copier.${field}`),
-            mine: draft[field],
-            theirs: theirs[field],
-          }))}
-          keep={() => copier && mutate(copier.version)}
-          take={() => anew?.()}
+    <Form action={action} isReady={draft.address.trim() !== ""} onSubmit={() => action.mutate(version)}>
+      {!copier && <NameInput {...form.bind("name")} hint={say("admin.terminal.name.hint")} />}
+      <LocationFields form={form} />
+      <CountingFields form={form} profiles={profiles} />
+      {copier && draft.interface === "counters" && (
+        <CheckboxField
+          label={say("admin.copier.ignore-scans")}
+          description={say("admin.copier.ignore-scans.hint")}
+          {...form.bind("ignoreScans")}
         />
-        <Group>
-          <Button type="submit" loading={isPending} disabled={draft.address.trim() === ""}>
-            {say(copier ? "page.save" : "admin.copiers.add")}
-          </Button>
-          {copier && <RemoveCopierButton copier={copier} done={() => done(name)} />}
-        </Group>
-      </Stack>
-    </form>
+      )}
+      <ProblemOrConflict
+        error={action.error}
+        fields={(["address", "terminal", "printer", "profile", "module"] as const).map((field) => ({
+          label: say(field === "printer" ? "admin.copier.machine" : `admin.copier.${field}`),
+          mine: draft[field],
+          theirs: theirs[field],
+        }))}
+        keep={() => copier && action.mutate(copier.version)}
+        take={() => anew?.()}
+      />
+      <Group>
+        <SubmitButton>{say(copier ? "page.save" : "admin.copiers.add")}</SubmitButton>
+        {copier && <RemoveCopierButton copier={copier} done={() => done(name)} />}
+      </Group>
+    </Form>
   );
 }
 
 interface PartProps {
-  readonly form: UseFormReturnType<CopierValues>;
+  readonly form: Fields<CopierValues>;
 }
 
 /** Returns the host of a printer's URI, used as the copier's address when both are the same machine. */
@@ -157,12 +155,7 @@ function LocationFields({ form }: PartProps) {
           });
         }}
       />
-      <TextInput
-        label={say("admin.copier.address")}
-        {...form.getInputProps("address")}
-        spellCheck={false}
-        required
-      />
+      <TextField label={say("admin.copier.address")} {...form.bind("address")} spellCheck={false} required />
       <LongSelect
         isOptional
         label={say("admin.copier.terminal")}
@@ -170,7 +163,7 @@ function LocationFields({ form }: PartProps) {
           { value: "", label: say("admin.copier.terminal.none") },
           ...terminals.map(({ name }) => ({ value: name, label: name })),
         ]}
-        {...bindField(form, "terminal")}
+        {...form.bind("terminal")}
       />
       {(boxes.length > 1 || isBoxGone) && (
         <NativeSelect
@@ -215,10 +208,10 @@ function CountingFields({ form, profiles }: PartProps & Pick<Props, "profiles">)
         }
       />
       {draft.interface === "coin-box" && (
-        <TextInput
+        <TextField
           label={say("admin.copier.module")}
           placeholder="192.168.1.50"
-          {...form.getInputProps("module")}
+          {...form.bind("module")}
           spellCheck={false}
           required
         />
@@ -241,14 +234,9 @@ function CountingFields({ form, profiles }: PartProps & Pick<Props, "profiles">)
             flex={1}
           />
           {draft.interface === "counters" && (
-            <Button
-              variant="default"
-              loading={propose.isPending}
-              disabled={draft.address === ""}
-              onClick={() => propose.mutate()}
-            >
+            <ActionButton action={propose} disabled={draft.address === ""}>
               {say("admin.copier.propose")}
-            </Button>
+            </ActionButton>
           )}
         </Group>
       )}

@@ -6,7 +6,7 @@ import { useApiAction } from "../../shared/actions.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
-import { ErrorAlert, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { ErrorAlert, Hint, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
@@ -135,11 +135,7 @@ function CopierSettings({ panel, secret }: PanelProps & { readonly secret: strin
           {say("panel.certificate")}
         </Anchor>
       )}
-      {menus.length > 0 && (
-        <Text size="sm" c="dimmed">
-          {say("panel.form.hint")}
-        </Text>
-      )}
+      {menus.length > 0 && <Hint>{say("panel.form.hint")}</Hint>}
     </>
   );
 }

@@ -1,11 +1,11 @@
 // Copiers page: lists the copiers, shows how much control Quoin has over each, and adds new ones.
-import { Anchor, Button, Group, Text } from "@mantine/core";
-import { IconPlus } from "@tabler/icons-react";
+import { Anchor, Group } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
-import { LoadError, StatusBadge } from "../../shared/states.tsx";
+import { AddButton } from "../../shared/buttons.tsx";
+import { Hint, LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
@@ -30,9 +30,7 @@ export function CopiersPage() {
   return (
     <>
       <PageHead title={say("admin.page.copiers")} hint={say("admin.copiers.hint")}>
-        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
-          {say("admin.copiers.add")}
-        </Button>
+        <AddButton onClick={aside.add}>{say("admin.copiers.add")}</AddButton>
       </PageHead>
       <DataTable
         name={say("admin.page.copiers")}
@@ -111,11 +109,7 @@ function buildColumns({ say }: Words, addressOf: AsideControls["addressOf"]): Co
       show: (copier) => (
         <Group gap="xs">
           <StatusBadge tone={statusOf(copier).tone}>{say(statusOf(copier).key)}</StatusBadge>
-          {needsTrial(copier) && (
-            <Text size="sm" c="dimmed">
-              {say("admin.copier.trial.missing")}
-            </Text>
-          )}
+          {needsTrial(copier) && <Hint>{say("admin.copier.trial.missing")}</Hint>}
         </Group>
       ),
     },

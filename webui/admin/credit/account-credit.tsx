@@ -1,13 +1,13 @@
 // Drawer that changes a user's credit by hand: a payment, a gift or a correction. Each needs a reason, which is
 // recorded in the ledger.
-import { Button, Group, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Text } from "@mantine/core";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { LastDayInput } from "../parts/credit-origin.tsx";
 import { Aside } from "../parts/drawer.tsx";
@@ -70,53 +70,45 @@ function useCreditChange(user: UserView, kind: CreditAct["kind"], done: () => vo
 function CreditForm({ user, act: { kind, amount: first }, close }: Props & { readonly act: CreditAct }) {
   const { say, money } = useWords();
   const usualReason = { "top-up": say("people.credit.reason"), grant: say("gift.reason"), adjustment: "" };
-  const form = useForm({ initialValues: { amount: first ?? 0, reason: usualReason[kind], until: "" } });
-  const { amount, reason, until } = form.values;
-  const { mutate, error, isPending, failureCount } = useCreditChange(user, kind, close);
+  const form = useFields({ amount: first ?? 0, reason: usualReason[kind], until: "" });
+  const { amount, reason } = form.values;
+  const action = useCreditChange(user, kind, close);
   const hasAmount = kind === "adjustment" ? amount !== 0 : amount > 0;
   const isReady = hasAmount && reason.trim() !== "";
   return (
-    <form onSubmit={form.onSubmit((values) => (isReady ? mutate(values) : undefined))}>
-      <Stack gap="sm">
-        {!user.closed && <Text c="dimmed">{say(hintFor[kind])}</Text>}
-        <MoneyInput
-          label={say("admin.credit.amount")}
-          description={say(`admin.credit.${kind}.amount`)}
-          {...omitUndefined({ first })}
-          onAmount={(typed = 0) => form.setFieldValue("amount", typed)}
-          disabled={isPending}
-          data-autofocus
-        />
-        {kind === "grant" && (
-          <LastDayInput
-            value={until}
-            change={(day) => form.setFieldValue("until", day)}
-            disabled={isPending}
-          />
-        )}
-        <ReasonInput
-          value={reason}
-          change={(text) => form.setFieldValue("reason", text)}
-          disabled={isPending}
-        />
-        {hasAmount && (
-          <Text className="figures">
-            {say("person.credit.effect", {
-              before: money(user.balance),
-              after: money(user.balance + amount),
-            })}
-          </Text>
-        )}
-        {isPending && failureCount > 0 && (
-          <Text role="status">{`${say("page.lost")}. ${say("page.lost.hint")}`}</Text>
-        )}
-        <ProblemNotice error={error} />
-        <Group>
-          <Button type="submit" loading={isPending} disabled={!isReady}>
-            {say(hasAmount ? `admin.credit.${kind}.act` : `admin.credit.${kind}`, { amount: money(amount) })}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <Form
+      action={action}
+      isReady={isReady}
+      onSubmit={form.onSubmit((values) => (isReady ? action.mutate(values) : undefined))}
+      gap="sm"
+    >
+      {!user.closed && <Text c="dimmed">{say(hintFor[kind])}</Text>}
+      <MoneyInput
+        label={say("admin.credit.amount")}
+        description={say(`admin.credit.${kind}.amount`)}
+        {...omitUndefined({ first })}
+        onAmount={(typed = 0) => form.setFieldValue("amount", typed)}
+        disabled={action.isPending}
+        data-autofocus
+      />
+      {kind === "grant" && <LastDayInput {...form.bind("until")} disabled={action.isPending} />}
+      <ReasonInput {...form.bind("reason")} disabled={action.isPending} />
+      {hasAmount && (
+        <Text className="figures">
+          {say("person.credit.effect", {
+            before: money(user.balance),
+            after: money(user.balance + amount),
+          })}
+        </Text>
+      )}
+      {action.isPending && action.failureCount > 0 && (
+        <Text role="status">{`${say("page.lost")}. ${say("page.lost.hint")}`}</Text>
+      )}
+      <FormFoot
+        label={say(hasAmount ? `admin.credit.${kind}.act` : `admin.credit.${kind}`, {
+          amount: money(amount),
+        })}
+      />
+    </Form>
   );
 }

@@ -1,13 +1,13 @@
 // Lists the ledger rows that were written wrongly, with a button that appends entries to correct them.
-import { Alert, Button, Group, Text } from "@mantine/core";
-import { IconCircleCheck } from "@tabler/icons-react";
+import { Group, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import type { MistakeView } from "../../../daemon/features/credit/routes/book-mistakes.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { derivedKey } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Allowed } from "../parts/permissions.tsx";
@@ -37,9 +37,7 @@ export function LedgerMistakes() {
   const columns = useMemo(() => buildColumns(words), [words]);
   if (!data?.total)
     return correct.data ? (
-      <Alert color="green" role="status" icon={<IconCircleCheck aria-hidden />}>
-        {say("mistakes.corrected", { n: correct.data.corrected })}
-      </Alert>
+      <SuccessAlert>{say("mistakes.corrected", { n: correct.data.corrected })}</SuccessAlert>
     ) : null;
   return (
     <Section title={say("mistakes.title")}>
@@ -49,9 +47,9 @@ export function LedgerMistakes() {
       {data.correctable > 0 && (
         <Allowed to="settings.change">
           <Group>
-            <Button loading={correct.isPending} onClick={() => correct.mutate()}>
+            <ActionButton action={correct} variant="filled">
               {say("mistakes.correct", { n: data.correctable })}
-            </Button>
+            </ActionButton>
           </Group>
         </Allowed>
       )}

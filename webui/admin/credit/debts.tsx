@@ -1,12 +1,13 @@
 // Page of debts owed by guests and former users, where the accountant records a payment or writes a debt off.
-import { Alert, Button, Group, Stack, Switch, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
-import { IconCircleCheck } from "@tabler/icons-react";
+import { Button, Group, Stack, Text } from "@mantine/core";
 import { useMemo, useState } from "react";
 import type { DebtorView } from "../../../daemon/features/credit/routes/debts.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { SwitchField } from "../../shared/choices.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { TextField } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { ErrorAlert, LoadError, ProblemNotice } from "../../shared/states.tsx";
+import { ErrorAlert, LoadError, ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
@@ -28,11 +29,7 @@ export function DebtsPage() {
       <PageHead title={say("admin.page.debts")} hint={say("debts.hint")} />
       <Stack>
         <Group justify="space-between">
-          <Switch
-            label={say("debts.all")}
-            checked={includesAll}
-            onChange={(event) => setIncludesAll(event.currentTarget.checked)}
-          />
+          <SwitchField label={say("debts.all")} value={includesAll} change={setIncludesAll} />
           {data && data.count > 0 && (
             <Text className="figures">
               {say("debts.total", { n: data.count, amount: money(data.total) })}
@@ -71,7 +68,7 @@ function SettlementForm({
   readonly done: () => void;
 }) {
   const { say, money } = useWords();
-  const form = useForm({ initialValues: { reason: "" } });
+  const form = useFields({ reason: "" });
   const { reason } = form.values;
   const [result, setResult] = useState<string>();
   const { mutate, data, error, isPending } = useApiAction(
@@ -90,12 +87,7 @@ function SettlementForm({
     <>
       {people.length > 0 && (
         <Group align="flex-end">
-          <TextInput
-            flex="1 1 220px"
-            label={say("debts.reason")}
-            {...form.getInputProps("reason")}
-            maxLength={200}
-          />
+          <TextField flex="1 1 220px" label={say("debts.reason")} {...form.bind("reason")} maxLength={200} />
           <Button
             className="figures"
             disabled={disabled}
@@ -114,11 +106,7 @@ function SettlementForm({
         </Group>
       )}
       <ProblemNotice error={error} />
-      {result !== undefined && (
-        <Alert color="green" icon={<IconCircleCheck aria-hidden />} role="status">
-          {result}
-        </Alert>
-      )}
+      {result !== undefined && <SuccessAlert>{result}</SuccessAlert>}
       {data?.failed.map((each) => (
         <ErrorAlert key={each.name}>{say("payouts.failed", each)}</ErrorAlert>
       ))}

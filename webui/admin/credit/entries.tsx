@@ -1,5 +1,5 @@
 // Searches all users' ledger entries by kind, date, amount, user and reason. The filters are kept in the URL.
-import { Anchor, Group, Select, Text, TextInput } from "@mantine/core";
+import { Anchor, Group, Select, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
 import { type ReactNode, useMemo } from "react";
@@ -8,10 +8,11 @@ import type { EntryView } from "../../../daemon/features/credit/routes/entries.t
 import { readAmount } from "../../../daemon/words/format.ts";
 import { purseLabel } from "../../../daemon/words/purses.ts";
 import { callApi } from "../../shared/api.ts";
+import { TextField } from "../../shared/form.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { derivedKey } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
-import { LoadError } from "../../shared/states.tsx";
+import { Hint, LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useTableView } from "../../shared/table-view.ts";
 import { parseLocalTime, startOfNextDay } from "../../shared/time-zone.ts";
@@ -72,12 +73,12 @@ export function LedgerSearch({ children }: { readonly children: ReactNode }) {
       { replace: true },
     );
   const renderInput = (name: "from" | "to" | "least" | "most", type: "date" | "text") => (
-    <TextInput
+    <TextField
       w={150}
       type={type}
       label={say(`entries.${name}`)}
       value={getParam(name)}
-      onChange={(event) => setParam(name, event.currentTarget.value)}
+      change={(text) => setParam(name, text)}
       {...(type === "text" ? { inputMode: "decimal" as const } : {})}
     />
   );
@@ -101,9 +102,7 @@ export function LedgerSearch({ children }: { readonly children: ReactNode }) {
         {renderInput("least", "text")}
         {renderInput("most", "text")}
       </Group>
-      <Text size="sm" c="dimmed">
-        {say("entries.hint")}
-      </Text>
+      <Hint>{say("entries.hint")}</Hint>
       <DataTable
         name={say("admin.page.ledger")}
         columns={columns}

@@ -4,7 +4,7 @@ import { useSearchParams } from "wouter";
 import { useApiAction } from "../../shared/actions.ts";
 import type { Answer } from "../../shared/api.ts";
 import { useApi } from "../../shared/queries.ts";
-import { ErrorAlert, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { ErrorAlert, Hint, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
@@ -87,17 +87,11 @@ function VerificationStatus({ running, last }: Answer<"GET /api/v1/ledger/verifi
           value={running.of === 0 ? 100 : (100 * running.rows) / running.of}
           aria-label={say("admin.verify")}
         />
-        <Text size="sm" c="dimmed">
-          {say("verify.leave")}
-        </Text>
+        <Hint>{say("verify.leave")}</Hint>
       </Stack>
     );
   if (!last) return <Text size="sm">{say("admin.verify.hint")}</Text>;
-  const checkedAt = (
-    <Text size="sm" c="dimmed">
-      {say("verify.at", { at: when(last.at) })}
-    </Text>
-  );
+  const checkedAt = <Hint>{say("verify.at", { at: when(last.at) })}</Hint>;
   return last.ok ? (
     <Group gap="xs">
       <StatusBadge tone="ready">{say("ledger.right", { n: last.rows ?? 0 })}</StatusBadge>

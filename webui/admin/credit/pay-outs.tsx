@@ -1,12 +1,12 @@
 // Page that lists former users' remaining credit. The accountant records each repayment with its reference.
-import { Alert, Button, Group, Stack, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
-import { IconCircleCheck } from "@tabler/icons-react";
+import { Group, Stack } from "@mantine/core";
 import { useMemo, useState } from "react";
 import type { LeaverView } from "../../../daemon/features/credit/routes/pay-outs.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { ErrorAlert, LoadError, ProblemNotice } from "../../shared/states.tsx";
+import { ErrorAlert, LoadError, ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
@@ -16,7 +16,7 @@ export function PayOutsPage() {
   const { say, money } = words;
   const { data, error } = useApi("GET /api/v1/pay-outs");
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
-  const form = useForm({ initialValues: { reference: "" } });
+  const form = useFields({ reference: "" });
   const { reference } = form.values;
   const columns = useMemo(() => buildColumns(words), [words]);
   const selectedPeople = (data?.people ?? []).filter(({ id }) => selected.has(id));
@@ -35,35 +35,27 @@ export function PayOutsPage() {
       <PageHead title={say("admin.page.pay-outs")} hint={say("payouts.hint")} />
       <Stack>
         {selectedPeople.length > 0 && (
-          <form
-            onSubmit={form.onSubmit(() => {
-              if (reference.trim() !== "")
-                pay.mutate(selectedPeople.map(({ id, amount }) => ({ id, amount })));
-            })}
+          <Form
+            action={pay}
+            isReady={reference.trim() !== ""}
+            onSubmit={() => pay.mutate(selectedPeople.map(({ id, amount }) => ({ id, amount })))}
           >
             <Group align="flex-end">
-              <TextInput
+              <TextField
                 flex="1 1 220px"
                 label={say("payouts.reference")}
-                {...form.getInputProps("reference")}
+                {...form.bind("reference")}
                 maxLength={200}
               />
-              <Button
-                type="submit"
-                className="figures"
-                loading={pay.isPending}
-                disabled={reference.trim() === ""}
-              >
-                {say("payouts.act", { amount: money(total) })}
-              </Button>
+              <SubmitButton className="figures">{say("payouts.act", { amount: money(total) })}</SubmitButton>
             </Group>
-          </form>
+          </Form>
         )}
         <ProblemNotice error={pay.error} />
         {pay.data && pay.data.paid > 0 && (
-          <Alert color="green" icon={<IconCircleCheck aria-hidden />} role="status">
+          <SuccessAlert>
             {say("payouts.done", { n: pay.data.paid, amount: money(pay.data.amount) })}
-          </Alert>
+          </SuccessAlert>
         )}
         {pay.data?.failed.map((each) => (
           <ErrorAlert key={each.name}>{say("payouts.failed", each)}</ErrorAlert>

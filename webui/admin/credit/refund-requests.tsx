@@ -1,8 +1,8 @@
 // Page of users' refund requests. Each is granted or refused with a reply that the user sees.
-import { Anchor, Button, Group, NumberInput, Stack, Switch, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Anchor, Button, Group, NumberInput, Stack, Text } from "@mantine/core";
+import { SwitchField } from "../../shared/choices.tsx";
+import { useFields } from "../../shared/fields.ts";
 import { useApi } from "../../shared/queries.ts";
-import { bindField } from "../parts/bind-field.ts";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import type { RefundRequestView } from "../../../daemon/features/credit/routes/refund-requests.ts";
@@ -60,12 +60,7 @@ function TransfersSwitch() {
   const { data } = useApi("GET /api/v1/transfers");
   const { mutate } = useApiAction("PUT /api/v1/transfers", (open: boolean) => ({ body: { open } }));
   return (
-    <Switch
-      label={say("transfers.open")}
-      checked={data?.open ?? false}
-      disabled={!data}
-      onChange={(event) => mutate(event.currentTarget.checked)}
-    />
+    <SwitchField label={say("transfers.open")} value={data?.open ?? false} disabled={!data} change={mutate} />
   );
 }
 
@@ -123,7 +118,7 @@ function DecisionForm({ request, done }: { readonly request: RefundRequestView; 
   const { say, money } = words;
   const { reservation, job, title, printed, decision } = request;
   const { pages: requestedPages, amount: price, reason: requestReason } = request;
-  const form = useForm({ initialValues: { pages: requestedPages as number | string, reason: "" } });
+  const form = useFields({ pages: requestedPages as number | string, reason: "" });
   const { pages, reason } = form.values;
   const { mutate, error, isPending } = useApiAction(
     "PUT /api/v1/refund-requests/{reservation}",
@@ -158,7 +153,7 @@ function DecisionForm({ request, done }: { readonly request: RefundRequestView; 
             max={printed}
             allowDecimal={false}
           />
-          <ReasonInput {...bindField(form, "reason")} disabled={isPending} />
+          <ReasonInput {...form.bind("reason")} disabled={isPending} />
           <ProblemNotice error={error} />
           <Group>
             <Button

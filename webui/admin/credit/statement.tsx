@@ -6,7 +6,7 @@ import type { StatementRow } from "../../../daemon/features/credit/routes/ledger
 import { movementLabelOf } from "../../../daemon/words/movement-label.ts";
 import { useApi } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
-import { LoadError } from "../../shared/states.tsx";
+import { Hint, LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { endedJobUrl } from "../parts/urls.ts";
@@ -60,9 +60,9 @@ function buildColumns({ say, money, date, printerName }: Words): Column<Statemen
             </Anchor>
           )}
           {reason !== undefined && (
-            <Text size="sm" c="dimmed" lineClamp={2} dir="auto">
+            <Hint lineClamp={2} dir="auto">
               {transferNames}
-            </Text>
+            </Hint>
           )}
         </div>
       ),

@@ -1,8 +1,9 @@
 // Form that sets when VAT is due: when a job is printed, or when credit is paid in.
-import { Button, Group, NumberInput, Radio, Stack } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Group, NumberInput, Radio, Stack } from "@mantine/core";
 import { useApiAction } from "../../shared/actions.ts";
 import type { Answer } from "../../shared/api.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { useFields } from "../../shared/fields.ts";
 import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -15,9 +16,7 @@ export function VatRuleSection() {
 
 function RuleForm({ rule }: { readonly rule: Answer<"GET /api/v1/ledger/vat-rule"> }) {
   const { say } = useWords();
-  const form = useForm({
-    initialValues: { due: rule.due, percent: (rule.permille / 10) as number | string },
-  });
+  const form = useFields({ due: rule.due, percent: (rule.permille / 10) as number | string });
   const { due, percent } = form.values;
   const permille = Math.round(Number(percent) * 10);
   const save = useApiAction("PUT /api/v1/ledger/vat-rule", {
@@ -49,13 +48,13 @@ function RuleForm({ rule }: { readonly rule: Answer<"GET /api/v1/ledger/vat-rule
         )}
         <ProblemNotice error={save.error} />
         <Group>
-          <Button
-            loading={save.isPending}
+          <ActionButton
+            action={save}
+            variant="filled"
             disabled={due === rule.due && permille === rule.permille}
-            onClick={() => save.mutate()}
           >
             {say("page.save")}
-          </Button>
+          </ActionButton>
         </Group>
       </Stack>
     </Section>

@@ -1,9 +1,10 @@
 // VAT page: the totals of a year's receipts, month by month.
-import { Box, Select } from "@mantine/core";
+import { Box } from "@mantine/core";
 import { useMemo, useState } from "react";
 import { useSearchParams } from "wouter";
 import type { VatMonthView } from "../../../daemon/features/credit/routes/receipts.ts";
 import { formatPercent } from "../../../daemon/words/format.ts";
+import { SelectField } from "../../shared/choices.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
@@ -34,13 +35,12 @@ export function VatPage() {
         keyOf={({ month, permille }) => `${month} ${permille}`}
         empty={{ title: say("admin.vat.none"), hint: say("admin.vat.none.hint") }}
         tools={
-          <Select
+          <SelectField
             w={110}
             aria-label={say("admin.vat.year")}
             value={String(year)}
-            allowDeselect={false}
             data={Array.from({ length: yearCount }, (_, i) => String(currentYear - i))}
-            onChange={(chosen) => setSearch({ year: String(chosen) })}
+            change={(chosen) => setSearch({ year: String(chosen) })}
           />
         }
       />

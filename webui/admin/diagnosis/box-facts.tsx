@@ -1,8 +1,7 @@
 // Shows in plain words whether the box is working, with its detailed status figures.
-import { Text } from "@mantine/core";
-import type { StatusView } from "../../../daemon/features/diagnosis/routes/status.ts";
+import type { StatusView } from "../../../daemon/features/system/routes/status.ts";
 import { formatBytes } from "../../../daemon/words/format.ts";
-import { StatusBadge } from "../../shared/states.tsx";
+import { Hint, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 
@@ -26,9 +25,9 @@ export function BoxFacts({ status }: { readonly status: StatusView }) {
       <StatusBadge tone={isLedgerHealthy ? "ready" : "needs"}>
         {say(isLedgerHealthy ? "admin.box.books.well" : "admin.box.books.ill")}
       </StatusBadge>
-      <Text size="sm" c="dimmed">
+      <Hint>
         {books.problem ?? (books.verified?.ok === false ? books.verified.sentence : verificationText)}
-      </Text>
+      </Hint>
     </>
   );
   const documents = say("admin.box.spool", {

@@ -1,15 +1,17 @@
 // Log page: shows the newest lines first, with filters and a live mode.
-import { Badge, Button, Group, NativeSelect, Stack, Switch, Text, TextInput } from "@mantine/core";
+import { Badge, Button, Group, NativeSelect, Stack, Switch, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
-import { IconDownload, IconSearch } from "@tabler/icons-react";
+import { IconSearch } from "@tabler/icons-react";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useSearchParams } from "wouter";
 import type { LogLine, LogView } from "../../../daemon/features/diagnosis/routes/log.ts";
 import { apiUrl, callApi } from "../../shared/api.ts";
+import { DownloadLink } from "../../shared/buttons.tsx";
 import { EmptyState } from "../../shared/empty.tsx";
+import { TextField } from "../../shared/form.tsx";
 import { derivedKey } from "../../shared/queries.ts";
-import { LoadError, StatusBadge } from "../../shared/states.tsx";
+import { Hint, LoadError, StatusBadge } from "../../shared/states.tsx";
 import { parseLocalTime } from "../../shared/time-zone.ts";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
@@ -58,14 +60,7 @@ export function LogPage() {
         hint={data?.from === undefined ? say("log.hint") : say("log.from", { at: date(data.from) })}
       >
         <Allowed to="box.see">
-          <Button
-            component="a"
-            href={apiUrl("GET /api/v1/diagnostics")}
-            variant="default"
-            leftSection={<IconDownload size={18} aria-hidden />}
-          >
-            {say("log.diagnostics")}
-          </Button>
+          <DownloadLink href={apiUrl("GET /api/v1/diagnostics")}>{say("log.diagnostics")}</DownloadLink>
         </Allowed>
       </PageHead>
       <Allowed to="box.see">
@@ -166,36 +161,36 @@ function LogFilters({
           choose({ level: levels.find((each) => each === event.currentTarget.value) ?? "info" })
         }
       />
-      <TextInput
+      <TextField
         w={120}
         label={say("log.part")}
         placeholder="books"
         maxLength={40}
         value={chosen.part}
-        onChange={(event) => choose({ part: event.currentTarget.value.trim() })}
+        change={(text) => choose({ part: text.trim() })}
       />
-      <TextInput
+      <TextField
         w={190}
         type="search"
         label={say("log.text")}
         leftSection={<IconSearch size={18} aria-hidden />}
         maxLength={100}
         value={chosen.q}
-        onChange={(event) => choose({ q: event.currentTarget.value })}
+        change={(q) => choose({ q })}
       />
-      <TextInput
+      <TextField
         w={215}
         type="datetime-local"
         label={say("log.since")}
         value={chosen.from}
-        onChange={(event) => choose({ from: event.currentTarget.value })}
+        change={(from) => choose({ from })}
       />
-      <TextInput
+      <TextField
         w={215}
         type="datetime-local"
         label={say("log.until")}
         value={chosen.until}
-        onChange={(event) => choose({ until: event.currentTarget.value })}
+        change={(until) => choose({ until })}
       />
     </Group>
   );
@@ -232,9 +227,9 @@ function LogEntry({ line: { at, level, part, event, facts } }: { readonly line: 
           )}
         </Group>
         {Object.entries(facts).map(([name, fact]) => (
-          <Text key={name} size="sm" c="dimmed" style={{ whiteSpace: "pre-wrap" }} dir="auto">
+          <Hint key={name} style={{ whiteSpace: "pre-wrap" }} dir="auto">
             {name} {fact}
-          </Text>
+          </Hint>
         ))}
       </Stack>
     </li>

@@ -19,6 +19,7 @@ import { Link } from "wouter";
 import type { ServiceName, ServiceView } from "../../../daemon/features/diagnosis/routes/services.ts";
 import { formatRecent } from "../../../daemon/words/recent.ts";
 import { useAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { findSettingLink } from "../parts/setting-links.ts";
@@ -63,7 +64,7 @@ export function ServiceCard({
   readonly test: () => Promise<unknown>;
 }) {
   const { say } = useWords();
-  const { mutate, error, isPending } = useAction(test);
+  const action = useAction(test);
   const { name, state, finding, canTest } = service;
   const { Icon, at } = servicePlaces[name];
   const fix =
@@ -80,7 +81,7 @@ export function ServiceCard({
       <div className={classes.body}>
         <Text c={finding ? "inherit" : "dimmed"}>{finding?.sentence ?? say(`service.${name}.what`)}</Text>
         <ServiceFacts service={service} />
-        <ProblemNotice error={error} />
+        <ProblemNotice error={action.error} />
       </div>
       <div className={classes.foot}>
         {fix && fix !== at && (
@@ -89,9 +90,9 @@ export function ServiceCard({
           </Button>
         )}
         {canTest && name !== "print-room" && name !== "vouchers" && name !== "copiers" && (
-          <Button size="xs" variant="default" loading={isPending} onClick={() => mutate()}>
+          <ActionButton action={action} size="xs">
             {say(`service.${name}.test`)}
-          </Button>
+          </ActionButton>
         )}
         <Anchor component={Link} href={at} size="sm" fw={500} ml="auto" aria-describedby={`service-${name}`}>
           {say(fix === at ? "service.fix" : "service.change")}

@@ -1,11 +1,12 @@
 // The first page of the settings: a card for each service that is on, and a line for each that is off.
-import { Anchor, Button, Skeleton, Text } from "@mantine/core";
+import { Anchor, Skeleton, Text } from "@mantine/core";
 import { IconPlayerPlay } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { Link, Redirect, useSearchParams } from "wouter";
 import type { ServiceName, ServiceView } from "../../../daemon/features/diagnosis/routes/services.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -49,14 +50,9 @@ function Services() {
         {...(data && { beside: n === 0 ? count : say("service.count.troubled", { on: count, n }) })}
       >
         {testable.length > 0 && (
-          <Button
-            variant="default"
-            leftSection={<IconPlayerPlay size={16} aria-hidden />}
-            loading={testAll.isPending}
-            onClick={() => testAll.mutate()}
-          >
+          <ActionButton action={testAll} leftSection={<IconPlayerPlay size={16} aria-hidden />}>
             {say("service.test-all")}
-          </Button>
+          </ActionButton>
         )}
       </PageHead>
       {settings?.waits && <RestartOffer />}

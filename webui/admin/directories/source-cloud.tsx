@@ -1,16 +1,6 @@
 // Form fields for Microsoft Entra ID or Google Workspace as a source: where to click there, the credentials, who
 // is taken, and a test that previews ten real people.
-import {
-  Anchor,
-  Button,
-  FileButton,
-  Group,
-  PasswordInput,
-  SimpleGrid,
-  Text,
-  Textarea,
-  TextInput,
-} from "@mantine/core";
+import { Anchor, Button, FileButton, Group, SimpleGrid, Textarea } from "@mantine/core";
 import { IconKey } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
@@ -18,8 +8,9 @@ import type { SourceView } from "../../../daemon/features/directories/routes/sou
 import { googleDirectoryScopes } from "../../../daemon/words/cloud-permissions.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
+import { PasswordField, TextField } from "../../shared/form.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
 import { cloudPresetsQuery } from "./queries.ts";
@@ -95,11 +86,11 @@ export function CloudFields({ source, domains, ...props }: Props) {
           suggestions={trial.data?.attributes ?? []}
           without={["id"]}
         />
-        <TextInput
+        <TextField
           label={say("source.group-names")}
           description={say("source.group-names.hint")}
           value={cloud.groupNames ?? ""}
-          onChange={(event) => change({ ...cloud, groupNames: event.currentTarget.value })}
+          change={(groupNames) => change({ ...cloud, groupNames })}
           maxLength={1000}
         />
         {domains}
@@ -123,10 +114,10 @@ function EntraCredentials({
     setPassword(secret);
   };
   const idInput = (field: "tenant" | "clientId", label: string) => (
-    <TextInput
+    <TextField
       label={label}
       value={cloud[field]}
-      onChange={(event) => change({ ...cloud, [field]: event.currentTarget.value })}
+      change={(text) => change({ ...cloud, [field]: text })}
       maxLength={100}
       {...plainTextProps}
       required
@@ -138,22 +129,20 @@ function EntraCredentials({
       {idInput("tenant", say("source.cloud.tenant"))}
       {idInput("clientId", say("source.cloud.client"))}
       <SimpleGrid cols={{ base: 1, xs: 2 }}>
-        <PasswordInput
+        <PasswordField
           label={say("source.cloud.secret")}
           placeholder={hasPassword ? say("source.password.kept") : ""}
           value={password}
-          onChange={(event) => setSecret(event.currentTarget.value)}
+          change={setSecret}
           autoComplete="new-password"
         />
-        <TextInput
+        <TextField
           type="date"
           label={say("source.cloud.secret-ends")}
           description={say("source.cloud.secret-ends.hint")}
           inputWrapperOrder={["label", "input", "description"]}
           value={secretEndsOn}
-          onChange={({ currentTarget: { value } }) =>
-            change(value === "" ? undated : { ...cloud, secretEndsOn: value })
-          }
+          change={(value) => change(value === "" ? undated : { ...cloud, secretEndsOn: value })}
         />
       </SimpleGrid>
       <FileButton onChange={(file) => void file?.text().then(setSecret)} accept=".pem,.txt">
@@ -191,18 +180,16 @@ function GoogleCredentials({
             </Button>
           )}
         </FileButton>
-        <Text size="sm" c="dimmed" style={{ overflowWrap: "anywhere" }}>
-          {fileName}
-        </Text>
+        <Hint style={{ overflowWrap: "anywhere" }}>{fileName}</Hint>
       </Group>
       {clientId && <CopyField label={say("source.cloud.google-client")} value={clientId} />}
       <CopyField label={say("source.cloud.scopes")} value={Object.values(googleDirectoryScopes).join(",")} />
-      <TextInput
+      <TextField
         type="email"
         label={say("source.cloud.administrator")}
         description={say("source.cloud.administrator.hint")}
         value={cloud.administrator}
-        onChange={(event) => change({ ...cloud, administrator: event.currentTarget.value })}
+        change={(administrator) => change({ ...cloud, administrator })}
         maxLength={254}
         {...plainTextProps}
         required

@@ -1,18 +1,5 @@
 // Form fields for an LDAP directory, with a test that previews ten real users as they would be imported.
-import {
-  Alert,
-  Autocomplete,
-  Button,
-  Group,
-  PasswordInput,
-  Select,
-  SimpleGrid,
-  Stack,
-  Switch,
-  Text,
-  Textarea,
-  TextInput,
-} from "@mantine/core";
+import { Alert, Autocomplete, Button, Group, SimpleGrid, Stack, Text, Textarea } from "@mantine/core";
 import { IconUsers } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
@@ -20,8 +7,10 @@ import type { SourceView } from "../../../daemon/features/directories/routes/sou
 import { directoryPresets, freeTextFields } from "../../../daemon/words/person-fields.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import type { Answer } from "../../shared/api.ts";
+import { SelectField, SwitchField } from "../../shared/choices.tsx";
+import { PasswordField, TextField } from "../../shared/form.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
+import { ErrorAlert, Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
 import { presetsQuery } from "./queries.ts";
@@ -138,10 +127,10 @@ function ConnectionFields({
   const { address, startTls, preset, account = "", base } = directory;
   return (
     <>
-      <Select
+      <SelectField
         label={say("source.preset")}
         value={preset}
-        onChange={(value) =>
+        change={(value) =>
           change({
             ...directory,
             attributes: {},
@@ -149,13 +138,12 @@ function ConnectionFields({
           })
         }
         data={directoryPresets.map((value) => ({ value, label: say(`source.preset.${value}`) }))}
-        allowDeselect={false}
       />
-      <TextInput
+      <TextField
         label={say("source.address")}
         description={say("source.address.hint")}
         value={address}
-        onChange={(event) => change({ ...directory, address: event.currentTarget.value })}
+        change={(address) => change({ ...directory, address })}
         onBlur={() =>
           address !== "" &&
           !address.includes("://") &&
@@ -170,33 +158,33 @@ function ConnectionFields({
       {[address, ...(directory.fallbacks ?? []).map((server) => server.address)].some((each) =>
         each.startsWith("ldap://"),
       ) && (
-        <Switch
+        <SwitchField
           label={say("source.start-tls")}
-          checked={startTls}
-          onChange={(event) => change({ ...directory, startTls: event.currentTarget.checked })}
+          value={startTls}
+          change={(startTls) => change({ ...directory, startTls })}
         />
       )}
       <SimpleGrid cols={{ base: 1, xs: 2 }}>
-        <TextInput
+        <TextField
           label={say("source.account")}
           value={account}
-          onChange={(event) => change({ ...directory, account: event.currentTarget.value })}
+          change={(account) => change({ ...directory, account })}
           maxLength={1000}
           {...plainTextProps}
         />
-        <PasswordInput
+        <PasswordField
           label={say("source.password")}
           placeholder={hasPassword ? say("source.password.kept") : ""}
           value={password}
-          onChange={(event) => setPassword(event.currentTarget.value)}
+          change={setPassword}
           autoComplete="new-password"
         />
       </SimpleGrid>
-      <TextInput
+      <TextField
         label={say("source.base")}
         description={say("source.base.hint")}
         value={base}
-        onChange={(event) => change({ ...directory, base: event.currentTarget.value })}
+        change={(base) => change({ ...directory, base })}
         maxLength={1000}
         {...plainTextProps}
         required
@@ -270,9 +258,7 @@ function SampleUser({ person }: { readonly person: TrialResult["people"][number]
         <b>{name || login}</b> · {login}
         {disabled && ` · ${say("source.try.disabled")}`}
       </Text>
-      <Text size="sm" c="dimmed">
-        {facts.join(" · ")}
-      </Text>
+      <Hint>{facts.join(" · ")}</Hint>
       {problems.map((problem) => (
         <Text key={problem} size="sm" c="var(--quoin-danger)">
           {problem}
@@ -302,21 +288,20 @@ export function ScheduleFields({
   });
   return (
     <SimpleGrid cols={{ base: 1, xs: 2 }}>
-      <TextInput
+      <TextField
         type="time"
         label={say("source.at")}
         value={at ?? ""}
-        onChange={(event) => change(buildSchedule({ at: event.currentTarget.value, everyHours: every }))}
+        change={(at) => change(buildSchedule({ at, everyHours: every }))}
       />
-      <Select
+      <SelectField
         label={say("source.every")}
         value={String(every ?? "")}
-        onChange={(value) => change(buildSchedule({ at, everyHours: Number(value) }))}
+        change={(value) => change(buildSchedule({ at, everyHours: Number(value) }))}
         data={[
           { value: "", label: say("source.every.never") },
           ...intervalHours.map((n) => ({ value: String(n), label: say("source.every.hours", { n }) })),
         ]}
-        allowDeselect={false}
       />
     </SimpleGrid>
   );
@@ -339,10 +324,10 @@ function AttributeMapping({ directory, change, attributes }: AttributeMappingPro
   };
   return (
     <>
-      <TextInput
+      <TextField
         label={say("source.filter")}
         value={directory.filter ?? preset?.filter ?? ""}
-        onChange={(event) => setField("filter", event.currentTarget.value)}
+        change={(text) => setField("filter", text)}
         maxLength={4000}
         {...plainTextProps}
       />
@@ -353,18 +338,18 @@ function AttributeMapping({ directory, change, attributes }: AttributeMappingPro
         }
         suggestions={attributes}
       />
-      <TextInput
+      <TextField
         label={say("source.group-names")}
         description={say("source.group-names.hint")}
         value={directory.groupNames ?? ""}
-        onChange={(event) => setField("groupNames", event.currentTarget.value)}
+        change={(text) => setField("groupNames", text)}
         maxLength={1000}
       />
-      <TextInput
+      <TextField
         label={say("source.group-base")}
         description={say("source.group-base.hint")}
         value={directory.groupBase ?? ""}
-        onChange={(event) => setField("groupBase", event.currentTarget.value)}
+        change={(text) => setField("groupBase", text)}
         maxLength={1000}
         {...plainTextProps}
       />

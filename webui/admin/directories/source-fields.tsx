@@ -1,5 +1,6 @@
 // Fields that the forms of several kinds of source share.
-import { Switch, TextInput } from "@mantine/core";
+import { SwitchField } from "../../shared/choices.tsx";
+import { TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 export function DomainsField({
@@ -11,11 +12,11 @@ export function DomainsField({
 }) {
   const { say } = useWords();
   return (
-    <TextInput
+    <TextField
       label={say("source.domains")}
       description={say("source.domains.hint")}
       value={value}
-      onChange={(event) => change(event.currentTarget.value)}
+      change={change}
       maxLength={1000}
     />
   );
@@ -30,13 +31,7 @@ export function TitleField({
 }) {
   const { say } = useWords();
   return (
-    <TextInput
-      label={say("place.title")}
-      value={value}
-      onChange={(event) => change(event.currentTarget.value)}
-      maxLength={64}
-      autoComplete="off"
-    />
+    <TextField label={say("place.title")} value={value} change={change} maxLength={64} autoComplete="off" />
   );
 }
 
@@ -51,11 +46,11 @@ export function PauseSwitch({
 }) {
   const { say } = useWords();
   return (
-    <Switch
+    <SwitchField
       label={say("source.paused")}
       description={hint ?? say("source.paused.hint")}
-      checked={value}
-      onChange={(event) => change(event.currentTarget.checked)}
+      value={value}
+      change={change}
     />
   );
 }

@@ -1,15 +1,14 @@
 // Form for a source from which users are synchronised: an LDAP directory, a cloud, or a file that lists users. It sets
 // the connection, the mapping of the source's data to users, and the sync schedule.
-import { Button, FileButton, Group, SegmentedControl, Stack, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
-import { bindField } from "../parts/bind-field.ts";
+import { Button, FileButton, Group, SegmentedControl, Stack, Text } from "@mantine/core";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot, SubmitButton, TextField } from "../../shared/form.tsx";
 import { IconUpload } from "@tabler/icons-react";
 import { useState } from "react";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ProblemOrConflict } from "../parts/conflict.tsx";
 import { CreditOriginInput, listedCreditOrigins } from "../parts/credit-origin.tsx";
@@ -76,20 +75,18 @@ function DirectoryForm({
   anew,
 }: Props & { readonly kind: Exclude<Kind, "list" | "scim"> }) {
   const { say } = useWords();
-  const form = useForm({
-    initialValues: {
-      naming: { name: source?.name ?? "", title: source?.title ?? "" },
-      directory: source?.directory ?? newDirectory,
-      cloud: source?.cloud ?? (kind === "directory" ? undefined : newCloud(kind)),
-      password: "",
-      clientKey: "",
-      domains: source?.domains.join(", ") ?? "",
-      paused: source?.paused ?? false,
-    },
+  const form = useFields({
+    naming: { name: source?.name ?? "", title: source?.title ?? "" },
+    directory: source?.directory ?? newDirectory,
+    cloud: source?.cloud ?? (kind === "directory" ? undefined : newCloud(kind)),
+    password: "",
+    clientKey: "",
+    domains: source?.domains.join(", ") ?? "",
+    paused: source?.paused ?? false,
   });
   const { naming, directory, cloud, password, clientKey, domains, paused } = form.values;
   const [version] = useState(source?.version ?? 0);
-  const { mutate, error, isPending } = useApiAction(
+  const save = useApiAction(
     "PUT /api/v1/sources/{source}",
     (baseVersion: number) => ({
       params: { source: naming.name },
@@ -110,63 +107,57 @@ function DirectoryForm({
     setPassword: (value: string) => form.setValues({ password: value }),
     source: source?.name,
     hasPassword: source?.password ?? false,
-    domains: <DomainsField {...bindField(form, "domains")} />,
+    domains: <DomainsField {...form.bind("domains")} />,
   };
   return (
-    <form onSubmit={form.onSubmit(() => mutate(version))}>
-      <Stack>
-        {source ? (
-          <TitleField
-            value={naming.title}
-            change={(title) => form.setValues({ naming: { ...naming, title } })}
-          />
-        ) : (
-          <TitledNameInput {...bindField(form, "naming")} hint={say("source.name.hint")} />
-        )}
-        {cloud ? (
-          <CloudFields {...shared} cloud={cloud} change={(value) => form.setValues({ cloud: value })} />
-        ) : (
-          <DirectoryFields
-            {...shared}
-            clientKey={clientKey}
-            setClientKey={(value) => form.setValues({ clientKey: value })}
-            savedCertificate={source?.directory?.clientCertificate}
-            directory={directory}
-            change={(value) => form.setValues({ directory: value })}
-          />
-        )}
-        {source && <PauseSwitch {...bindField(form, "paused")} />}
-        <ProblemOrConflict
-          error={error}
-          fields={listConflictFields(say, cloud ? { cloud } : { directory }, source)}
-          keep={() => source && mutate(source.version)}
-          take={() => anew?.()}
+    <Form action={save} onSubmit={() => save.mutate(version)}>
+      {source ? (
+        <TitleField
+          value={naming.title}
+          change={(title) => form.setValues({ naming: { ...naming, title } })}
         />
-        <Group justify="space-between">
-          <Button type="submit" loading={isPending}>
-            {say(source ? "page.save" : "source.add")}
-          </Button>
-          {source && <RemoveSourceButton source={source} done={done} />}
-        </Group>
-      </Stack>
-    </form>
+      ) : (
+        <TitledNameInput {...form.bind("naming")} hint={say("source.name.hint")} />
+      )}
+      {cloud ? (
+        <CloudFields {...shared} cloud={cloud} change={form.set("cloud")} />
+      ) : (
+        <DirectoryFields
+          {...shared}
+          clientKey={clientKey}
+          setClientKey={form.set("clientKey")}
+          savedCertificate={source?.directory?.clientCertificate}
+          directory={directory}
+          change={form.set("directory")}
+        />
+      )}
+      {source && <PauseSwitch {...form.bind("paused")} />}
+      <ProblemOrConflict
+        error={save.error}
+        fields={listConflictFields(say, cloud ? { cloud } : { directory }, source)}
+        keep={() => source && save.mutate(source.version)}
+        take={() => anew?.()}
+      />
+      <Group justify="space-between">
+        <SubmitButton>{say(source ? "page.save" : "source.add")}</SubmitButton>
+        {source && <RemoveSourceButton source={source} done={done} />}
+      </Group>
+    </Form>
   );
 }
 
 /** Form for a source that pushes people by SCIM. */
 function ScimForm({ source, done, anew }: Props) {
   const { say } = useWords();
-  const form = useForm({
-    initialValues: {
-      naming: { name: source?.name ?? "", title: source?.title ?? "" },
-      scim: (source?.scim ?? { attributes: {} }) as Scim,
-      domains: source?.domains.join(", ") ?? "",
-      paused: source?.paused ?? false,
-    },
+  const form = useFields({
+    naming: { name: source?.name ?? "", title: source?.title ?? "" },
+    scim: (source?.scim ?? { attributes: {} }) as Scim,
+    domains: source?.domains.join(", ") ?? "",
+    paused: source?.paused ?? false,
   });
   const { naming, scim, domains, paused } = form.values;
   const [version] = useState(source?.version ?? 0);
-  const { mutate, error, isPending } = useApiAction(
+  const save = useApiAction(
     "PUT /api/v1/sources/{source}",
     (baseVersion: number) => ({
       params: { source: naming.name },
@@ -181,41 +172,37 @@ function ScimForm({ source, done, anew }: Props) {
     () => done(source ? undefined : naming.name),
   );
   return (
-    <form onSubmit={form.onSubmit(() => mutate(version))}>
-      <Stack>
-        {source ? (
-          <>
-            <ScimFields source={source} scim={scim} change={(value) => form.setValues({ scim: value })}>
-              <TitleField
-                value={naming.title}
-                change={(title) => form.setValues({ naming: { ...naming, title } })}
-              />
-              <DomainsField {...bindField(form, "domains")} />
-            </ScimFields>
-            <PauseSwitch {...bindField(form, "paused")} hint={say("source.scim.paused.hint")} />
-          </>
-        ) : (
-          <>
-            <Text size="sm">
-              {say("source.scim.hint")} {say("source.scim.next")}
-            </Text>
-            <TitledNameInput {...bindField(form, "naming")} hint={say("source.name.hint")} />
-          </>
-        )}
-        <ProblemOrConflict
-          error={error}
-          fields={[]}
-          keep={() => source && mutate(source.version)}
-          take={() => anew?.()}
-        />
-        <Group justify="space-between">
-          <Button type="submit" loading={isPending}>
-            {say(source ? "page.save" : "source.add")}
-          </Button>
-          {source && <RemoveSourceButton source={source} done={done} />}
-        </Group>
-      </Stack>
-    </form>
+    <Form action={save} onSubmit={() => save.mutate(version)}>
+      {source ? (
+        <>
+          <ScimFields source={source} scim={scim} change={form.set("scim")}>
+            <TitleField
+              value={naming.title}
+              change={(title) => form.setValues({ naming: { ...naming, title } })}
+            />
+            <DomainsField {...form.bind("domains")} />
+          </ScimFields>
+          <PauseSwitch {...form.bind("paused")} hint={say("source.scim.paused.hint")} />
+        </>
+      ) : (
+        <>
+          <Text size="sm">
+            {say("source.scim.hint")} {say("source.scim.next")}
+          </Text>
+          <TitledNameInput {...form.bind("naming")} hint={say("source.name.hint")} />
+        </>
+      )}
+      <ProblemOrConflict
+        error={save.error}
+        fields={[]}
+        keep={() => source && save.mutate(source.version)}
+        take={() => anew?.()}
+      />
+      <Group justify="space-between">
+        <SubmitButton>{say(source ? "page.save" : "source.add")}</SubmitButton>
+        {source && <RemoveSourceButton source={source} done={done} />}
+      </Group>
+    </Form>
   );
 }
 
@@ -248,14 +235,12 @@ function listConflictFields(
 function ListForm({ source, done }: Props) {
   const { say } = useWords();
   const { group: storedGroup = "", ...stored } = source?.list ?? {};
-  const form = useForm({
-    initialValues: {
-      naming: { name: source?.name ?? "", title: source?.title ?? "" },
-      file: source?.list?.file ?? "",
-      // A list that was set up without an answer keeps none until somebody gives one.
-      creditAs: source ? source.list?.creditAs : "carried-over",
-      group: storedGroup,
-    },
+  const form = useFields({
+    naming: { name: source?.name ?? "", title: source?.title ?? "" },
+    file: source?.list?.file ?? "",
+    // A list that was set up without an answer keeps none until somebody gives one.
+    creditAs: source ? source.list?.creditAs : "carried-over",
+    group: storedGroup,
   });
   const { naming, file, creditAs, group } = form.values;
   const [list, setList] = useState<File | null>(null);
@@ -273,55 +258,49 @@ function ListForm({ source, done }: Props) {
     () => done(source ? undefined : name),
   );
   return (
-    <form onSubmit={form.onSubmit(() => save.mutate())}>
-      <Stack>
-        {source ? (
-          <TitleField
-            value={naming.title}
-            change={(title) => form.setValues({ naming: { ...naming, title } })}
-          />
-        ) : (
-          <TitledNameInput {...bindField(form, "naming")} hint={say("source.name.hint")} />
-        )}
-        <CreditOriginInput
-          label={say("origin.source.question")}
-          origins={listedCreditOrigins}
-          {...bindField(form, "creditAs")}
-          isOptional
+    <Form action={save}>
+      {source ? (
+        <TitleField
+          value={naming.title}
+          change={(title) => form.setValues({ naming: { ...naming, title } })}
         />
-        <GroupInput
-          label={say("import.group")}
-          description={say("import.group.hint")}
-          {...bindField(form, "group")}
+      ) : (
+        <TitledNameInput {...form.bind("naming")} hint={say("source.name.hint")} />
+      )}
+      <CreditOriginInput
+        label={say("origin.source.question")}
+        origins={listedCreditOrigins}
+        {...form.bind("creditAs")}
+        isOptional
+      />
+      <GroupInput
+        label={say("import.group")}
+        description={say("import.group.hint")}
+        {...form.bind("group")}
+      />
+      {list ? (
+        <SourceListPreview
+          source={name}
+          stored={source?.list}
+          list={list}
+          choices={choice}
+          back={() => setList(null)}
+          done={() => done(source ? undefined : name)}
         />
-        {list ? (
-          <SourceListPreview
-            source={name}
-            stored={source?.list}
-            list={list}
-            choices={choice}
-            back={() => setList(null)}
-            done={() => done(source ? undefined : name)}
-          />
-        ) : (
-          <ListFileButton isDisabled={name === ""} choose={setList} />
-        )}
-        <TextInput
-          label={say("source.file")}
-          description={say("source.file.hint")}
-          {...form.getInputProps("file")}
-          placeholder={name === "" ? "" : `${name}.csv`}
-          maxLength={120}
-        />
-        <ProblemNotice error={save.error} />
-        <Group justify="space-between">
-          <Button type="submit" variant="default" loading={save.isPending}>
-            {say("page.save")}
-          </Button>
-          {source && <RemoveSourceButton source={source} done={done} />}
-        </Group>
-      </Stack>
-    </form>
+      ) : (
+        <ListFileButton isDisabled={name === ""} choose={setList} />
+      )}
+      <TextField
+        label={say("source.file")}
+        description={say("source.file.hint")}
+        {...form.bind("file")}
+        placeholder={name === "" ? "" : `${name}.csv`}
+        maxLength={120}
+      />
+      <FormFoot label={say("page.save")} variant="default" row={{ justify: "space-between" }}>
+        {source && <RemoveSourceButton source={source} done={done} />}
+      </FormFoot>
+    </Form>
   );
 }
 

@@ -1,9 +1,10 @@
 // Shows how the file of a synchronised list is read, before it is sent. The choices are kept for later files.
-import { Button, Group, Stack, Text } from "@mantine/core";
+import { Group, Stack } from "@mantine/core";
 import { useState } from "react";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
 import { useAction } from "../../shared/actions.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { RefusedRows } from "../parts/list-preview.tsx";
 import { uploadList } from "../parts/list-upload.tsx";
@@ -53,12 +54,10 @@ export function SourceListPreview({ source, stored, list, choices, back, done }:
           <ListedPeople preview={preview} query={query} change={change} />
           <RefusedRows rows={preview.refused} count={preview.refusedInAll} />
           <Group>
-            <Button disabled={!isCurrent} loading={upload.isPending} onClick={() => upload.mutate()}>
+            <ActionButton action={upload} variant="filled" disabled={!isCurrent}>
               {say("source.use-list")}
-            </Button>
-            <Text size="sm" c="dimmed">
-              {say("source.use-list.hint")}
-            </Text>
+            </ActionButton>
+            <Hint>{say("source.use-list.hint")}</Hint>
           </Group>
         </>
       )}

@@ -4,6 +4,7 @@ import { Alert, Button, Group, Loader, Stack, Text } from "@mantine/core";
 import { IconListSearch, IconRefresh } from "@tabler/icons-react";
 import type { SourcePreview, SourceView } from "../../../daemon/features/directories/routes/sources.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
 import { ErrorAlert, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
@@ -77,14 +78,9 @@ export function SourceLastRun({ source }: { readonly source: SourceView }) {
         >
           {say("source.read")}
         </Button>
-        <Button
-          variant="default"
-          leftSection={<IconListSearch size={18} aria-hidden />}
-          loading={preview.isPending}
-          onClick={() => preview.mutate()}
-        >
+        <ActionButton action={preview} leftSection={<IconListSearch size={18} aria-hidden />}>
           {say("source.preview")}
-        </Button>
+        </ActionButton>
       </Group>
       {preview.isPending && <PreviewSpinner />}
       <ProblemNotice error={sync.error ?? preview.error} />
@@ -173,19 +169,10 @@ function MassClosureWarning({ source, leavers }: { readonly source: string; read
         </Text>
         {left && <NameList {...left} />}
         <Group gap="xs">
-          {!left && (
-            <Button variant="default" loading={preview.isPending} onClick={() => preview.mutate()}>
-              {say("source.brake.who")}
-            </Button>
-          )}
-          <Button
-            variant="default"
-            c="var(--quoin-danger)"
-            loading={confirmClosure.isPending}
-            onClick={() => confirmClosure.mutate()}
-          >
+          {!left && <ActionButton action={preview}>{say("source.brake.who")}</ActionButton>}
+          <ActionButton action={confirmClosure} c="var(--quoin-danger)">
             {say("source.brake.yes", { n: leavers })}
-          </Button>
+          </ActionButton>
         </Group>
         <ProblemNotice error={preview.error ?? confirmClosure.error} />
       </Stack>

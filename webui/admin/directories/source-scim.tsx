@@ -1,11 +1,13 @@
 // Form fields for a source that pushes by SCIM: its address and token, where to paste them, and what has arrived.
-import { Button, Group, Stack, Text, TextInput } from "@mantine/core";
+import { Group, Stack, Text } from "@mantine/core";
 import { IconKey, IconUsers } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
+import { TextField } from "../../shared/form.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
@@ -47,14 +49,9 @@ export function ScimFields({ source, scim, change, children }: Props) {
         />
       ))}
       <Group>
-        <Button
-          variant="default"
-          leftSection={<IconUsers size={18} aria-hidden />}
-          loading={sample.isPending}
-          onClick={() => sample.mutate()}
-        >
+        <ActionButton action={sample} leftSection={<IconUsers size={18} aria-hidden />}>
           {say("source.scim.sample")}
-        </Button>
+        </ActionButton>
       </Group>
       <ProblemNotice error={sample.error} />
       {sample.data &&
@@ -71,11 +68,11 @@ export function ScimFields({ source, scim, change, children }: Props) {
           suggestions={attributes}
           without={["id"]}
         />
-        <TextInput
+        <TextField
           label={say("source.group-names")}
           description={say("source.group-names.hint")}
           value={scim.groupNames ?? ""}
-          onChange={(event) => change({ ...scim, groupNames: event.currentTarget.value })}
+          change={(groupNames) => change({ ...scim, groupNames })}
           maxLength={1000}
         />
         {children}
@@ -103,23 +100,17 @@ function Token({ source }: Pick<Props, "source">) {
       {make.data && <CopyField label={say("source.scim.token")} value={make.data.token} />}
       <Text size="sm">{describe()}</Text>
       <Group gap="xs">
-        <Button
+        <ActionButton
+          action={make}
           variant={token ? "default" : "filled"}
           leftSection={<IconKey size={18} aria-hidden />}
-          loading={make.isPending}
-          onClick={() => make.mutate()}
         >
           {say(token ? "source.scim.token.replace" : "source.scim.token.make")}
-        </Button>
+        </ActionButton>
         {token && (
-          <Button
-            variant="default"
-            c="var(--quoin-danger)"
-            loading={end.isPending}
-            onClick={() => end.mutate()}
-          >
+          <ActionButton action={end} c="var(--quoin-danger)">
             {say("source.scim.token.end")}
-          </Button>
+          </ActionButton>
         )}
       </Group>
       <ProblemNotice error={make.error ?? end.error} />

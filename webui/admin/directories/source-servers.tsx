@@ -1,7 +1,8 @@
 // Form fields for an LDAP directory's further servers, and for the certificate that the box shows to them.
-import { Button, FileButton, Group, Input, Text, TextInput } from "@mantine/core";
+import { Button, FileButton, Group, Input, Text } from "@mantine/core";
 import { useState } from "react";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
+import { TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 type Directory = NonNullable<SourceView["directory"]>;
@@ -26,15 +27,13 @@ export function FallbacksField({ directory, change }: Props) {
     change(fallbacks.length > 0 ? { ...rest, fallbacks } : rest);
   };
   return (
-    <TextInput
+    <TextField
       label={say("source.fallbacks")}
       description={say("source.fallbacks.hint")}
       value={text}
-      onChange={(event) => type(event.currentTarget.value)}
+      change={type}
       maxLength={1200}
-      autoComplete="off"
-      autoCapitalize="none"
-      spellCheck={false}
+      isVerbatim
     />
   );
 }

@@ -1,11 +1,11 @@
 // Page of user sources (directories and list files): shows each one's last sync, and its settings in a
 // drawer.
-import { Anchor, Button, Group, Text } from "@mantine/core";
-import { IconPlus } from "@tabler/icons-react";
+import { Anchor, Group, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
+import { AddButton } from "../../shared/buttons.tsx";
 import { RelativeTime } from "../../shared/relative-time.tsx";
 import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
@@ -29,9 +29,7 @@ export function SourcesPage() {
   return (
     <>
       <PageHead title={say("admin.page.sources")} hint={say("source.hint")}>
-        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
-          {say("source.add")}
-        </Button>
+        <AddButton onClick={aside.add}>{say("source.add")}</AddButton>
       </PageHead>
       <DataTable
         name={say("admin.page.sources")}

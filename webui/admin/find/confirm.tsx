@@ -1,7 +1,7 @@
 // Confirmation step for a command from the search field: its full description and two buttons.
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { useAction } from "../../shared/actions.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import type { PaletteCommand } from "./commands.ts";
 
@@ -53,9 +53,7 @@ export function CommandConfirmation({
       {doing.isLost && <Text size="sm">{`${say("page.lost")}. ${say("page.lost.hint")}`}</Text>}
       <ProblemNotice error={doing.error} />
       <Group justify="space-between" gap="xs">
-        <Text size="sm" c="dimmed">
-          {say("admin.find.enter")}
-        </Text>
+        <Hint>{say("admin.find.enter")}</Hint>
         <Group gap="xs">
           <Button variant="default" disabled={doing.isPending} onClick={back}>
             {say("admin.find.back")}

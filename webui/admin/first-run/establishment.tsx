@@ -1,21 +1,22 @@
 // Setup wizard step for the establishment's name, logo, language, currency and time zone. It also lets the
 // administrator set up the network, join a cluster or restore a backup.
-import { Anchor, Button, Select, Skeleton, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Anchor, Button, Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
-import type { LocaleView } from "../../../daemon/features/settings/routes/place.ts";
-import { formatTime } from "../../../daemon/words/format.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { languageNames } from "../../shared/language-names.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { languages, useWords } from "../../shared/words.tsx";
-import { NetworkPanel } from "../network/network-panel.tsx";
-import { Aside } from "../parts/drawer.tsx";
-import { EstablishmentForm } from "../settings/establishment-form.tsx";
-import { placeQuery } from "../diagnosis/queries.ts";
+import type { LocaleView } from "../../../../daemon/features/system/routes/place.ts";
+import { formatTime } from "../../../../daemon/words/format.ts";
+import { useAction } from "../../../shared/actions.ts";
+import { callApi } from "../../../shared/api.ts";
+import { SelectField } from "../../../shared/choices.tsx";
+import { useFields } from "../../../shared/fields.ts";
+import { languageNames } from "../../../shared/language-names.ts";
+import { ProblemNotice } from "../../../shared/states.tsx";
+import { languages, useWords } from "../../../shared/words.tsx";
+import { NetworkPanel } from "../../network/network-panel.tsx";
+import { Aside } from "../../parts/drawer.tsx";
+import { EstablishmentForm } from "../establishment-form.tsx";
+import { placeQuery } from "../queries.ts";
 import classes from "./step.module.css";
 import { WizardStep } from "./step.tsx";
 import { Section } from "../parts/section.tsx";
@@ -34,12 +35,10 @@ function LoadedStep({ place, run, next }: StepProps & { readonly place: LocaleVi
   const { say, language: uiLanguage } = useWords();
   // On a new box the browser's language and time zone are a better guess than the factory defaults.
   const isNew = run.step === "place";
-  const form = useForm({
-    initialValues: {
-      language: isNew ? uiLanguage : place.language,
-      currency: place.currency,
-      zone: isNew ? (Intl.DateTimeFormat().resolvedOptions().timeZone ?? place.zone) : place.zone,
-    },
+  const form = useFields({
+    language: isNew ? uiLanguage : place.language,
+    currency: place.currency,
+    zone: isNew ? (Intl.DateTimeFormat().resolvedOptions().timeZone ?? place.zone) : place.zone,
   });
   const { zone } = form.values;
   const currencies = useCurrencies(uiLanguage);
@@ -70,13 +69,12 @@ function LoadedStep({ place, run, next }: StepProps & { readonly place: LocaleVi
         <EstablishmentForm id={formId} onSaved={() => mutate()} />
         <Stack gap="xl">
           <Section isBare title={say("first-run.locale")}>
-            <Select
+            <SelectField
               label={say("first-run.language")}
               data={languages.map((value) => ({ value, label: languageNames[value] }))}
-              allowDeselect={false}
-              {...form.getInputProps("language")}
+              {...form.bind("language")}
             />
-            <Select
+            <SelectField
               label={say("first-run.currency")}
               description={
                 place.currencyFixed
@@ -86,16 +84,14 @@ function LoadedStep({ place, run, next }: StepProps & { readonly place: LocaleVi
               data={currencies}
               disabled={place.currencyFixed}
               searchable
-              allowDeselect={false}
-              {...form.getInputProps("currency")}
+              {...form.bind("currency")}
             />
-            <Select
+            <SelectField
               label={say("first-run.zone")}
               description={say("first-run.zone.hint", { time: formatTime(uiLanguage, Date.now(), zone) })}
               data={zones}
               searchable
-              allowDeselect={false}
-              {...form.getInputProps("zone")}
+              {...form.bind("zone")}
             />
             <ProblemNotice error={error} />
           </Section>

@@ -1,13 +1,13 @@
 // Adds one user in the setup wizard, with a name, a login, credit, and a card held to the reader.
-import { Button, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { SimpleGrid, Text } from "@mantine/core";
 import { IconCircleCheck } from "@tabler/icons-react";
 import { useEffect, useRef, useState } from "react";
-import { useAction } from "../../shared/actions.ts";
-import { callApi, newIdempotencyKey } from "../../shared/api.ts";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { useAction } from "../../../shared/actions.ts";
+import { callApi, newIdempotencyKey } from "../../../shared/api.ts";
+import { useFields } from "../../../shared/fields.ts";
+import { Form, FormFoot, TextField } from "../../../shared/form.tsx";
+import { MoneyInput } from "../../../shared/money-input.tsx";
+import { useWords } from "../../../shared/words.tsx";
 import {
   bookFirstCredit,
   CreditOriginInput,
@@ -30,57 +30,48 @@ export function OnePersonForm({
   readonly done: () => void;
 }) {
   const { say } = useWords();
-  const form = useForm<Values>({
-    initialValues: { name: "", login: undefined, credit: defaultCredit, origin: "offered", card: "" },
-    validate: { credit: (amount = -1) => (amount >= 0 ? null : say("first-run.amount.wrong")) },
-  });
+  const form = useFields<Values>(
+    { name: "", login: undefined, credit: defaultCredit, origin: "offered", card: "" },
+    {
+      validate: { credit: (amount = -1) => (amount >= 0 ? null : say("first-run.amount.wrong")) },
+    },
+  );
   const { name, credit, origin, card, login = suggestLogin(name) } = form.values;
-  const { mutate, error, isPending } = useAddPerson({ ...form.values, login }, done);
+  const action = useAddPerson({ ...form.values, login }, done);
   return (
-    <form onSubmit={form.onSubmit(() => mutate())}>
-      <Stack>
-        <SimpleGrid cols={{ base: 1, xs: 2 }}>
-          <TextInput
-            label={say("first-run.person.name")}
-            {...form.getInputProps("name")}
-            maxLength={200}
-            autoComplete="off"
-            required
-            withAsterisk={false}
-          />
-          <MoneyInput
-            label={say("first-run.person.credit")}
-            first={defaultCredit}
-            onAmount={(amount) => form.setFieldValue("credit", amount)}
-            error={form.errors["credit"]}
-          />
-        </SimpleGrid>
-        {credit !== 0 && (
-          <CreditOriginInput
-            origins={newCreditOrigins}
-            value={origin}
-            change={(value) => form.setFieldValue("origin", value)}
-          />
-        )}
-        <TextInput
-          label={say("first-run.person.login")}
-          description={say("first-run.person.login.hint")}
-          value={login}
-          onChange={(event) => form.setFieldValue("login", event.currentTarget.value)}
-          maxLength={64}
+    <Form action={action} onSubmit={form.onSubmit(() => action.mutate())}>
+      <SimpleGrid cols={{ base: 1, xs: 2 }}>
+        <TextField
+          label={say("first-run.person.name")}
+          {...form.bind("name")}
+          maxLength={200}
           autoComplete="off"
-          autoCapitalize="none"
-          spellCheck={false}
           required
           withAsterisk={false}
         />
-        <CardInput reader={reader} card={card} change={(number) => form.setFieldValue("card", number)} />
-        <ProblemNotice error={error} />
-        <Button type="submit" loading={isPending} w="fit-content">
-          {say("first-run.person.add")}
-        </Button>
-      </Stack>
-    </form>
+        <MoneyInput
+          label={say("first-run.person.credit")}
+          first={defaultCredit}
+          onAmount={form.set("credit")}
+          error={form.errors["credit"]}
+        />
+      </SimpleGrid>
+      {credit !== 0 && (
+        <CreditOriginInput origins={newCreditOrigins} value={origin} change={form.set("origin")} />
+      )}
+      <TextField
+        label={say("first-run.person.login")}
+        description={say("first-run.person.login.hint")}
+        value={login}
+        change={form.set("login")}
+        maxLength={64}
+        isVerbatim
+        required
+        withAsterisk={false}
+      />
+      <CardInput reader={reader} card={card} change={form.set("card")} />
+      <FormFoot label={say("first-run.person.add")} w="fit-content" row={false} />
+    </Form>
   );
 }
 
@@ -101,15 +92,13 @@ function CardInput({ reader, card, change }: CardProps) {
   const isScanned = scannedCard !== undefined && scannedCard === card;
   return (
     <>
-      <TextInput
+      <TextField
         label={say("first-run.person.card")}
         description={say(reader === undefined ? "first-run.person.card.type" : "first-run.person.card.hint")}
         value={card}
-        onChange={(event) => change(event.currentTarget.value)}
+        change={change}
         maxLength={64}
-        autoComplete="off"
-        autoCapitalize="none"
-        spellCheck={false}
+        isVerbatim
         rightSection={
           isScanned ? <IconCircleCheck color="var(--mantine-color-green-text)" aria-hidden /> : undefined
         }

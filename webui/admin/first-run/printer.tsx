@@ -1,18 +1,19 @@
 // Setup wizard step that adds printers, discovered on the network or entered by address, along with a queue and
 // a card reader.
 import { Anchor, Button, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
-import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { TitledNameInput, titleToStore } from "../parts/name-input.tsx";
-import { printersQuery } from "../parts/queries.ts";
-import { PrinterSearch } from "../printers/find-printer.tsx";
-import { PrinterContactNotice } from "../printers/printer-form.tsx";
+import type { PrinterView } from "../../../../daemon/features/printers/routes/printers.ts";
+import { useAction } from "../../../shared/actions.ts";
+import { callApi } from "../../../shared/api.ts";
+import { useFields } from "../../../shared/fields.ts";
+import { Form } from "../../../shared/form.tsx";
+import { Hint, ProblemNotice } from "../../../shared/states.tsx";
+import { useWords } from "../../../shared/words.tsx";
+import { TitledNameInput, titleToStore } from "../../parts/name-input.tsx";
+import { printersQuery } from "../../parts/queries.ts";
+import { PrinterSearch } from "../../printers/find-printer.tsx";
+import { PrinterContactNotice } from "../../printers/printer-form.tsx";
 import { AddedPrinter } from "./calibration.tsx";
 import classes from "./step.module.css";
 import { WizardStep } from "./step.tsx";
@@ -44,8 +45,7 @@ async function addPrinter(printer: typeof noPrinter, newQueue: string) {
 export function PrinterStep({ isDone, next, back }: StepProps) {
   const { say } = useWords();
   const { data: printers = [] } = useQuery(printersQuery);
-  const form = useForm({
-    initialValues: noPrinter,
+  const form = useFields(noPrinter, {
     validate: {
       name: (name, { uri }) =>
         printers.some((other) => other.name === name && other.uri !== uri)
@@ -53,10 +53,11 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
           : null,
     },
   });
-  const { mutate, data, error, isPending } = useAction(
+  const action = useAction(
     (printer: typeof noPrinter) => addPrinter(printer, say("first-run.queue")),
     () => form.reset(),
   );
+  const { data } = action;
   const isChosen = form.values.uri !== "";
   return (
     <WizardStep
@@ -70,7 +71,7 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
             {say("first-run.next")}
           </Button>
         ) : (
-          <Button key="add" type="submit" form={formId} loading={isPending} disabled={!isChosen}>
+          <Button key="add" type="submit" form={formId} loading={action.isPending} disabled={!isChosen}>
             {say("first-run.printer.add")}
           </Button>
         )
@@ -85,7 +86,7 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
               form.setValues({ uri, name: suggested, title: suggestedTitle ?? suggested })
             }
           />
-          <form id={formId} onSubmit={form.onSubmit((printer) => mutate(printer))}>
+          <Form action={action} onSubmit={form.onSubmit((printer) => action.mutate(printer))} id={formId}>
             {isChosen && (
               <TitledNameInput
                 value={form.values}
@@ -93,13 +94,13 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
                 hint={say("first-run.printer.name")}
               />
             )}
-          </form>
+          </Form>
           {form.errors["name"] && (
             <Text role="alert" c="var(--quoin-danger)">
               {form.errors["name"]}
             </Text>
           )}
-          <ProblemNotice error={error} />
+          <ProblemNotice error={action.error} />
           {data && !data.reached && (
             <>
               <PrinterContactNotice {...data} />
@@ -123,9 +124,7 @@ function AddedPrinters({ printers }: { readonly printers: readonly PrinterView[]
       {printers.slice(0, maxShownPrinters).map(({ name, title }) => (
         <AddedPrinter key={name} name={name} title={title ?? name} />
       ))}
-      <Text size="sm" c="dimmed">
-        {say("first-run.calibration.what")}
-      </Text>
+      <Hint>{say("first-run.calibration.what")}</Hint>
     </Section>
   );
 }

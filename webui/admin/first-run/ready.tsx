@@ -6,9 +6,10 @@ import { useState } from "react";
 import { Link } from "wouter";
 import type { StatusView } from "../../../../daemon/features/system/routes/status.ts";
 import { useApiAction } from "../../../shared/actions.ts";
+import { ActionButton } from "../../../shared/buttons.tsx";
 import Code from "../../../shared/qr-code.tsx";
 import { useSession } from "../../../shared/session.tsx";
-import { ProblemNotice } from "../../../shared/states.tsx";
+import { Hint, ProblemNotice } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
 import { NetworkPanel } from "../../network/network-panel.tsx";
 import { Aside } from "../../parts/drawer.tsx";
@@ -61,9 +62,7 @@ export function ReadyStep({ run, next, back }: StepProps) {
                 {say(`first-run.do.${step}`)}
               </Anchor>
             ))}
-            <Text size="sm" c="dimmed">
-              {say("first-run.ready.waiting.hint")}
-            </Text>
+            <Hint>{say("first-run.ready.waiting.hint")}</Hint>
           </Section>
         )}
       </div>
@@ -75,21 +74,19 @@ export function ReadyStep({ run, next, back }: StepProps) {
 function ClockQuestion({ now }: { readonly now: number }) {
   const { say, date } = useWords();
   const [isSetting, setSetting] = useState(false);
-  const { mutate, error, isPending } = useApiAction("POST /api/v1/clock/confirmation", () => ({
+  const action = useApiAction("POST /api/v1/clock/confirmation", () => ({
     body: { now: Date.now() },
   }));
   return (
     <Section isBare title={say("time.now")}>
       <Text>{say("first-run.ready.no-time", { time: date(now) })}</Text>
       <Group gap="xs">
-        <Button variant="default" loading={isPending} onClick={() => mutate()}>
-          {say("time.confirm")}
-        </Button>
+        <ActionButton action={action}>{say("time.confirm")}</ActionButton>
         <Button variant="subtle" onClick={() => setSetting(true)}>
           {say("first-run.ready.wrong-time")}
         </Button>
       </Group>
-      <ProblemNotice error={error} />
+      <ProblemNotice error={action.error} />
       <Aside title={say("first-run.network")} opened={isSetting} close={() => setSetting(false)} size={680}>
         <NetworkPanel brief />
       </Aside>

@@ -1,17 +1,17 @@
 // Shows a chosen list in the setup wizard, asks whether it holds pupils or staff, and creates accounts and slips.
 import { Button, Stack, Text } from "@mantine/core";
-import { type UseFormReturnType, useForm } from "@mantine/form";
 import { useEffect, useRef } from "react";
-import type { ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
-import type { SlipResult } from "../../../daemon/features/people/routes/slips.ts";
-import { useAction } from "../../shared/actions.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { ChosenList } from "../lists/chosen-list.tsx";
-import { type ImportResult, ListReview, useListImport } from "../lists/list-import.tsx";
-import { ListedSlips } from "../lists/listed-slips.tsx";
-import { RefusedRows } from "../parts/list-preview.tsx";
-import { giveSlips } from "../parts/slips-form.tsx";
+import type { ImportPreview } from "../../../../daemon/features/directories/routes/imports.ts";
+import type { SlipResult } from "../../../../daemon/features/people/routes/slips.ts";
+import { useAction } from "../../../shared/actions.ts";
+import { type Fields, useFields } from "../../../shared/fields.ts";
+import { Hint, ProblemNotice } from "../../../shared/states.tsx";
+import { useWords } from "../../../shared/words.tsx";
+import { ChosenList } from "../../directories/chosen-list.tsx";
+import { type ImportResult, ListReview, useListImport } from "../../directories/list-import.tsx";
+import { ListedSlips } from "../../directories/listed-slips.tsx";
+import { RefusedRows } from "../../parts/list-preview.tsx";
+import { giveSlips } from "../../parts/slips-form.tsx";
 import { guessListKind } from "./list-kind.ts";
 import { listWithoutBudget, openBudgets, type School, saveNoColorClasses } from "./school.ts";
 import { BudgetInput, defaultBudget, NoColorClasses } from "./school-fields.tsx";
@@ -62,9 +62,7 @@ function findQuestions(school: School, preview: ImportPreview | undefined, value
 
 export function SchoolList({ list, school, back, skip, finish }: Props) {
   const { say } = useWords();
-  const form = useForm<Values>({
-    initialValues: { kind: "pupils", noColorClasses: undefined, budget: defaultBudget },
-  });
+  const form = useFields<Values>({ kind: "pupils", noColorClasses: undefined, budget: defaultBudget });
   const { kind, budget = 0 } = form.values;
   const importing = useListImport(list, school[kind].group);
   const preview = importing.preview?.needsColumns ? undefined : importing.preview;
@@ -137,9 +135,7 @@ export function SchoolList({ list, school, back, skip, finish }: Props) {
           )}
           <ListReview importing={importing} />
           {preview && <RefusedRows rows={preview.refused} count={preview.refusedInAll} />}
-          <Text size="sm" c="dimmed">
-            {say("first-run.list.later")}
-          </Text>
+          <Hint>{say("first-run.list.later")}</Hint>
         </Stack>
         {preview?.departments && <ListedSlips departments={preview.departments} />}
       </div>
@@ -149,7 +145,7 @@ export function SchoolList({ list, school, back, skip, finish }: Props) {
 
 interface ListQuestionsProps {
   readonly school: School;
-  readonly form: UseFormReturnType<Values>;
+  readonly form: Fields<Values>;
   readonly questions: ReturnType<typeof findQuestions>;
   readonly changeKind: (kind: Values["kind"]) => void;
 }
@@ -170,18 +166,14 @@ function ListQuestions({ school, form, questions, changeKind }: ListQuestionsPro
         change={changeKind}
       />
       {asksClasses && (
-        <NoColorClasses
-          classes={departments}
-          chosen={noColorClasses}
-          change={(chosen) => form.setFieldValue("noColorClasses", chosen)}
-        />
+        <NoColorClasses classes={departments} chosen={noColorClasses} change={form.set("noColorClasses")} />
       )}
       {lacking.length > 0 && (
         <BudgetInput
           departments={lacking}
           amount={form.values.budget}
           error={form.errors["budget"]}
-          change={(amount) => form.setFieldValue("budget", amount)}
+          change={form.set("budget")}
         />
       )}
       {withoutDepartment > 0 && (

@@ -1,15 +1,16 @@
 // Creates the first administrator of a new box, using the setup code from the box's own console, then
 // continues to the setup wizard.
-import { Button, Group, PasswordInput, Stack, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Group, PasswordInput, TextInput } from "@mantine/core";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { useLocation } from "wouter";
 import { callApi, setCsrfToken } from "../../../shared/api.ts";
+import { useFields } from "../../../shared/fields.ts";
+import { Form, FormFoot } from "../../../shared/form.tsx";
 import { LanguageChoice } from "../../../shared/language-choice.tsx";
 import { apiQuery, refetchRoute } from "../../../shared/queries.ts";
 import { sessionQuery } from "../../../shared/session.tsx";
-import { PageSpinner, ProblemNotice, UnreachableNotice } from "../../../shared/states.tsx";
+import { PageSpinner, UnreachableNotice } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
 import { RecoveryKey } from "../disk.tsx";
 import { PageHead } from "../../parts/page-head.tsx";
@@ -70,8 +71,8 @@ const readCodeFromUrl = (): string => /^#code=([\w-]+)$/.exec(location.hash)?.[1
 function FirstAdminForm({ done }: { readonly done: (recoveryKey: string | undefined) => void }) {
   const { say, language } = useWords();
   const client = useQueryClient();
-  const form = useForm({ initialValues: { code: readCodeFromUrl(), name: "", login: "", password: "" } });
-  const { mutate, error, isPending } = useMutation({
+  const form = useFields({ code: readCodeFromUrl(), name: "", login: "", password: "" });
+  const action = useMutation({
     mutationFn: () => callApi("POST /api/v1/setup", { body: { ...form.values, language } }),
     onSuccess: async (session) => {
       setCsrfToken(session.csrf);
@@ -92,36 +93,31 @@ function FirstAdminForm({ done }: { readonly done: (recoveryKey: string | undefi
     withAsterisk: false,
   });
   return (
-    <form onSubmit={form.onSubmit(() => mutate())}>
-      <Stack>
-        <TextInput
-          label={say("setup.code")}
-          description={say("setup.code.where")}
-          placeholder="ABCDE-FGHJK"
-          autoComplete="off"
-          autoCapitalize="characters"
-          spellCheck={false}
-          {...bindField("code")}
-        />
-        <TextInput label={say("setup.name")} autoComplete="name" {...bindField("name")} />
-        <TextInput
-          label={say("sign-in.login")}
-          autoComplete="username"
-          autoCapitalize="none"
-          spellCheck={false}
-          {...bindField("login")}
-        />
-        <PasswordInput
-          label={say("setup.password")}
-          autoComplete="new-password"
-          minLength={8}
-          {...bindField("password")}
-        />
-        <ProblemNotice error={error} />
-        <Button type="submit" loading={isPending} w="fit-content">
-          {say("setup.begin")}
-        </Button>
-      </Stack>
-    </form>
+    <Form action={action}>
+      <TextInput
+        label={say("setup.code")}
+        description={say("setup.code.where")}
+        placeholder="ABCDE-FGHJK"
+        autoComplete="off"
+        autoCapitalize="characters"
+        spellCheck={false}
+        {...bindField("code")}
+      />
+      <TextInput label={say("setup.name")} autoComplete="name" {...bindField("name")} />
+      <TextInput
+        label={say("sign-in.login")}
+        autoComplete="username"
+        autoCapitalize="none"
+        spellCheck={false}
+        {...bindField("login")}
+      />
+      <PasswordInput
+        label={say("setup.password")}
+        autoComplete="new-password"
+        minLength={8}
+        {...bindField("password")}
+      />
+      <FormFoot label={say("setup.begin")} w="fit-content" row={false} />
+    </Form>
   );
 }

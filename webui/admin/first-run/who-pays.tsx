@@ -1,21 +1,14 @@
 // Setup wizard step that says who pays for pupils and for staff, and what a page costs.
-import {
-  Button,
-  Checkbox,
-  NativeSelect,
-  NumberInput,
-  SimpleGrid,
-  Skeleton,
-  Stack,
-  Text,
-} from "@mantine/core";
-import { type UseFormReturnType, useForm } from "@mantine/form";
+import { Button, NativeSelect, NumberInput, SimpleGrid, Skeleton, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useAction } from "../../shared/actions.ts";
-import { MoneyInput } from "../../shared/money-input.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { quotaSpans } from "../who-may-what/quotas.tsx";
+import { useAction } from "../../../shared/actions.ts";
+import { CheckboxField } from "../../../shared/choices.tsx";
+import { type Fields, useFields } from "../../../shared/fields.ts";
+import { Form } from "../../../shared/form.tsx";
+import { MoneyInput } from "../../../shared/money-input.tsx";
+import { Hint, ProblemNotice } from "../../../shared/states.tsx";
+import { useWords } from "../../../shared/words.tsx";
+import { quotaSpans } from "../../limits/quotas.tsx";
 import {
   listWithoutBudget,
   openBudgets,
@@ -74,8 +67,7 @@ function WhoPaysForm({ school, next, back }: StepProps & { readonly school: Scho
   const { say } = useWords();
   const lacking = listWithoutBudget(school, school.staff.departments);
   const checkPrice = (price: number) => (price >= 0 ? null : say("first-run.amount.wrong"));
-  const form = useForm<Values>({
-    initialValues: toValues(school),
+  const form = useFields<Values>(toValues(school), {
     validate: {
       pages: (pages, { pupils }) =>
         pupils === "prepaid" || isWholeIn(pages, 1, maxPages) ? null : say("first-run.pages.wrong"),
@@ -88,7 +80,7 @@ function WhoPaysForm({ school, next, back }: StepProps & { readonly school: Scho
     },
   });
   form.watch("pages", () => form.clearFieldError("color"));
-  const { mutate, error, isPending } = useAction(async (values: Values) => {
+  const action = useAction(async (values: Values) => {
     await savePayingPlan(school, values);
     if (values.forbidsColor)
       await saveNoColorClasses(school, school.pupils.departments, values.noColorClasses);
@@ -102,58 +94,57 @@ function WhoPaysForm({ school, next, back }: StepProps & { readonly school: Scho
       back={back}
       skip={next}
       actions={
-        <Button type="submit" form={formId} loading={isPending}>
+        <Button type="submit" form={formId} loading={action.isPending}>
           {say("first-run.next")}
         </Button>
       }
     >
-      <form id={formId} onSubmit={form.onSubmit((values) => mutate(values))}>
-        <Stack gap="lg" maw={820}>
-          <PupilFields form={form} classes={school.pupils.departments} />
-          <Stack gap="xs">
-            <Choices
-              label={say("first-run.staff")}
-              choices={staffWays.map((value) => ({
-                value,
-                label: say(`first-run.way.${value}`),
-                hint: say(`first-run.way.${value}.hint`),
-              }))}
-              value={staff}
-              change={(way) => form.setFieldValue("staff", way)}
+      <Form
+        action={action}
+        onSubmit={form.onSubmit((values) => action.mutate(values))}
+        id={formId}
+        gap="lg"
+        maw={820}
+      >
+        <PupilFields form={form} classes={school.pupils.departments} />
+        <Stack gap="xs">
+          <Choices
+            label={say("first-run.staff")}
+            choices={staffWays.map((value) => ({
+              value,
+              label: say(`first-run.way.${value}`),
+              hint: say(`first-run.way.${value}.hint`),
+            }))}
+            {...form.bind("staff")}
+          />
+          {staff === "department" && lacking.length > 0 && (
+            <BudgetInput
+              departments={lacking}
+              amount={budget || undefined}
+              error={form.errors["budget"]}
+              change={(amount = Number.NaN) => form.setFieldValue("budget", amount)}
             />
-            {staff === "department" && lacking.length > 0 && (
-              <BudgetInput
-                departments={lacking}
-                amount={budget || undefined}
-                error={form.errors["budget"]}
-                change={(amount = Number.NaN) => form.setFieldValue("budget", amount)}
-              />
-            )}
-            {staff === "department" && school.staff.departments.length === 0 && (
-              <Text size="sm" c="dimmed">
-                {say("first-run.budget.later")}
-              </Text>
-            )}
-          </Stack>
-          <Section isBare title={say("first-run.prices.page")}>
-            <SimpleGrid cols={{ base: 2, sm: 3 }} spacing="xs" style={{ alignItems: "end" }}>
-              {(["mono", "color"] as const).map((kind) => (
-                <MoneyInput
-                  key={kind}
-                  label={say(`admin.price.${kind}`)}
-                  first={(school.price ?? defaultPrice)[kind]}
-                  onAmount={(amount = Number.NaN) => form.setFieldValue(`${kind}Price`, amount)}
-                  error={form.errors[`${kind}Price`]}
-                />
-              ))}
-              <Text size="sm" c="dimmed">
-                {say("first-run.prices.page.hint")}
-              </Text>
-            </SimpleGrid>
-          </Section>
-          <ProblemNotice error={error} />
+          )}
+          {staff === "department" && school.staff.departments.length === 0 && (
+            <Hint>{say("first-run.budget.later")}</Hint>
+          )}
         </Stack>
-      </form>
+        <Section isBare title={say("first-run.prices.page")}>
+          <SimpleGrid cols={{ base: 2, sm: 3 }} spacing="xs" style={{ alignItems: "end" }}>
+            {(["mono", "color"] as const).map((kind) => (
+              <MoneyInput
+                key={kind}
+                label={say(`admin.price.${kind}`)}
+                first={(school.price ?? defaultPrice)[kind]}
+                onAmount={(amount = Number.NaN) => form.setFieldValue(`${kind}Price`, amount)}
+                error={form.errors[`${kind}Price`]}
+              />
+            ))}
+            <Hint>{say("first-run.prices.page.hint")}</Hint>
+          </SimpleGrid>
+        </Section>
+        <ProblemNotice error={action.error} />
+      </Form>
     </WizardStep>
   );
 }
@@ -162,7 +153,7 @@ function PupilFields({
   form,
   classes,
 }: {
-  readonly form: UseFormReturnType<Values>;
+  readonly form: Fields<Values>;
   readonly classes: readonly string[];
 }) {
   const { say } = useWords();
@@ -176,8 +167,7 @@ function PupilFields({
           label: say(`first-run.way.${value}`),
           hint: say(`first-run.way.${value}.hint`),
         }))}
-        value={pupils}
-        change={(way) => form.setFieldValue("pupils", way)}
+        {...form.bind("pupils")}
       />
       {pupils !== "prepaid" && (
         <SimpleGrid cols={{ base: 1, xs: 3 }} spacing="xs">
@@ -198,18 +188,14 @@ function PupilFields({
           />
         </SimpleGrid>
       )}
-      <Checkbox
+      <CheckboxField
         mt={4}
         label={say("first-run.no-color")}
         description={forbidsColor && classes.length === 0 ? say("first-run.no-color.later") : undefined}
-        {...form.getInputProps("forbidsColor", { type: "checkbox" })}
+        {...form.bind("forbidsColor")}
       />
       {forbidsColor && classes.length > 0 && (
-        <NoColorClasses
-          classes={classes}
-          chosen={noColorClasses}
-          change={(chosen) => form.setFieldValue("noColorClasses", chosen)}
-        />
+        <NoColorClasses classes={classes} chosen={noColorClasses} change={form.set("noColorClasses")} />
       )}
     </Stack>
   );

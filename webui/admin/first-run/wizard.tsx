@@ -9,7 +9,7 @@ import type { FirstRunView } from "../../../../daemon/features/system/routes/fir
 import { useApiAction } from "../../../shared/actions.ts";
 import { setAnswer } from "../../../shared/queries.ts";
 import { ProofDialog } from "../../../shared/reauthentication-dialog.tsx";
-import { LoadError, PageSpinner, ProblemNotice } from "../../../shared/states.tsx";
+import { Hint, LoadError, PageSpinner, ProblemNotice } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
 import { firstRunQuery, firstStepsQuery } from "../queries.ts";
 import { EstablishmentStep } from "./establishment.tsx";
@@ -102,9 +102,9 @@ function StepList({ current, done, close }: ProgressProps & { readonly close: ()
   const { say } = useWords();
   return (
     <>
-      <Text size="sm" c="dimmed" px={10} py={8}>
+      <Hint px={10} py={8}>
         {say("first-run.heading")}
-      </Text>
+      </Hint>
       <ol className={classes.steps} aria-label={say("first-run.steps")}>
         {stepNames.map((name, index) => (
           <li key={name}>

@@ -7,7 +7,7 @@ import { useContext, useState } from "react";
 import type { TaskView } from "../../../daemon/features/home/routes.ts";
 import { formatIsoDay } from "../../../daemon/words/clicks.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
-import { LoadError } from "../../shared/states.tsx";
+import { Hint, LoadError } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Count } from "../parts/marks.tsx";
 import { Section } from "../parts/section.tsx";
@@ -45,9 +45,7 @@ export function Inbox() {
         </ul>
       )}
       {showsAll && tasks && total > tasks.length && (
-        <Text size="sm" c="dimmed">
-          {say("home.beyond", { shown: count(tasks.length), total: count(total) })}
-        </Text>
+        <Hint>{say("home.beyond", { shown: count(tasks.length), total: count(total) })}</Hint>
       )}
     </Section>
   );

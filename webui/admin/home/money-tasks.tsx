@@ -7,6 +7,7 @@ import { lazy, Suspense } from "react";
 import { describeDecision } from "../../../daemon/words/refunds.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import classes from "./home.module.css";
@@ -54,18 +55,11 @@ export function RefundLine({ task: { reservation, name, pages, amount, reason, a
       >
         {say("refunds.refuse")}
       </Button>
-      <Button
-        variant="default"
-        size="xs"
-        className={classes.fix}
-        loading={grant.isPending}
-        disabled={grant.isSuccess}
-        onClick={() => grant.mutate()}
-      >
+      <ActionButton action={grant} size="xs" className={classes.fix} disabled={grant.isSuccess}>
         {amount === 0
           ? say("admin.job.refund.pages", { n: pages })
           : say("refunds.give", { amount: money(amount) })}
-      </Button>
+      </ActionButton>
     </TaskLine>
   );
 }

@@ -1,7 +1,9 @@
 // Form that opens below a task and asks the operator for a reason or an answer.
-import { Button, Group, TextInput } from "@mantine/core";
-import { isNotEmpty, useForm } from "@mantine/form";
+import { Group } from "@mantine/core";
+import { isNotEmpty } from "@mantine/form";
 import { useAction } from "../../shared/actions.ts";
+import { useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
@@ -15,26 +17,22 @@ interface Props {
 
 export function ReasonForm({ label, submit, send, done }: Props) {
   const { say } = useWords();
-  const form = useForm({
-    initialValues: { reason: "" },
-    validate: { reason: isNotEmpty(say("home.reason.missing")) },
-  });
-  const { mutate, error, isPending } = useAction(send, { toast: () => done });
+  const form = useFields(
+    { reason: "" },
+    {
+      validate: { reason: isNotEmpty(say("home.reason.missing")) },
+    },
+  );
+  const action = useAction(send, { toast: () => done });
   return (
-    <form onSubmit={form.onSubmit(({ reason }) => mutate(reason))}>
-      <TextInput
-        label={label}
-        maxLength={200}
-        autoComplete="off"
-        autoFocus
-        {...form.getInputProps("reason")}
-      />
+    <Form action={action} onSubmit={form.onSubmit(({ reason }) => action.mutate(reason))} gap={0}>
+      <TextField label={label} maxLength={200} autoComplete="off" autoFocus {...form.bind("reason")} />
       <Group my="xs">
-        <Button type="submit" variant="default" size="xs" loading={isPending}>
+        <SubmitButton variant="default" size="xs">
           {submit}
-        </Button>
+        </SubmitButton>
       </Group>
-      <ProblemNotice error={error} />
-    </form>
+      <ProblemNotice error={action.error} />
+    </Form>
   );
 }

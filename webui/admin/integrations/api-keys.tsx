@@ -1,11 +1,13 @@
 // Page of API keys. Each program gets its own key, which is shown only once.
-import { Alert, Button, Group, MultiSelect, SimpleGrid, Stack, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Alert, Button, Group, MultiSelect, SimpleGrid, Stack } from "@mantine/core";
 import { IconKey } from "@tabler/icons-react";
 import { useMemo } from "react";
 import type { ApiKeyView } from "../../../daemon/features/integrations/routes/api-keys.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { TextField } from "../../shared/form.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useApi } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
@@ -112,9 +114,7 @@ function buildColumns(
 function NewKeyForm() {
   const words = useWords();
   const { say } = words;
-  const form = useForm({
-    initialValues: { name: "", scopes: ["read"] as Scope[], endsAt: undefined as number | undefined },
-  });
+  const form = useFields({ name: "", scopes: ["read"] as Scope[], endsAt: undefined as number | undefined });
   const { name, scopes, endsAt } = form.values;
   const add = useApiAction(
     "POST /api/v1/api-keys",
@@ -124,10 +124,10 @@ function NewKeyForm() {
   return (
     <Section title={say("key.new")}>
       <SimpleGrid cols={{ base: 1, sm: 3 }} style={{ alignItems: "end" }}>
-        <TextInput
+        <TextField
           label={say("key.name")}
           description={say("key.name.hint")}
-          {...form.getInputProps("name")}
+          {...form.bind("name")}
           maxLength={63}
         />
         <MultiSelect
@@ -135,20 +135,12 @@ function NewKeyForm() {
           data={[...resources, ...roles].map((scope) => ({ value: scope, label: formatScope(words, scope) }))}
           {...form.getInputProps("scopes")}
         />
-        <ExpiryInput
-          label={say("key.end")}
-          description={say("key.end.hint")}
-          change={(value) => form.setValues({ endsAt: value })}
-        />
+        <ExpiryInput label={say("key.end")} description={say("key.end.hint")} change={form.set("endsAt")} />
       </SimpleGrid>
       <Group>
-        <Button
-          loading={add.isPending}
-          disabled={name.trim() === "" || scopes.length === 0}
-          onClick={() => add.mutate()}
-        >
+        <ActionButton action={add} variant="filled" disabled={name.trim() === "" || scopes.length === 0}>
           {say("key.add")}
-        </Button>
+        </ActionButton>
       </Group>
       {add.data && (
         <Alert color="teal" icon={<IconKey aria-hidden />} title={say("key.made")} role="status">

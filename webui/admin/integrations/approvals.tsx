@@ -1,14 +1,15 @@
 // Page of large operations that await a second administrator's approval, and of the thresholds above which
 // approval is needed.
 import { Button, Group, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
 import type { LargeActView } from "../../../daemon/features/integrations/routes/approvals.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { useFields } from "../../shared/fields.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
 import { useSession } from "../../shared/session.tsx";
-import { LoadError, ProblemNotice } from "../../shared/states.tsx";
+import { Hint, LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
@@ -51,7 +52,7 @@ function ApprovalRequest({ act }: { readonly act: LargeActView }) {
         <Text>{act.byName ?? act.by} ·</Text>
         <RelativeTime at={act.at} />
       </Group>
-      <Text size="sm" c="dimmed" role="status">
+      <Hint role="status">
         {act.state === "waiting" && isOwn
           ? say("approval.own", { at: moment(act.until) })
           : say(
@@ -60,7 +61,7 @@ function ApprovalRequest({ act }: { readonly act: LargeActView }) {
                 : `approval.state.${act.state}`,
               { at: moment(act.until), judge: act.judgeName ?? act.judge ?? "" },
             )}
-      </Text>
+      </Hint>
       {act.state === "waiting" && (
         <Group>
           {!isOwn && (
@@ -90,8 +91,9 @@ function Thresholds({ amount, people }: { readonly amount: number; readonly peop
 
 function ThresholdForm(saved: { readonly amount: number; readonly people: number }) {
   const { say } = useWords();
-  const form = useForm({
-    initialValues: { amount: saved.amount as number | undefined, people: saved.people as number | string },
+  const form = useFields({
+    amount: saved.amount as number | undefined,
+    people: saved.people as number | string,
   });
   const { amount, people } = form.values;
   const save = useApiAction("PUT /api/v1/approvals", {
@@ -100,11 +102,7 @@ function ThresholdForm(saved: { readonly amount: number; readonly people: number
   return (
     <Section title={say("approval.rule")}>
       <SimpleGrid cols={{ base: 1, sm: 2 }}>
-        <MoneyInput
-          label={say("approval.amount")}
-          first={saved.amount}
-          onAmount={(value) => form.setValues({ amount: value })}
-        />
+        <MoneyInput label={say("approval.amount")} first={saved.amount} onAmount={form.set("amount")} />
         <NumberInput
           label={say("approval.people")}
           {...form.getInputProps("people")}
@@ -113,13 +111,11 @@ function ThresholdForm(saved: { readonly amount: number; readonly people: number
           hideControls
         />
       </SimpleGrid>
-      <Text size="sm" c="dimmed">
-        {say("approval.rule.hint")}
-      </Text>
+      <Hint>{say("approval.rule.hint")}</Hint>
       <Group>
-        <Button loading={save.isPending} disabled={amount === undefined} onClick={() => save.mutate()}>
+        <ActionButton action={save} variant="filled" disabled={amount === undefined}>
           {say("approval.save")}
-        </Button>
+        </ActionButton>
       </Group>
       <ProblemNotice error={save.error} />
     </Section>

@@ -1,13 +1,15 @@
 // Webhooks: receivers of events, their state and last deliveries.
-import { Alert, Button, Checkbox, Group, Stack, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Alert, Button, Checkbox, Group, Stack, Text } from "@mantine/core";
 import { IconKey } from "@tabler/icons-react";
 import type { WebhookView } from "../../../daemon/features/integrations/routes/webhooks.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { TextField } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
-import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { Hint, LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
@@ -34,7 +36,7 @@ export function WebhooksPage() {
 
 function NewWebhookForm() {
   const { say } = useWords();
-  const form = useForm({ initialValues: { url: "", selectedTopics: [...topics] } });
+  const form = useFields({ url: "", selectedTopics: [...topics] });
   const { url, selectedTopics } = form.values;
   const add = useApiAction(
     "POST /api/v1/webhooks",
@@ -43,11 +45,11 @@ function NewWebhookForm() {
   );
   return (
     <Section title={say("hook.new")}>
-      <TextInput
+      <TextField
         label={say("hook.url")}
         description={say("hook.url.hint")}
         placeholder="https://intranet.school.example/events"
-        {...form.getInputProps("url")}
+        {...form.bind("url")}
         maxLength={500}
       />
       <Checkbox.Group label={say("hook.topics")} {...form.getInputProps("selectedTopics")}>
@@ -58,13 +60,13 @@ function NewWebhookForm() {
         </Group>
       </Checkbox.Group>
       <Group>
-        <Button
-          loading={add.isPending}
+        <ActionButton
+          action={add}
+          variant="filled"
           disabled={url.trim() === "" || selectedTopics.length === 0}
-          onClick={() => add.mutate()}
         >
           {say("hook.add")}
-        </Button>
+        </ActionButton>
       </Group>
       {add.data && (
         <Alert color="teal" icon={<IconKey aria-hidden />} title={say("hook.made")} role="status">
@@ -106,9 +108,7 @@ function WebhookSection({ hook }: { readonly hook: WebhookView }) {
         </StatusBadge>
       }
     >
-      <Text size="sm" c="dimmed">
-        {hook.topics.map((topic) => say(`hook.topic.${topic}`)).join(" · ")}
-      </Text>
+      <Hint>{hook.topics.map((topic) => say(`hook.topic.${topic}`)).join(" · ")}</Hint>
       {failure && (
         <Text>
           {say("hook.fails", {
@@ -122,15 +122,9 @@ function WebhookSection({ hook }: { readonly hook: WebhookView }) {
         <Button size="xs" variant="default" loading={send.isPending} onClick={() => send.mutate(undefined)}>
           {say("hook.test")}
         </Button>
-        <Button
-          size="xs"
-          variant="default"
-          c="var(--quoin-danger)"
-          loading={remove.isPending}
-          onClick={() => remove.mutate()}
-        >
+        <ActionButton action={remove} size="xs" c="var(--quoin-danger)">
           {say("hook.remove")}
-        </Button>
+        </ActionButton>
         {send.data && (
           <Text size="sm" role="status">
             {send.data.taken

@@ -1,14 +1,14 @@
 // Moves the charge of a job to another payer, with a reason that is recorded in the ledger.
-import { Button, Radio, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Button, Radio } from "@mantine/core";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { bindField } from "../parts/bind-field.ts";
 import { useState } from "react";
 import type { JobMoney } from "../../../daemon/features/credit/routes/refunds.ts";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { purseLabel } from "../../../daemon/words/purses.ts";
 import { useApiAction } from "../../shared/actions.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { ReasonInput } from "../parts/reason-input.tsx";
 
@@ -24,7 +24,7 @@ export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
   const { say, money, language } = useWords();
   const { id, login = "", movable } = job;
   const [isOpen, setOpen] = useState(false);
-  const form = useForm({ initialValues: { chosen: null as string | null, reason: "" } });
+  const form = useFields({ chosen: null as string | null, reason: "" });
   const { chosen, reason } = form.values;
   const { data } = useApi("GET /api/v1/users/{login}/purses", {
     params: { login },
@@ -48,42 +48,31 @@ export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
     );
   const isReady = reason.trim() !== "";
   return (
-    <form
+    <Form
+      action={move}
+      isReady={isReady}
+      onSubmit={() => isReady && move.mutate({ charge: movable.charge, purse, reason })}
       aria-label={say("move.open")}
-      onSubmit={form.onSubmit(() => {
-        if (isReady) move.mutate({ charge: movable.charge, purse, reason });
-      })}
+      gap="xs"
     >
-      <Stack gap="xs">
-        <Radio.Group
-          label={say("move.payer")}
-          description={say("move.payer.hint")}
-          value={purse}
-          onChange={(value) => form.setValues({ chosen: value })}
-        >
-          {payers.map((each) => (
-            <Radio
-              key={each.purse}
-              mt="xs"
-              value={each.purse}
-              label={purseLabel(language, each.purse, each.title)}
-            />
-          ))}
-        </Radio.Group>
-        <Text size="sm" c="dimmed">
-          {say("move.hint")}
-        </Text>
-        <ReasonInput {...bindField(form, "reason")} disabled={move.isPending} />
-        <ProblemNotice error={move.error} />
-        <Button
-          type="submit"
-          loading={move.isPending}
-          disabled={!isReady}
-          style={{ alignSelf: "flex-start" }}
-        >
-          {say("move.act", { amount: money(movable.amount) })}
-        </Button>
-      </Stack>
-    </form>
+      <Radio.Group
+        label={say("move.payer")}
+        description={say("move.payer.hint")}
+        value={purse}
+        onChange={form.set("chosen")}
+      >
+        {payers.map((each) => (
+          <Radio
+            key={each.purse}
+            mt="xs"
+            value={each.purse}
+            label={purseLabel(language, each.purse, each.title)}
+          />
+        ))}
+      </Radio.Group>
+      <Hint>{say("move.hint")}</Hint>
+      <ReasonInput {...form.bind("reason")} disabled={move.isPending} />
+      <FormFoot label={say("move.act", { amount: money(movable.amount) })} w="fit-content" row={false} />
+    </Form>
   );
 }

@@ -1,8 +1,9 @@
 // Filters by state, printer and day, for a user's timeline and the job history. They are kept in the URL.
-import { Group, Select, TextInput } from "@mantine/core";
+import { Group, Select } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useSearchParams } from "wouter";
 import type { TimelineEntry } from "../../../daemon/http/schemas/timeline.ts";
+import { TextField } from "../../shared/form.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { parseLocalTime, startOfNextDay } from "../../shared/time-zone.ts";
 import { useWords, useZone } from "../../shared/words.tsx";
@@ -89,12 +90,12 @@ export function Filters<S extends State>({
         onChange={(value) => set("state", value ?? undefined)}
         data={states.map((value: State) => ({ value, label: say(`timeline.state.${value}`) }))}
       />
-      <TextInput
+      <TextField
         w={146}
         type="date"
         aria-label={say("timeline.day")}
         value={day ?? ""}
-        onChange={(event) => set("day", event.currentTarget.value || undefined)}
+        change={(text) => set("day", text || undefined)}
       />
       {(listsPrinters || (!isOnePrinter && printer !== undefined)) && (
         <Select

@@ -1,6 +1,5 @@
 // Bulk actions on jobs: release, assign, move and delete. A toast reports the result.
-import { Button, Menu, Select, Stack, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Button, Menu, Select, Stack, Text } from "@mantine/core";
 import { IconPrinter, IconTrash, IconUser } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -8,6 +7,8 @@ import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import type { BulkResultView } from "../../../daemon/http/schemas/bulk-actions.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { type Body, callApi, newIdempotencyKey, Problem } from "../../shared/api.ts";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { undoWithinS } from "../../shared/toast.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -30,19 +31,19 @@ interface Props {
   readonly unclaimed?: boolean;
 }
 
-type Form = "release" | "assign" | "move" | "delete";
+type FormKind = "release" | "assign" | "move" | "delete";
 
 /** Buttons for the selected jobs. Each action opens its form in a drawer. */
 export function JobActions({ chosen, done, unclaimed = false }: Props) {
   const { say } = useWords();
   const may = usePermissions();
-  const [form, setForm] = useState<Form>();
+  const [form, setForm] = useState<FormKind>();
   const n = chosen.length;
   const act = useJobAction(chosen, () => {
     setForm(undefined);
     done();
   });
-  const renderButton = (opens: Form, Icon: typeof IconUser, label: string) => (
+  const renderButton = (opens: FormKind, Icon: typeof IconUser, label: string) => (
     <Button
       variant="default"
       leftSection={<Icon aria-hidden />}
@@ -207,39 +208,30 @@ function BulkReleaseForm({ chosen, act }: JobActControls & Pick<Props, "chosen">
 
 function BulkAssignForm({ act }: JobActControls) {
   const { say } = useWords();
-  const form = useForm({ initialValues: { login: undefined as string | undefined, reason: "" } });
+  const form = useFields({ login: undefined as string | undefined, reason: "" });
   const { login, reason } = form.values;
   const ownerName = usePersonName(login);
   const ready = login !== undefined && reason.trim() !== "";
   return (
-    <form
-      onSubmit={form.onSubmit(() => {
-        if (ready) act.mutate({ act: "assign", login, reason, ownerName });
-      })}
+    <Form
+      action={act}
+      isReady={ready}
+      onSubmit={() => ready && act.mutate({ act: "assign", login, reason, ownerName })}
     >
-      <Stack>
-        <PersonSelect
-          label={say("admin.job.assign.to")}
-          chosen={login}
-          choose={(value) => form.setValues({ login: value })}
-        />
-        <TextInput label={say("admin.job.assign.reason")} {...form.getInputProps("reason")} maxLength={200} />
-        <ProblemNotice error={act.error} />
-        <Button type="submit" loading={act.isPending} disabled={!ready}>
-          {say("admin.job.assign")}
-        </Button>
-      </Stack>
-    </form>
+      <PersonSelect label={say("admin.job.assign.to")} chosen={login} choose={form.set("login")} />
+      <TextField label={say("admin.job.assign.reason")} {...form.bind("reason")} maxLength={200} />
+      <FormFoot label={say("admin.job.assign")} row={false} />
+    </Form>
   );
 }
 
 function BulkMoveForm({ act }: JobActControls) {
   const { say } = useWords();
-  const form = useForm({ initialValues: { queue: undefined as string | undefined } });
+  const form = useFields({ queue: undefined as string | undefined });
   const { queue } = form.values;
   return (
     <Stack>
-      <QueueSelect chosen={queue} choose={(value) => form.setValues({ queue: value })} />
+      <QueueSelect chosen={queue} choose={form.set("queue")} />
       <ProblemNotice error={act.error} />
       <Button
         loading={act.isPending}

@@ -1,10 +1,11 @@
 // Lets an administrator approve a job's charge that the box could not verify, after checking the printout.
 // Approving removes the job from the list of charges to review.
-import { Button, Text } from "@mantine/core";
+import { Text } from "@mantine/core";
 import { IconCheck } from "@tabler/icons-react";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
@@ -13,23 +14,21 @@ const approve = ({ id }: JobView) => callApi("PUT /api/v1/jobs/{job}/approval", 
 /** Button that approves one job's charge. Renders nothing if the job needs no review. */
 export function ApproveChargeButton({ job }: { readonly job: JobView }) {
   const { say } = useWords();
-  const { mutate, error, isPending, isSuccess } = useAction(() => approve(job));
+  const action = useAction(() => approve(job));
   // Show the success message at once, without waiting for the job to update. The job is read from the ledger,
   // which may lag a moment behind.
-  if (isSuccess) return <Text role="status">{say("admin.review.approved")}</Text>;
+  if (action.isSuccess) return <Text role="status">{say("admin.review.approved")}</Text>;
   if (job.review === undefined) return null;
   return (
     <>
-      <Button
-        variant="default"
+      <ActionButton
+        action={action}
         leftSection={<IconCheck size={18} aria-hidden />}
-        loading={isPending}
-        onClick={() => mutate()}
         style={{ alignSelf: "flex-start" }}
       >
         {say("admin.review.approve")}
-      </Button>
-      <ProblemNotice error={error} />
+      </ActionButton>
+      <ProblemNotice error={action.error} />
     </>
   );
 }
@@ -46,23 +45,21 @@ export function ApproveChargesButton({
   readonly done: () => void;
 }) {
   const { say } = useWords();
-  const { mutate, error, isPending } = useAction(async () => {
+  const action = useAction(async () => {
     for (const job of chosen) await approve(job);
   }, done);
   return (
     <>
-      <Button
-        variant="default"
+      <ActionButton
+        action={action}
         leftSection={<IconCheck size={18} aria-hidden />}
         disabled={chosen.length === 0}
-        loading={isPending}
-        onClick={() => mutate()}
       >
         {chosen.length === 0
           ? say("admin.review.approve")
           : say("admin.review.approve.several", { n: chosen.length })}
-      </Button>
-      <ProblemNotice error={error} />
+      </ActionButton>
+      <ProblemNotice error={action.error} />
     </>
   );
 }

@@ -1,11 +1,12 @@
 // Forms that change the owner or the queue of a waiting job, with undo. A change of owner needs a reason,
 // which is logged.
-import { Button, Select, Stack, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Button, Select, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { useAction, useToast } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -18,14 +19,14 @@ export function AssignJobForm({ job }: { readonly job: JobView }) {
   const words = useWords();
   const { say } = words;
   const showToast = useToast();
-  const form = useForm({ initialValues: { login: undefined as string | undefined, reason: "" } });
+  const form = useFields({ login: undefined as string | undefined, reason: "" });
   const { login, reason } = form.values;
   const assign = (to: string, assignmentReason: string) =>
     callApi("POST /api/v1/jobs/{job}/assignment", {
       params: { job: job.id },
       body: { login: to, reason: assignmentReason },
     });
-  const { mutate, error, isPending } = useAction(
+  const action = useAction(
     (to: string) => assign(to, reason),
     (assignedJob, to) => {
       const { login: previousOwner } = job;
@@ -42,31 +43,12 @@ export function AssignJobForm({ job }: { readonly job: JobView }) {
   );
   const ready = login !== undefined && login !== job.login && reason.trim() !== "";
   return (
-    <form
-      onSubmit={form.onSubmit(() => {
-        if (ready) mutate(login);
-      })}
-    >
-      <Stack gap="xs" align="stretch">
-        <PersonSelect
-          label={say("admin.job.assign.to")}
-          chosen={login}
-          choose={(value) => form.setValues({ login: value })}
-        />
-        {login !== undefined && <NewOwnerCredit login={login} price={job.price} />}
-        <TextInput label={say("admin.job.assign.reason")} {...form.getInputProps("reason")} maxLength={200} />
-        <ProblemNotice error={error} />
-        <Button
-          type="submit"
-          variant="default"
-          loading={isPending}
-          disabled={!ready}
-          style={{ alignSelf: "flex-start" }}
-        >
-          {say("admin.job.assign")}
-        </Button>
-      </Stack>
-    </form>
+    <Form action={action} isReady={ready} onSubmit={() => ready && action.mutate(login)} gap="xs">
+      <PersonSelect label={say("admin.job.assign.to")} chosen={login} choose={form.set("login")} />
+      {login !== undefined && <NewOwnerCredit login={login} price={job.price} />}
+      <TextField label={say("admin.job.assign.reason")} {...form.bind("reason")} maxLength={200} />
+      <FormFoot label={say("admin.job.assign")} variant="default" w="fit-content" row={false} />
+    </Form>
   );
 }
 
@@ -97,7 +79,7 @@ export function MoveJobForm({ job }: { readonly job: JobView }) {
   const words = useWords();
   const { say, printerName } = words;
   const { data: queues = [] } = useQuery(queuesQuery);
-  const form = useForm({ initialValues: { printer: null as string | null } });
+  const form = useFields({ printer: null as string | null });
   const { printer } = form.values;
   const move = (body: { printer: string } | { queue: string }) =>
     callApi("POST /api/v1/jobs/{job}/queue", { params: { job: job.id }, body });

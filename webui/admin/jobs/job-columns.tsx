@@ -4,7 +4,7 @@ import { Link } from "wouter";
 import type { JobFieldView } from "../../../daemon/features/jobs/routes/job-fields.ts";
 import type { JobView, SavingFilter } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
-import { StatusBadge } from "../../shared/states.tsx";
+import { Hint, StatusBadge } from "../../shared/states.tsx";
 import { type Column, RowLink } from "../../shared/table.tsx";
 import type { Words } from "../../shared/words.tsx";
 import { accountUrl } from "../parts/urls.ts";
@@ -110,11 +110,7 @@ function buildDetailColumns(words: Words, addressOf: (job: string) => string) {
         return (
           <div>
             <StatusBadge tone={tone}>{word}</StatusBadge>
-            {reason !== undefined && (
-              <Text size="sm" c="dimmed" maw={320}>
-                {reason}
-              </Text>
-            )}
+            {reason !== undefined && <Hint maw={320}>{reason}</Hint>}
           </div>
         );
       },

@@ -1,8 +1,9 @@
 // Form for deleting other people's jobs. It needs a reason, which the owners see, and can be undone for ten
 // seconds.
-import { Button, Stack, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Text } from "@mantine/core";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
+import { useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { formatJobTitle } from "./job-words.ts";
@@ -20,39 +21,26 @@ interface Props {
 export function DeleteJobsForm({ jobs, remove, isPending, error, focus = false }: Props) {
   const words = useWords();
   const { say } = words;
-  const form = useForm({ initialValues: { reason: "" } });
+  const form = useFields({ reason: "" });
   const { reason } = form.values;
   const [singleJob] = jobs.length === 1 ? jobs : [];
   const owners = [...new Set(jobs.flatMap(({ login, userName = login }) => userName ?? []))].join(", ");
   return (
-    <form
-      onSubmit={form.onSubmit(() => {
-        if (reason.trim() !== "") remove(reason.trim());
-      })}
-    >
-      <Stack gap="xs" align="stretch">
-        {focus && (
-          <Text dir="auto">{singleJob ? `${formatJobTitle(words, singleJob)} · ${owners}` : owners}</Text>
-        )}
-        <TextInput
-          label={say("acts.jobs.delete.reason")}
-          description={say("acts.jobs.delete.hint")}
-          {...form.getInputProps("reason")}
-          maxLength={200}
-          data-autofocus={focus || undefined}
-        />
-        <ProblemNotice error={error} />
-        <Button
-          type="submit"
-          variant="default"
-          c="var(--quoin-danger)"
-          loading={isPending}
-          disabled={reason.trim() === ""}
-          style={{ alignSelf: "flex-start" }}
-        >
-          {say("admin.jobs.delete", { n: jobs.length })}
-        </Button>
-      </Stack>
-    </form>
+    <Form isReady={reason.trim() !== ""} onSubmit={() => remove(reason.trim())} gap="xs">
+      {focus && (
+        <Text dir="auto">{singleJob ? `${formatJobTitle(words, singleJob)} · ${owners}` : owners}</Text>
+      )}
+      <TextField
+        label={say("acts.jobs.delete.reason")}
+        description={say("acts.jobs.delete.hint")}
+        {...form.bind("reason")}
+        maxLength={200}
+        data-autofocus={focus || undefined}
+      />
+      <ProblemNotice error={error} />
+      <SubmitButton variant="default" c="var(--quoin-danger)" loading={isPending} w="fit-content">
+        {say("admin.jobs.delete", { n: jobs.length })}
+      </SubmitButton>
+    </Form>
   );
 }

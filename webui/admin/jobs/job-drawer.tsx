@@ -1,6 +1,6 @@
 // Drawer with one job's details (owner, origin, time, price, printers) and the actions available while it
 // waits.
-import { Accordion, Anchor, Button, Divider, Group, Skeleton, Stack, Text } from "@mantine/core";
+import { Accordion, Anchor, Divider, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { IconPlayerStop } from "@tabler/icons-react";
 import { Link } from "wouter";
 import type { JobMoney } from "../../../daemon/features/credit/routes/refunds.ts";
@@ -9,10 +9,11 @@ import { formatBytes } from "../../../daemon/words/format.ts";
 import { purseLabel } from "../../../daemon/words/purses.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { PriceLines } from "../../shared/price-lines.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { RestNotice } from "../../shared/rest-notice.tsx";
-import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { Hint, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { undoWithinS } from "../../shared/toast.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside } from "../parts/drawer.tsx";
@@ -251,25 +252,18 @@ function PrinterPrices({ places }: { readonly places: readonly JobPlace[] }) {
 /** Button that stops a job at its printer, whichever box drives that printer. */
 function StopJobButton({ job }: { readonly job: JobView }) {
   const { say } = useWords();
-  const { mutate, error, isPending } = useApiAction(
+  const action = useApiAction(
     "POST /api/v1/jobs/{job}/stop",
     { params: { job: job.id } },
     { toast: ({ sentence = "" }) => sentence },
   );
   return (
     <Stack gap="xs" align="flex-start">
-      <Text size="sm" c="dimmed">
-        {say("job.stop.hint")}
-      </Text>
-      <ProblemNotice error={error} />
-      <Button
-        variant="default"
-        leftSection={<IconPlayerStop size={18} aria-hidden />}
-        loading={isPending}
-        onClick={() => mutate()}
-      >
+      <Hint>{say("job.stop.hint")}</Hint>
+      <ProblemNotice error={action.error} />
+      <ActionButton action={action} leftSection={<IconPlayerStop size={18} aria-hidden />}>
         {say("job.stop")}
-      </Button>
+      </ActionButton>
     </Stack>
   );
 }

@@ -1,11 +1,13 @@
 // Page that defines custom job fields, which users fill in before they print.
-import { Button, Checkbox, Group, SimpleGrid, Stack, TagsInput, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Button, Checkbox, Group, SimpleGrid, Stack, TagsInput, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { JobFieldView } from "../../../daemon/features/jobs/routes/job-fields.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { TextField } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { LoadError, ProblemNotice } from "../../shared/states.tsx";
+import { Hint, LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
@@ -39,7 +41,7 @@ const toFieldName = (title: string): string =>
 
 function JobFieldsForm({ before }: { readonly before: readonly JobFieldView[] }) {
   const { say } = useWords();
-  const form = useForm({ initialValues: { fields: [...before] } });
+  const form = useFields({ fields: [...before] });
   const { fields } = form.values;
   /**
    * Number of custom job fields that are already saved. They come first in `fields`. Their names appear in
@@ -58,11 +60,11 @@ function JobFieldsForm({ before }: { readonly before: readonly JobFieldView[] })
         // biome-ignore lint/suspicious/noArrayIndexKey: a field is its place while it is typed
         <Section key={i} title={field.title || say("field.add")}>
           <SimpleGrid cols={{ base: 1, sm: 3 }} style={{ alignItems: "end" }}>
-            <TextInput
+            <TextField
               label={say("field.title")}
               value={field.title}
               maxLength={100}
-              onChange={({ currentTarget: { value } }) =>
+              change={(value) =>
                 form.replaceListItem("fields", i, {
                   ...field,
                   title: value,
@@ -97,9 +99,7 @@ function JobFieldsForm({ before }: { readonly before: readonly JobFieldView[] })
           </Group>
         </Section>
       ))}
-      <Text size="sm" c="dimmed">
-        {say("field.private")}
-      </Text>
+      <Hint>{say("field.private")}</Hint>
       <Group>
         {fields.length < maxFields && (
           <Button
@@ -109,16 +109,16 @@ function JobFieldsForm({ before }: { readonly before: readonly JobFieldView[] })
             {say("field.add")}
           </Button>
         )}
-        <Button
-          loading={save.isPending}
+        <ActionButton
+          action={save}
+          variant="filled"
           disabled={
             JSON.stringify(fields) === JSON.stringify(before) ||
             fields.some(({ name, title }) => name === "" || title.trim() === "")
           }
-          onClick={() => save.mutate()}
         >
           {say("field.save")}
-        </Button>
+        </ActionButton>
       </Group>
       <ProblemNotice error={save.error} />
     </Stack>

@@ -1,13 +1,12 @@
 // Refunds all or part of a job, in money and in pages, including its VAT. A job is refunded only once, with a
 // reason that is recorded in the ledger.
-import { Button, Divider, NumberInput, Stack, Text } from "@mantine/core";
-import { type UseFormReturnType, useForm } from "@mantine/form";
-import { bindField } from "../parts/bind-field.ts";
+import { Divider, NumberInput, Text } from "@mantine/core";
+import { type Fields, useFields } from "../../shared/fields.ts";
+import { Form, FormFoot } from "../../shared/form.tsx";
 import type { JobMoney } from "../../../daemon/features/credit/routes/refunds.ts";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ReasonInput } from "../parts/reason-input.tsx";
 
@@ -44,7 +43,7 @@ interface RefundValues {
  * Returns the refund form's amount and page count. As long as the user has typed only one of the two, the
  * other is calculated from it.
  */
-function calculateRefundSize(form: UseFormReturnType<RefundValues>, paid: number, whole: Pages) {
+function calculateRefundSize(form: Fields<RefundValues>, paid: number, whole: Pages) {
   const { typedPages, typedColor, typedAmount } = form.values;
   const typedRefund = typedAmount && paid > 0 ? Math.min(paid, typedAmount.amount ?? 0) : undefined;
   const pages =
@@ -94,17 +93,18 @@ function RefundForm({
 }) {
   const words = useWords();
   const { say, money } = words;
-  const form = useForm<RefundValues>({ initialValues: { reason: "" } });
+  const form = useFields<RefundValues>({ reason: "" });
   const { reason } = form.values;
   const size = calculateRefundSize(form, paid, whole);
   const { amount = 0, pages } = size;
-  const { mutate, error, isPending, data } = useApiAction(
+  const save = useApiAction(
     "PUT /api/v1/jobs/{job}/refund",
     (body: typeof size.body & { reason: string }) => ({ params: { job }, body }),
     { retries: true },
   );
+  const { data } = save;
   const ready = size.isValid && reason.trim() !== "";
-  const countInputProps = { allowDecimal: false, allowNegative: false, disabled: isPending };
+  const countInputProps = { allowDecimal: false, allowNegative: false, disabled: save.isPending };
   // Show the success message at once, without waiting for the job to update. The job is read from the ledger,
   // which may lag a moment behind.
   if (data)
@@ -112,49 +112,46 @@ function RefundForm({
       <Text role="status">{`${say("admin.job.given-back")}: ${formatRefund(words, data.givenBack, data.pages)}`}</Text>
     );
   return (
-    <form
-      onSubmit={form.onSubmit(() => {
-        if (ready) mutate({ ...size.body, reason });
-      })}
+    <Form
+      action={save}
+      isReady={ready}
+      onSubmit={() => ready && save.mutate({ ...size.body, reason })}
+      gap="xs"
     >
-      <Stack gap="xs" align="stretch">
-        <Divider mb="xs" />
-        {whole.pages > 0 && (
-          <NumberInput
-            label={say("refunds.decide.pages")}
-            description={say("admin.job.refund.pages.hint")}
-            {...countInputProps}
-            {...size.pagesField}
-          />
-        )}
-        {size.colorField.min < size.colorField.max && (
-          <NumberInput label={say("admin.job.refund.color")} {...countInputProps} {...size.colorField} />
-        )}
-        {paid > 0 && (
-          <MoneyInput
-            label={say("admin.job.refund.amount")}
-            description={say("admin.job.refund.hint")}
-            first={paid}
-            {...(size.suggested === undefined ? {} : { suggested: size.suggested })}
-            onAmount={size.setAmount}
-            disabled={isPending}
-          />
-        )}
-        <ReasonInput {...bindField(form, "reason")} disabled={isPending} />
-        <ProblemNotice error={error} />
-        <Button
-          type="submit"
-          variant="default"
-          className="figures"
-          loading={isPending}
-          disabled={!ready}
-          style={{ alignSelf: "flex-start" }}
-        >
-          {amount === 0 && pages > 0
+      <Divider mb="xs" />
+      {whole.pages > 0 && (
+        <NumberInput
+          label={say("refunds.decide.pages")}
+          description={say("admin.job.refund.pages.hint")}
+          {...countInputProps}
+          {...size.pagesField}
+        />
+      )}
+      {size.colorField.min < size.colorField.max && (
+        <NumberInput label={say("admin.job.refund.color")} {...countInputProps} {...size.colorField} />
+      )}
+      {paid > 0 && (
+        <MoneyInput
+          label={say("admin.job.refund.amount")}
+          description={say("admin.job.refund.hint")}
+          first={paid}
+          {...(size.suggested === undefined ? {} : { suggested: size.suggested })}
+          onAmount={size.setAmount}
+          disabled={save.isPending}
+        />
+      )}
+      <ReasonInput {...form.bind("reason")} disabled={save.isPending} />
+      <FormFoot
+        label={
+          amount === 0 && pages > 0
             ? say("admin.job.refund.pages", { n: pages })
-            : say("admin.job.refund", { amount: money(amount) })}
-        </Button>
-      </Stack>
-    </form>
+            : say("admin.job.refund", { amount: money(amount) })
+        }
+        variant="default"
+        className="figures"
+        w="fit-content"
+        row={false}
+      />
+    </Form>
   );
 }

@@ -1,11 +1,12 @@
 // Form for an invoice's figures. A dropped file fills it in, and the operator confirms what was read.
-import { Alert, Button, Fieldset, Group, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
-import { type UseFormReturnType, useForm } from "@mantine/form";
+import { Alert, Fieldset, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
 import type { InvoiceCheckView, InvoiceDraft, TypedCounter } from "../../../daemon/features/leases/routes.ts";
 import { formatClickPrice, readClickPrice, readClicks } from "../../../daemon/words/clicks.ts";
 import { formatAmount, readAmount } from "../../../daemon/words/format.ts";
 import { describeReplaced } from "../../../daemon/words/leases.ts";
 import { useAction, useApiAction } from "../../shared/actions.ts";
+import { type Fields, useFields } from "../../shared/fields.ts";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { type Language, useWords } from "../../shared/words.tsx";
@@ -95,8 +96,7 @@ export function InvoiceForm({
       ? null
       : say("lease.wrong", { example: format(language, example) });
   });
-  const form = useForm({
-    initialValues: toValues(language, {}),
+  const form = useFields(toValues(language, {}), {
     validate: { black: rules, color: rules, ...priceRules },
   });
   const read = useAction(
@@ -111,57 +111,50 @@ export function InvoiceForm({
   );
   const [replaces] = describeReplaced(language, kept, toInvoice(form.values));
   return (
-    <form onSubmit={form.onSubmit((values) => check.mutate(values))}>
-      <Stack>
-        <ListUpload
-          bring={read.mutate}
-          accept=".pdf,.xml,.csv,.txt,.tsv,.xlsx"
-          drop={say(read.isPending ? "lease.invoice.reading" : "lease.invoice.drop")}
-        />
-        <ProblemNotice error={read.error} />
-        {read.data && <WhatWasRead draft={read.data} />}
-        <TextInput label={say("lease.invoice.number")} maxLength={64} {...form.getInputProps("number")} />
-        <SimpleGrid cols={2}>
-          <TextInput type="date" label={say("lease.invoice.from")} required {...form.getInputProps("from")} />
-          <TextInput type="date" label={say("lease.invoice.to")} required {...form.getInputProps("to")} />
-        </SimpleGrid>
-        {replaces && <Alert color="yellow">{replaces}</Alert>}
-        <Text fz={13} c="dimmed">
-          {say("lease.invoice.days.hint")} {say("lease.invoice.clicks.hint")}
-        </Text>
-        {(["black", "color"] as const).map((kind) => {
-          const { oldIndex = Number.NaN, newIndex = Number.NaN } = toCounter(form.values[kind]);
-          const difference = newIndex >= oldIndex ? count(newIndex - oldIndex) : "";
-          return (
-            <Fieldset key={kind} legend={<b>{say(`lease.kind.${kind}`)}</b>} variant="unstyled">
-              <SimpleGrid cols={3} spacing="xs">
-                {figureNames.map((name) => (
-                  <TextInput
-                    key={name}
-                    label={say(`lease.invoice.${name}`)}
-                    placeholder={name === "clicks" ? difference : ""}
-                    inputMode="numeric"
-                    autoComplete="off"
-                    {...form.getInputProps(`${kind}.${name}`)}
-                  />
-                ))}
-              </SimpleGrid>
-            </Fieldset>
-          );
-        })}
-        <PriceFields form={form} />
-        <ProblemNotice error={check.error} />
-        <Group>
-          <Button type="submit" loading={check.isPending}>
-            {say("lease.invoice.check")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <Form action={check} onSubmit={form.onSubmit((values) => check.mutate(values))}>
+      <ListUpload
+        bring={read.mutate}
+        accept=".pdf,.xml,.csv,.txt,.tsv,.xlsx"
+        drop={say(read.isPending ? "lease.invoice.reading" : "lease.invoice.drop")}
+      />
+      <ProblemNotice error={read.error} />
+      {read.data && <WhatWasRead draft={read.data} />}
+      <TextField label={say("lease.invoice.number")} maxLength={64} {...form.bind("number")} />
+      <SimpleGrid cols={2}>
+        <TextField type="date" label={say("lease.invoice.from")} required {...form.bind("from")} />
+        <TextField type="date" label={say("lease.invoice.to")} required {...form.bind("to")} />
+      </SimpleGrid>
+      {replaces && <Alert color="yellow">{replaces}</Alert>}
+      <Text fz={13} c="dimmed">
+        {say("lease.invoice.days.hint")} {say("lease.invoice.clicks.hint")}
+      </Text>
+      {(["black", "color"] as const).map((kind) => {
+        const { oldIndex = Number.NaN, newIndex = Number.NaN } = toCounter(form.values[kind]);
+        const difference = newIndex >= oldIndex ? count(newIndex - oldIndex) : "";
+        return (
+          <Fieldset key={kind} legend={<b>{say(`lease.kind.${kind}`)}</b>} variant="unstyled">
+            <SimpleGrid cols={3} spacing="xs">
+              {figureNames.map((name) => (
+                <TextInput
+                  key={name}
+                  label={say(`lease.invoice.${name}`)}
+                  placeholder={name === "clicks" ? difference : ""}
+                  inputMode="numeric"
+                  autoComplete="off"
+                  {...form.getInputProps(`${kind}.${name}`)}
+                />
+              ))}
+            </SimpleGrid>
+          </Fieldset>
+        );
+      })}
+      <PriceFields form={form} />
+      <FormFoot label={say("lease.invoice.check")} />
+    </Form>
   );
 }
 
-function PriceFields({ form }: { readonly form: UseFormReturnType<Values> }) {
+function PriceFields({ form }: { readonly form: Fields<Values> }) {
   const { say, currency } = useWords();
   const inputs = mapPrices((name) => (
     <TextInput

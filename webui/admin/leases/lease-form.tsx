@@ -1,6 +1,5 @@
 // Form for the terms of a lease.
-import { Button, Checkbox, Fieldset, Group, NativeSelect, SimpleGrid, Stack, TextInput } from "@mantine/core";
-import { type UseFormReturnType, useForm } from "@mantine/form";
+import { Button, Fieldset, Group, NativeSelect, SimpleGrid, Stack, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { useSearchParams } from "wouter";
@@ -14,6 +13,9 @@ import {
   readPercent,
 } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { CheckboxField } from "../../shared/choices.tsx";
+import { type Fields, useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { LongSelect } from "../../shared/long-select.tsx";
 import { dayMs } from "../../shared/time-units.ts";
 import { type Language, useWords, type Words } from "../../shared/words.tsx";
@@ -141,8 +143,7 @@ export function LeaseForm({ printer, lease, done, reload, children }: Props) {
       ? null
       : say("lease.wrong", { example: format(language, example) });
   });
-  const form = useForm<Draft>({
-    initialValues: stored,
+  const form = useFields<Draft>(stored, {
     validate: { ...rules, earlierPrices: mapPrices((name) => rules[name]) },
   });
   const [seenVersion] = useState(lease?.version ?? 0);
@@ -154,7 +155,7 @@ export function LeaseForm({ printer, lease, done, reload, children }: Props) {
     );
   // A new end needs a new reminder.
   const maySettle = lease !== undefined && lease.stage !== "running" && values.ends === lease.ends;
-  const { mutate, error, isPending } = useApiAction(
+  const save = useApiAction(
     "PUT /api/v1/leases/{printer}",
     (version: number) => ({
       params: { printer },
@@ -175,35 +176,26 @@ export function LeaseForm({ printer, lease, done, reload, children }: Props) {
     ...Object.values(mapFigures((name) => ({ name, label: say(figures[name].label) }))),
   ];
   return (
-    <form onSubmit={form.onSubmit(() => mutate(seenVersion))}>
-      <Stack>
-        {maySettle && (
-          <Checkbox
-            label={say("lease.settled")}
-            {...form.getInputProps("endSettled", { type: "checkbox" })}
-          />
-        )}
-        <TermFields form={form} changesPrices={changesPrices} />
-        <EarlierPrices form={form} />
-        <ProblemOrConflict
-          error={error}
-          fields={compared.map(({ name, label }) => ({ label, mine: values[name], theirs: stored[name] }))}
-          keep={() => lease && mutate(lease.version)}
-          take={() => reload?.()}
-        />
-        <Group>
-          <Button type="submit" loading={isPending} disabled={printer === ""}>
-            {say("page.save")}
-          </Button>
-          {children}
-        </Group>
-      </Stack>
-    </form>
+    <Form action={save} isReady={printer !== ""} onSubmit={form.onSubmit(() => save.mutate(seenVersion))}>
+      {maySettle && <CheckboxField label={say("lease.settled")} {...form.bind("endSettled")} />}
+      <TermFields form={form} changesPrices={changesPrices} />
+      <EarlierPrices form={form} />
+      <ProblemOrConflict
+        error={save.error}
+        fields={compared.map(({ name, label }) => ({ label, mine: values[name], theirs: stored[name] }))}
+        keep={() => lease && save.mutate(lease.version)}
+        take={() => reload?.()}
+      />
+      <Group>
+        <SubmitButton>{say("page.save")}</SubmitButton>
+        {children}
+      </Group>
+    </Form>
   );
 }
 
 interface FieldsProps {
-  readonly form: UseFormReturnType<Draft>;
+  readonly form: Fields<Draft>;
   /** The path in the form of a set of earlier prices, with its final dot. */
   readonly prefix?: string;
 }
@@ -274,19 +266,19 @@ function TermFields({ form, changesPrices }: FieldsProps & { readonly changesPri
   return (
     <>
       <SimpleGrid cols={2}>
-        <TextInput label={say("lease.lessor")} maxLength={200} {...form.getInputProps("lessor")} />
-        <TextInput label={say("lease.reference")} maxLength={200} {...form.getInputProps("reference")} />
-        <TextInput type="date" label={say("lease.starts")} required {...form.getInputProps("starts")} />
-        <TextInput type="date" label={say("lease.ends")} required {...form.getInputProps("ends")} />
+        <TextField label={say("lease.lessor")} maxLength={200} {...form.bind("lessor")} />
+        <TextField label={say("lease.reference")} maxLength={200} {...form.bind("reference")} />
+        <TextField type="date" label={say("lease.starts")} required {...form.bind("starts")} />
+        <TextField type="date" label={say("lease.ends")} required {...form.bind("ends")} />
         <PriceFields form={form} />
         {changesPrices && (
-          <TextInput
+          <TextField
             type="date"
             label={say("lease.prices-from")}
             description={say("lease.prices-from.hint")}
             min={lastRevision ? new Date(lastRevision).toISOString().slice(0, 10) : undefined}
             style={{ gridColumn: "1 / -1" }}
-            {...form.getInputProps("pricesFrom")}
+            {...form.bind("pricesFrom")}
           />
         )}
         {figure("blackIncluded")}
@@ -309,11 +301,11 @@ function TermFields({ form, changesPrices }: FieldsProps & { readonly changesPri
         }))}
         {...form.getInputProps("a3")}
       />
-      <TextInput
+      <TextField
         label={say("lease.machine")}
         description={say("lease.machine.hint")}
         maxLength={200}
-        {...form.getInputProps("machine")}
+        {...form.bind("machine")}
       />
     </>
   );

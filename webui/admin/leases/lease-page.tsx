@@ -7,6 +7,7 @@ import type { InvoiceCheckView, LeaseView } from "../../../daemon/features/lease
 import { describeDays, listTerms } from "../../../daemon/words/leases.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { downloadBlob, fetchFile } from "../../shared/download.ts";
 import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -158,9 +159,7 @@ function CheckedInvoice({ printer, check }: { readonly printer: string; readonly
         )}
         {advice.length > 0 && <Text fz={13}>{advice.join(" ")}</Text>}
         <Group gap="xs" mt={4}>
-          <Button variant="default" loading={download.isPending} onClick={() => download.mutate()}>
-            {say("lease.invoice.pdf")}
-          </Button>
+          <ActionButton action={download}>{say("lease.invoice.pdf")}</ActionButton>
           <Allowed to="prices.change">
             <RemoveButton
               act={() =>

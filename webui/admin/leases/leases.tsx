@@ -1,12 +1,12 @@
 // The list of leases, which compares the true cost of a page with its price at each device.
-import { Anchor, Button, Stack } from "@mantine/core";
-import { IconPlus } from "@tabler/icons-react";
+import { Anchor, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link, useLocation } from "wouter";
 import type { LeaseView } from "../../../daemon/features/leases/routes.ts";
 import { formatIsoDay } from "../../../daemon/words/clicks.ts";
 import { describeOverbilled } from "../../../daemon/words/leases.ts";
+import { AddButton } from "../../shared/buttons.tsx";
 import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -30,9 +30,7 @@ export function LeasesPage() {
     <>
       <PageHead title={say("admin.page.leases")} hint={say("lease.hint")}>
         <Allowed to="prices.change">
-          <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
-            {say("lease.add")}
-          </Button>
+          <AddButton onClick={aside.add}>{say("lease.add")}</AddButton>
         </Allowed>
       </PageHead>
       <DataTable

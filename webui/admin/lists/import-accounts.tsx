@@ -1,6 +1,6 @@
 // Imports another product's shared accounts as departments or activities, with a preview of the columns and
 // an undo.
-import { Button, Group, Select, Stack, Text } from "@mantine/core";
+import { Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import type {
   AccountFieldName,
@@ -8,6 +8,8 @@ import type {
 } from "../../../daemon/features/directories/routes/imports.ts";
 import { useAction, useToast } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { SelectField } from "../../shared/choices.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { quotaSpans } from "../who-may-what/quotas.tsx";
@@ -82,15 +84,14 @@ export function SharedAccountsImport({ kind, close }: ImportProps) {
             labelOf={(field) => say(`import.account.${field}`)}
             choose={(mapping) => mutate({ ...choices, fields: mapping })}
           />
-          <Select
+          <SelectField
             label={say("import.accounts.span")}
             value={choices.span ?? "never"}
             data={[
               { value: "never", label: say("budget.refill.never") },
               ...quotaSpans.map((value) => ({ value, label: say(`budget.each.${value}`) })),
             ]}
-            onChange={(value) => mutate({ ...choices, span: quotaSpans.find((each) => each === value) })}
-            allowDeselect={false}
+            change={(value) => mutate({ ...choices, span: quotaSpans.find((each) => each === value) })}
           />
           <BudgetTotals {...data} />
           <ImportSummary preview={data} asked={choices} kind={kind} close={close} />
@@ -127,7 +128,7 @@ function ImportSummary({
   close,
 }: ImportProps & { readonly preview: AccountsPreview; readonly asked: ListChoices }) {
   const { say } = useWords();
-  const { mutate, error, isPending } = useImport(asked, kind, close);
+  const action = useImport(asked, kind, close);
   const { added, changed, members, unlimited, refused } = preview;
   const counts = [
     added > 0 && say("import.accounts.added", { n: added }),
@@ -142,11 +143,11 @@ function ImportSummary({
         {hasNoChanges ? say("import.accounts.nothing") : counts.join(" · ")}
       </Text>
       <RefusedRows rows={refused} />
-      <ProblemNotice error={error} />
+      <ProblemNotice error={action.error} />
       <Group>
-        <Button disabled={hasNoChanges} loading={isPending} onClick={() => mutate()}>
+        <ActionButton action={action} variant="filled" disabled={hasNoChanges}>
           {say("import.accounts.go", { n: added + changed + preview.unchanged })}
-        </Button>
+        </ActionButton>
       </Group>
     </>
   );

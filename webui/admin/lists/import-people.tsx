@@ -1,11 +1,11 @@
 // Imports users from a dropped, chosen or pasted list, with a preview of the columns and an undo.
 import { Button, Group, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
 import { IconUsersPlus } from "@tabler/icons-react";
 import { useState } from "react";
 import type { ImportPreview } from "../../../daemon/features/directories/routes/imports.ts";
 import { useAction, useApiAction, useToast } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { useFields } from "../../shared/fields.ts";
 import { useApi } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -56,7 +56,7 @@ function UserImport({ close }: { readonly close: () => void }) {
 function ListImport(props: { readonly list: Blob; readonly back: () => void; readonly finish: Finish }) {
   const { list, back, finish } = props;
   const { say } = useWords();
-  const form = useForm({ initialValues: { group: "" } });
+  const form = useFields({ group: "" });
   const importing = useListImport(list, form.values.group);
   const { preview, error } = importing;
   return (
@@ -66,8 +66,7 @@ function ListImport(props: { readonly list: Blob; readonly back: () => void; rea
         <GroupInput
           label={say("import.group")}
           description={say("import.group.hint")}
-          value={form.values.group}
-          change={(group) => form.setFieldValue("group", group)}
+          {...form.bind("group")}
         />
       </ListReview>
       {preview && !preview.needsColumns && (

@@ -1,8 +1,9 @@
 // The review and the import of a list of people, for the console's drawer and for the setup wizard.
-import { Group, Select, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Group, Stack, Text } from "@mantine/core";
 import type { ReactNode } from "react";
-import type { ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
+import type { ImportPreview } from "../../../daemon/features/directories/routes/imports.ts";
+import { SelectField } from "../../shared/choices.tsx";
+import { useFields } from "../../shared/fields.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { uploadList } from "../parts/list-upload.tsx";
@@ -25,8 +26,10 @@ export interface ImportResult extends Pick<ImportPreview, "added" | "changed" | 
  * and puts its people into `group` unless that is empty.
  */
 export function useListImport(list: Blob, group: string) {
-  const form = useForm<{ reading: ReadingQuery; from: Product; credit: CreditChoice }>({
-    initialValues: { reading: {}, from: "list", credit: {} },
+  const form = useFields<{ reading: ReadingQuery; from: Product; credit: CreditChoice }>({
+    reading: {},
+    from: "list",
+    credit: {},
   });
   const { reading, from, credit } = form.values;
   const choices = { ...reading, from, creditAs: credit.creditAs, group: group.trim() || undefined };
@@ -71,15 +74,9 @@ export function ListReview({
         <>
           {children}
           {(preview.credit ?? credit.creditAs) && (
-            <ListedCreditInput choice={credit} change={(choice) => form.setValues({ credit: choice })} />
+            <ListedCreditInput choice={credit} change={form.set("credit")} />
           )}
-          {preview.credit && (
-            <CreditTotals
-              credit={preview.credit}
-              from={from}
-              choose={(product) => form.setValues({ from: product })}
-            />
-          )}
+          {preview.credit && <CreditTotals credit={preview.credit} from={from} choose={form.set("from")} />}
           <ListedPeople {...shown} />
         </>
       )}
@@ -100,13 +97,12 @@ function CreditTotals(props: {
   const { say, money } = useWords();
   return (
     <>
-      <Select
+      <SelectField
         label={say("import.from")}
         description={say("import.from.hint")}
         value={from}
-        allowDeselect={false}
         data={products.map((value) => ({ value, label: say(`import.from.${value}`) }))}
-        onChange={(value) => choose(products.find((each) => each === value) ?? "list")}
+        change={(value) => choose(products.find((each) => each === value) ?? "list")}
       />
       <Stack gap={4}>
         {(["listed", "before", "after"] as const).map((sum) => (

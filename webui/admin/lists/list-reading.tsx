@@ -1,9 +1,11 @@
 // Shows how a list of people is read, and lets the operator choose its sheet, its columns and the form of its logins.
-import { Alert, Anchor, Button, Group, Paper, Select, SimpleGrid, Table, Text } from "@mantine/core";
+import { Alert, Anchor, Button, Group, Paper, SimpleGrid, Table, Text } from "@mantine/core";
 import { useState } from "react";
 import type { ImportFieldName, ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
 import { freeTextFields } from "../../../daemon/words/person-fields.ts";
+import { SelectField } from "../../shared/choices.tsx";
 import { downloadCsv } from "../../shared/download.ts";
+import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 const fields = [
@@ -89,9 +91,7 @@ export function ListReading(props: ReadingProps) {
               .join(" · ")}
           </Text>
           {ignored.length > 0 && (
-            <Text size="sm" c="dimmed" lineClamp={2}>
-              {say("import.ignored", { columns: ignored.join(", ") })}
-            </Text>
+            <Hint lineClamp={2}>{say("import.ignored", { columns: ignored.join(", ") })}</Hint>
           )}
           <Button variant="default" size="xs" mt="xs" onClick={() => setOpen(true)}>
             {say("import.columns.change")}
@@ -119,9 +119,9 @@ function ColumnChoices({ preview: { columns, sample = [], loginsFrom }, query, c
         <Text fz={16} fw={600}>
           {say("import.columns")}
         </Text>
-        <Text size="sm" c="dimmed">
+        <Hint>
           {say("import.columns.known", { known: chosen.filter(Boolean).length, all: columns.length })}
-        </Text>
+        </Hint>
       </Group>
       <Paper
         withBorder
@@ -135,19 +135,18 @@ function ColumnChoices({ preview: { columns, sample = [], loginsFrom }, query, c
             <Table.Tr>
               {places.map((place) => (
                 <Table.Th key={place} miw={130}>
-                  <Select
+                  <SelectField
                     size="xs"
                     styles={{ input: { fieldSizing: "content", minWidth: "100%" } }}
                     label={columns[place]?.head || say("import.column", { n: place + 1 })}
                     labelProps={{ fz: 13 }}
                     value={chosen[place] ?? ""}
-                    onChange={(field) => choose(place, field)}
+                    change={(field) => choose(place, field)}
                     data={[
                       { value: "", label: say("import.column.none") },
                       ...fields.map((value) => ({ value, label: say(`import.field.${value}`) })),
                     ]}
                     comboboxProps={{ width: 260, position: "bottom-start" }}
-                    allowDeselect={false}
                   />
                 </Table.Th>
               ))}
@@ -166,11 +165,7 @@ function ColumnChoices({ preview: { columns, sample = [], loginsFrom }, query, c
           </Table.Tbody>
         </Table>
       </Paper>
-      {chosen.includes("pin") && (
-        <Text size="sm" c="dimmed">
-          {say("import.pin.hint")}
-        </Text>
-      )}
+      {chosen.includes("pin") && <Hint>{say("import.pin.hint")}</Hint>}
     </div>
   );
 }
@@ -185,27 +180,25 @@ function ListOptions({ preview, query, change, showsAll }: ReadingProps & { read
   return (
     <SimpleGrid cols={{ base: 1, xs: 2 }} style={{ alignItems: "end" }}>
       {sheets && (
-        <Select
+        <SelectField
           label={say("import.sheet")}
           description={say("import.sheet.hint")}
           value={query.sheet ?? String(sheet)}
           data={sheets.map((label, i) => ({ value: String(i + 1), label }))}
           // The other choices were made for the rows and columns of the former sheet.
-          onChange={(value) => value && change({ sheet: value })}
-          allowDeselect={false}
+          change={(value) => change({ sheet: value })}
         />
       )}
       {showsAll && (
-        <Select
+        <SelectField
           label={say("import.header-row")}
           value={query.headerRow ?? String(headerRow)}
           data={[{ value: "0", label: say("import.header-row.none") }, ...rows]}
-          onChange={(value) => value && change({ ...query, headerRow: value })}
-          allowDeselect={false}
+          change={(value) => change({ ...query, headerRow: value })}
         />
       )}
       {(loginsFrom || (has("login") && refusedInAll > 0)) && (
-        <Select
+        <SelectField
           label={say("import.logins")}
           value={query.logins ?? loginsFrom ?? "none"}
           data={[...(has("login") ? (["none"] as const) : []), "name" as const, "email" as const].map(
@@ -214,23 +207,19 @@ function ListOptions({ preview, query, change, showsAll }: ReadingProps & { read
               label: say(`import.logins.${value}`),
             }),
           )}
-          onChange={(value) =>
-            change(value && value !== "none" ? { ...query, logins: value } : withoutLogins)
-          }
-          allowDeselect={false}
+          change={(value) => change(value && value !== "none" ? { ...query, logins: value } : withoutLogins)}
         />
       )}
       {has("birthDate", "lastDay") && (showsAll || refusedInAll > 0) && (
-        <Select
+        <SelectField
           label={say("import.voucher.dates")}
           placeholder={say("import.voucher.dates.list")}
-          value={query.dates ?? null}
+          value={query.dates}
           data={(["day-first", "month-first"] as const).map((value) => ({
             value,
             label: say(`import.voucher.dates.${value}`),
           }))}
-          onChange={(value) => value && change({ ...query, dates: value })}
-          allowDeselect={false}
+          change={(value) => change({ ...query, dates: value })}
         />
       )}
     </SimpleGrid>

@@ -1,7 +1,8 @@
 // Shows the people of a list before it is imported: namesakes and rows in doubt, the logins that are made, and the
 // accounts that end.
 import { Alert, NativeSelect, Stack, Table, Text } from "@mantine/core";
-import type { ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
+import type { ImportPreview } from "../../../daemon/features/directories/routes/imports.ts";
+import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import type { ReadingProps } from "./list-reading.tsx";
 
@@ -96,9 +97,7 @@ function RowsToCheck({
   };
   return (
     <Stack gap="xs" {...scrolling}>
-      <Text size="sm" c="dimmed">
-        {hint}
-      </Text>
+      <Hint>{hint}</Hint>
       {rows.map(({ row, login, candidates, ...person }) => {
         const isNew = login !== undefined && !candidates.some((account) => account.login === login);
         const label = `${say("import.row", { row })} · ${describePerson(person)}`;

@@ -1,15 +1,16 @@
 // Page that starts a new school year from a list of users, with a preview of the changes and totals, and an
 // undo.
 import { Button, Group, Loader, NumberInput, SimpleGrid, Stack, Table, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
 import { useState } from "react";
 import type {
   SchoolYearPreview,
   SchoolYearResult,
 } from "../../../daemon/features/directories/routes/school-year.ts";
 import { useAction, useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { useFields } from "../../shared/fields.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { ExpiryInput } from "../parts/expiry-input.tsx";
 import { RefusedRows } from "../parts/list-preview.tsx";
@@ -45,7 +46,7 @@ const toQuery = ({ group, leave, amount, until = "", pages }: SchoolYearOptions)
 
 export function SchoolYearPage() {
   const { say } = useWords();
-  const form = useForm<SchoolYearOptions>({ initialValues: { group: "" } });
+  const form = useFields<SchoolYearOptions>({ group: "" });
   const choices = form.values;
   const [list, setList] = useState<Blob>();
   const [reading, setReading] = useState<ReadingQuery>({});
@@ -169,7 +170,7 @@ interface ChangesPreviewProps {
 
 function ChangesPreview({ list, query, year, preview, change, isCurrent }: ChangesPreviewProps) {
   const { say, count } = useWords();
-  const form = useForm({ initialValues: { choice: {} as CreditChoice } });
+  const form = useFields({ choice: {} as CreditChoice });
   const { choice } = form.values;
   const begin = useAction(
     async () =>
@@ -193,15 +194,13 @@ function ChangesPreview({ list, query, year, preview, change, isCurrent }: Chang
       <Text fw={550}>{counts.map(([name, n]) => `${name} : ${count(n)}`).join(" · ")}</Text>
       <TotalsTable before={before} after={after} />
       {preview.leaving.length > 0 && (
-        <Text size="sm" c="dimmed">
+        <Hint>
           {say("year.leavers")} : {preview.leaving.map(({ name }) => name).join(", ")}
           {preview.leavers > preview.leaving.length && " …"}
-        </Text>
+        </Hint>
       )}
       <RefusedRows rows={refused} count={Math.max(preview.refusedInAll, refused.length)} />
-      {preview.credit && !begin.data && (
-        <ListedCreditInput choice={choice} change={(value) => form.setValues({ choice: value })} />
-      )}
+      {preview.credit && !begin.data && <ListedCreditInput choice={choice} change={form.set("choice")} />}
       <Group>
         {begin.data ? (
           !undo.data && (
@@ -214,15 +213,15 @@ function ChangesPreview({ list, query, year, preview, change, isCurrent }: Chang
             </Button>
           )
         ) : (
-          <Button
+          <ActionButton
+            action={begin}
+            variant="filled"
             disabled={
               !isCurrent || preview.needsColumns || (preview.credit !== undefined && !choice.creditAs)
             }
-            loading={begin.isPending}
-            onClick={() => begin.mutate()}
           >
             {say("year.begin")}
-          </Button>
+          </ActionButton>
         )}
         {begin.data && !undo.data && <SlipsButton label={say("slips.title")} logins={begin.data.logins} />}
         {(begin.data || undo.data) && (

@@ -1,5 +1,5 @@
 // The tab of a printer's meter readings: the days up to a chosen one, and that day's reading as a file.
-import { Button, Group, Skeleton, Stack, Table, Text, TextInput } from "@mantine/core";
+import { Button, Group, Skeleton, Stack, Table, Text } from "@mantine/core";
 import { IconMail } from "@tabler/icons-react";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -7,6 +7,7 @@ import { Link } from "wouter";
 import type { ReadingView } from "../../../daemon/features/meters/routes.ts";
 import { dateFormat } from "../../../daemon/words/format.ts";
 import { EmptyState } from "../../shared/empty.tsx";
+import { TextField } from "../../shared/form.tsx";
 import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Allowed } from "../parts/permissions.tsx";
@@ -32,13 +33,13 @@ export function PrinterReadings({ printer }: { readonly printer: string }) {
   return (
     <Stack>
       <Group align="flex-end" gap="sm">
-        <TextInput
+        <TextField
           type="date"
           max="9999-12-31"
           mr="auto"
           label={say("meter.up-to")}
           value={day ?? last?.day ?? ""}
-          onChange={(event) => setDay(event.currentTarget.value)}
+          change={setDay}
         />
         <Button component={Link} href={reportUrl("meters", until)} variant="subtle">
           {say("meter.all")}

@@ -3,7 +3,7 @@ import { Group, Stack, Text } from "@mantine/core";
 import type { ReactNode } from "react";
 import type { CertificateView } from "../../../daemon/features/network/routes/certificate.ts";
 import { Fingerprint } from "../../shared/fingerprint.tsx";
-import { StatusBadge } from "../../shared/states.tsx";
+import { Hint, StatusBadge } from "../../shared/states.tsx";
 import type { Tone } from "../../shared/theme.ts";
 import { dayMs } from "../../shared/time-units.ts";
 import { useWords } from "../../shared/words.tsx";
@@ -25,11 +25,11 @@ export function CurrentCertificate({ view: { inForce, source } }: { readonly vie
     <Stack gap="sm">
       <div>
         <StatusBadge tone={tone}>{say(`admin.certificate.${source}`)}</StatusBadge>
-        <Text size="sm" c="dimmed" mt={4}>
+        <Hint mt={4}>
           {source === "own"
             ? say("admin.certificate.own.told")
             : say(`admin.certificate.end.${inForce.end}`, { issuer: inForce.issuer })}
-        </Text>
+        </Hint>
       </div>
       <Facts
         facts={[
@@ -40,9 +40,7 @@ export function CurrentCertificate({ view: { inForce, source } }: { readonly vie
             <Group key="until" gap="xs">
               {when(inForce.until)}
               {renews && days >= 0 ? (
-                <Text span size="sm" c="dimmed">
-                  {say("admin.certificate.renews")}
-                </Text>
+                <Hint span>{say("admin.certificate.renews")}</Hint>
               ) : (
                 <StatusBadge tone={days < 0 ? "needs" : days < soonDays ? "waiting" : "ready"}>
                   {days < 0 ? say("admin.certificate.over") : say("admin.certificate.days", { n: days })}
@@ -103,9 +101,7 @@ function HostName({
         <Text fw={550} style={{ overflowWrap: "anywhere" }}>
           {name}
         </Text>
-        <Text size="sm" c="dimmed">
-          {told}
-        </Text>
+        <Hint>{told}</Hint>
       </div>
       {children}
     </Group>

@@ -1,20 +1,12 @@
 // Orders a certificate at an ACME server: the form, and the progress of the order.
-import {
-  Alert,
-  Button,
-  Checkbox,
-  Group,
-  Loader,
-  PasswordInput,
-  Stack,
-  Text,
-  Textarea,
-  TextInput,
-} from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Alert, Group, Loader, PasswordInput, Text, Textarea, TextInput } from "@mantine/core";
 import { IconAlertTriangle } from "@tabler/icons-react";
 import type { CertificateView } from "../../../daemon/features/network/routes/certificate.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { CheckboxField } from "../../shared/choices.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot } from "../../shared/form.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
@@ -49,9 +41,7 @@ function OrderProgress({ acme: { step, problem, nextAt } }: { readonly acme: Non
     <Alert color="red" icon={<IconAlertTriangle aria-hidden />} role="alert">
       <Text style={{ overflowWrap: "anywhere" }}>{problem}</Text>
       <Group mt="sm">
-        <Button variant="default" loading={retry.isPending} onClick={() => retry.mutate()}>
-          {say("admin.certificate.order.again")}
-        </Button>
+        <ActionButton action={retry}>{say("admin.certificate.order.again")}</ActionButton>
         {nextAt !== undefined && (
           <Text size="sm">{say("admin.certificate.order.next", { at: when(nextAt) })}</Text>
         )}
@@ -63,16 +53,14 @@ function OrderProgress({ acme: { step, problem, nextAt } }: { readonly acme: Non
 
 function AcmeOrderForm({ acme, names }: { readonly acme: Acme; readonly names: readonly string[] }) {
   const { say } = useWords();
-  const form = useForm({
-    initialValues: {
-      directory: acme?.directory ?? "",
-      email: acme?.email ?? "",
-      names: (acme?.names ?? names).join(", "),
-      keyId: acme?.keyId ?? "",
-      hmac: "",
-      root: "",
-      agreed: false,
-    },
+  const form = useFields({
+    directory: acme?.directory ?? "",
+    email: acme?.email ?? "",
+    names: (acme?.names ?? names).join(", "),
+    keyId: acme?.keyId ?? "",
+    hmac: "",
+    root: "",
+    agreed: false,
   });
   const { agreed, ...typed } = form.values;
   const order = useApiAction(
@@ -87,58 +75,43 @@ function AcmeOrderForm({ acme, names }: { readonly acme: Acme; readonly names: r
   });
   const requiredProps = { required: true, withAsterisk: false };
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        order.mutate();
-      }}
-    >
-      <Stack>
-        <TextInput
-          label={say("admin.certificate.order.directory")}
-          placeholder="https://acme.example/directory"
-          type="url"
-          {...requiredProps}
-          {...bindField("directory")}
-        />
-        <TextInput
-          label={say("admin.certificate.order.names")}
-          placeholder="print.school.example"
-          {...requiredProps}
-          {...bindField("names")}
-        />
-        <TextInput
-          label={say("admin.certificate.order.email")}
-          type="email"
-          {...requiredProps}
-          {...bindField("email")}
-        />
-        <TextInput label={say("admin.certificate.order.key")} {...bindField("keyId")} />
-        <PasswordInput
-          label={say("admin.certificate.order.hmac")}
-          {...(acme?.keyId === undefined ? {} : { description: say("admin.certificate.order.hmac.kept") })}
-          {...bindField("hmac")}
-        />
-        <Textarea
-          label={say("admin.certificate.order.root")}
-          {...(acme?.root ? { description: say("admin.certificate.order.hmac.kept") } : {})}
-          autosize
-          minRows={2}
-          maxRows={6}
-          {...bindField("root")}
-        />
-        <Checkbox
-          label={say("admin.certificate.order.agreed")}
-          {...form.getInputProps("agreed", { type: "checkbox" })}
-        />
-        <ProblemNotice error={order.error} />
-        <Group>
-          <Button type="submit" loading={order.isPending} disabled={!agreed || acme?.step !== undefined}>
-            {say("admin.certificate.order.act")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <Form action={order} isReady={agreed && acme?.step === undefined}>
+      <TextInput
+        label={say("admin.certificate.order.directory")}
+        placeholder="https://acme.example/directory"
+        type="url"
+        {...requiredProps}
+        {...bindField("directory")}
+      />
+      <TextInput
+        label={say("admin.certificate.order.names")}
+        placeholder="print.school.example"
+        {...requiredProps}
+        {...bindField("names")}
+      />
+      <TextInput
+        label={say("admin.certificate.order.email")}
+        type="email"
+        {...requiredProps}
+        {...bindField("email")}
+      />
+      <TextInput label={say("admin.certificate.order.key")} {...bindField("keyId")} />
+      <PasswordInput
+        label={say("admin.certificate.order.hmac")}
+        {...(acme?.keyId === undefined ? {} : { description: say("admin.certificate.order.hmac.kept") })}
+        {...bindField("hmac")}
+      />
+      <Textarea
+        label={say("admin.certificate.order.root")}
+        {...(acme?.root ? { description: say("admin.certificate.order.hmac.kept") } : {})}
+        autosize
+        minRows={2}
+        maxRows={6}
+        {...bindField("root")}
+      />
+      <CheckboxField label={say("admin.certificate.order.agreed")} {...form.bind("agreed")} />
+      <FormFoot label={say("admin.certificate.order.act")} />
+    </Form>
   );
 }
 

@@ -1,10 +1,11 @@
 // Section for the box's self-issued certificate. It offers the box's CA certificate for download, and a way
 // to switch back to the self-issued certificate from an uploaded or ACME one.
 import { Alert, Anchor, Button, Group, Text } from "@mantine/core";
-import { IconAlertTriangle, IconDownload } from "@tabler/icons-react";
+import { IconAlertTriangle } from "@tabler/icons-react";
 import { useState } from "react";
 import type { CertificateView } from "../../../daemon/features/network/routes/certificate.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton, DownloadLink } from "../../shared/buttons.tsx";
 import { Fingerprint } from "../../shared/fingerprint.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -37,15 +38,9 @@ export function OwnCertificate({
       )}
       {constraints?.wasUnconstrained && <Text>{say("admin.certificate.own.unconstrained")}</Text>}
       <Group>
-        <Button
-          component="a"
-          href="/trust/quoin.crt"
-          download
-          variant="default"
-          leftSection={<IconDownload size={18} aria-hidden />}
-        >
+        <DownloadLink href="/trust/quoin.crt" download>
           {say("admin.certificate.own.download")}
-        </Button>
+        </DownloadLink>
         <Anchor href="/trust">{say("admin.certificate.own.page")}</Anchor>
       </Group>
       {(source !== "own" || acme) && <RevertButton loses={acme ? "acme" : "uploaded"} />}
@@ -56,9 +51,7 @@ export function OwnCertificate({
 function RevertButton({ loses }: { readonly loses: "uploaded" | "acme" }) {
   const { say } = useWords();
   const [isConfirming, setConfirming] = useState(false);
-  const { mutate, isPending, error } = useApiAction("DELETE /api/v1/certificate", {}, () =>
-    setConfirming(false),
-  );
+  const remove = useApiAction("DELETE /api/v1/certificate", {}, () => setConfirming(false));
   if (!isConfirming)
     return (
       <Group>
@@ -71,14 +64,14 @@ function RevertButton({ loses }: { readonly loses: "uploaded" | "acme" }) {
     <Alert color="red" icon={<IconAlertTriangle aria-hidden />} title={say("admin.certificate.own.back")}>
       <Text mb="sm">{say(`admin.certificate.own.back.${loses}`)}</Text>
       <Group>
-        <Button color="red" loading={isPending} onClick={() => mutate()}>
+        <ActionButton action={remove} variant="filled" color="red">
           {say("admin.certificate.own.back.sure")}
-        </Button>
+        </ActionButton>
         <Button variant="default" onClick={() => setConfirming(false)}>
           {say("admin.certificate.keep")}
         </Button>
       </Group>
-      <ProblemNotice error={error} />
+      <ProblemNotice error={remove.error} />
     </Alert>
   );
 }

@@ -1,10 +1,11 @@
 // Form that uploads a certificate: its files as they were issued, and the passphrase of the key.
-import { Alert, Button, FileInput, Group, PasswordInput, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
-import { IconCertificate, IconCircleCheck } from "@tabler/icons-react";
+import { FileInput, Group, Text } from "@mantine/core";
+import { IconCertificate } from "@tabler/icons-react";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, PasswordField, SubmitButton } from "../../shared/form.tsx";
+import { ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 /** Largest total file size that fits in one request once it is encoded as base64. */
@@ -12,10 +13,10 @@ const maxBytes = 44_000;
 
 export function CertificateUploadForm() {
   const { say } = useWords();
-  const form = useForm({ initialValues: { files: [] as File[], passphrase: "" } });
+  const form = useFields({ files: [] as File[], passphrase: "" });
   const { files, passphrase } = form.values;
   const isTooLarge = files.reduce((sum, { size }) => sum + size, 0) > maxBytes;
-  const { mutate, isPending, error, isSuccess } = useAction(
+  const action = useAction(
     async () =>
       callApi("PUT /api/v1/certificate", {
         body: { files: await Promise.all(files.map(readAsBase64)), passphrase },
@@ -26,43 +27,33 @@ export function CertificateUploadForm() {
     },
   );
   return (
-    <form
-      onSubmit={form.onSubmit(() => {
-        mutate();
-      })}
-    >
-      <Stack>
-        <Text>{say("admin.certificate.bring.what")}</Text>
-        <FileInput
-          multiple
-          clearable
-          label={say("admin.certificate.bring.files")}
-          placeholder={say("admin.certificate.bring.choose")}
-          leftSection={<IconCertificate size={18} aria-hidden />}
-          clearButtonProps={{ "aria-label": say("page.close") }}
-          accept=".pem,.crt,.cer,.der,.key,.pfx,.p12,.p7b,.txt"
-          styles={{ placeholder: { color: "var(--mantine-color-dimmed)" } }}
-          {...form.getInputProps("files")}
-          error={isTooLarge ? say("admin.certificate.bring.large") : undefined}
-        />
-        <PasswordInput
-          label={say("admin.certificate.bring.passphrase")}
-          {...form.getInputProps("passphrase")}
-          autoComplete="off"
-        />
-        <ProblemNotice error={error} />
-        {isSuccess && files.length === 0 && (
-          <Alert color="green" icon={<IconCircleCheck aria-hidden />} role="status">
-            {say("admin.certificate.bring.done")}
-          </Alert>
-        )}
-        <Group>
-          <Button type="submit" loading={isPending} disabled={files.length === 0 || isTooLarge}>
-            {say("admin.certificate.bring.act")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <Form action={action} isReady={files.length > 0 && !isTooLarge}>
+      <Text>{say("admin.certificate.bring.what")}</Text>
+      <FileInput
+        multiple
+        clearable
+        label={say("admin.certificate.bring.files")}
+        placeholder={say("admin.certificate.bring.choose")}
+        leftSection={<IconCertificate size={18} aria-hidden />}
+        clearButtonProps={{ "aria-label": say("page.close") }}
+        accept=".pem,.crt,.cer,.der,.key,.pfx,.p12,.p7b,.txt"
+        styles={{ placeholder: { color: "var(--mantine-color-dimmed)" } }}
+        {...form.getInputProps("files")}
+        error={isTooLarge ? say("admin.certificate.bring.large") : undefined}
+      />
+      <PasswordField
+        label={say("admin.certificate.bring.passphrase")}
+        {...form.bind("passphrase")}
+        autoComplete="off"
+      />
+      <ProblemNotice error={action.error} />
+      {action.isSuccess && files.length === 0 && (
+        <SuccessAlert>{say("admin.certificate.bring.done")}</SuccessAlert>
+      )}
+      <Group>
+        <SubmitButton>{say("admin.certificate.bring.act")}</SubmitButton>
+      </Group>
+    </Form>
   );
 }
 

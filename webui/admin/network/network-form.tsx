@@ -13,10 +13,11 @@ import {
   TextInput,
   type TextInputProps,
 } from "@mantine/core";
-import { type UseFormReturnType, useForm } from "@mantine/form";
 import type { NetworkView } from "../../../daemon/features/network/routes/network.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { type Fields, useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton } from "../../shared/form.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { useHostCheck } from "../parts/uncovered-hosts.tsx";
@@ -77,23 +78,21 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
     .flatMap(({ addresses }) => addresses)
     .filter((address) => !address.includes(":"));
   const [currentAddress = "", currentPrefix = "24"] = currentCidr.split("/");
-  const form = useForm<NetworkValues>({
-    initialValues: {
-      isFixed: plan?.fixed !== undefined,
-      address: plan?.fixed?.address ?? currentAddress,
-      prefix: plan?.fixed?.prefix ?? Number(currentPrefix),
-      gateway: (plan?.fixed ?? network).gateway ?? "",
-      nameServers: plan?.nameServers.join(" ") ?? "",
-      timeServers: plan?.timeServers.join(" ") ?? "",
-      proxy: network.proxy ?? "",
-      vlan: plan?.vlan,
-    },
+  const form = useFields<NetworkValues>({
+    isFixed: plan?.fixed !== undefined,
+    address: plan?.fixed?.address ?? currentAddress,
+    prefix: plan?.fixed?.prefix ?? Number(currentPrefix),
+    gateway: (plan?.fixed ?? network).gateway ?? "",
+    nameServers: plan?.nameServers.join(" ") ?? "",
+    timeServers: plan?.timeServers.join(" ") ?? "",
+    proxy: network.proxy ?? "",
+    vlan: plan?.vlan,
   });
   const { isFixed, address, prefix, gateway, nameServers, timeServers, proxy, vlan } = form.values;
   const fixed = { address, prefix, ...(gateway.trim() === "" ? {} : { gateway }) };
   const hostCheck = useHostCheck(isFixed && address !== currentAddress ? address : "");
   const link = { ...(isFixed && { fixed }), ...(vlan !== undefined && { vlan }) };
-  const { mutate, data, error, isPending } = useAction(async () => {
+  const action = useAction(async () => {
     // Set the proxy first, while the box is still reachable at its old address.
     if (proxy.trim() !== (network.proxy ?? "")) await saveProxy(proxy.trim());
     const applied = await callApi("PUT /api/v1/network", {
@@ -101,44 +100,39 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
     });
     return { ...applied, isFixed };
   });
+  const { data } = action;
   return (
-    <form
-      onSubmit={form.onSubmit(() => {
-        hostCheck.submit(() => mutate());
-      })}
-    >
-      <Stack>
-        {unconfirmed !== undefined && !data && !isPending && <UnconfirmedNotice token={unconfirmed} />}
-        <SegmentedControl
-          aria-label={say("network.how")}
-          value={isFixed ? "fixed" : "automatic"}
-          onChange={(value) => form.setFieldValue("isFixed", value === "fixed")}
-          data={listAddressModes(say)}
-        />
-        {isFixed && <FixedAddressFields form={form} />}
-        <IntegerInput
-          label={say("network.vlan")}
-          title={say("network.vlan.hint")}
-          min={1}
-          max={4094}
-          value={vlan}
-          set={(value) => form.setFieldValue("vlan", value)}
-        />
-        <ServerFields form={form} />
-        {hostCheck.notice}
-        <ProblemNotice error={error} />
-        {data && <AppliedNotice page={data.confirm?.page} isFixed={data.isFixed} />}
-        <Group>
-          <Button type="submit" variant="default" loading={isPending || hostCheck.isChecking}>
-            {say(hostCheck.isWarning ? "admin.certificate.outside.save" : "network.apply")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <Form action={action} onSubmit={() => hostCheck.submit(() => action.mutate())}>
+      {unconfirmed !== undefined && !data && !action.isPending && <UnconfirmedNotice token={unconfirmed} />}
+      <SegmentedControl
+        aria-label={say("network.how")}
+        value={isFixed ? "fixed" : "automatic"}
+        onChange={(value) => form.setFieldValue("isFixed", value === "fixed")}
+        data={listAddressModes(say)}
+      />
+      {isFixed && <FixedAddressFields form={form} />}
+      <IntegerInput
+        label={say("network.vlan")}
+        title={say("network.vlan.hint")}
+        min={1}
+        max={4094}
+        value={vlan}
+        set={form.set("vlan")}
+      />
+      <ServerFields form={form} />
+      {hostCheck.notice}
+      <ProblemNotice error={action.error} />
+      {data && <AppliedNotice page={data.confirm?.page} isFixed={data.isFixed} />}
+      <Group>
+        <SubmitButton variant="default" loading={action.isPending || hostCheck.isChecking}>
+          {say(hostCheck.isWarning ? "admin.certificate.outside.save" : "network.apply")}
+        </SubmitButton>
+      </Group>
+    </Form>
   );
 }
 
-function FixedAddressFields({ form }: { readonly form: UseFormReturnType<NetworkValues> }) {
+function FixedAddressFields({ form }: { readonly form: Fields<NetworkValues> }) {
   const { say } = useWords();
   const { prefix } = form.values;
   return (
@@ -158,7 +152,7 @@ function FixedAddressFields({ form }: { readonly form: UseFormReturnType<Network
 }
 
 /** Fields for the name servers, the time servers and the proxy. */
-function ServerFields({ form }: { readonly form: UseFormReturnType<NetworkValues> }) {
+function ServerFields({ form }: { readonly form: Fields<NetworkValues> }) {
   const { say } = useWords();
   return (
     <>

@@ -1,7 +1,6 @@
 // Shows the box's network and clock, tests each network service, and offers the settings form if the host
 // allows changes.
-import { Alert, Button, Group, Skeleton, Stack, Text, TextInput, Title } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Alert, Button, Group, Skeleton, Stack, Text, Title } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import {
   IconAlertTriangle,
@@ -14,6 +13,9 @@ import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import type { NetworkView } from "../../../daemon/features/network/routes/network.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -135,7 +137,7 @@ function NetworkFacts({ network }: { readonly network: NetworkView }) {
 function Clock({ network: { now, zone, clock, interfaces } }: { readonly network: NetworkView }) {
   const { say, date } = useWords();
   const address = interfaces.flatMap(({ addresses }) => addresses)[0]?.replace(/\/.*/, "");
-  const { mutate, error, isPending } = useApiAction("POST /api/v1/clock/confirmation", () => ({
+  const action = useApiAction("POST /api/v1/clock/confirmation", () => ({
     body: { now: Date.now() },
   }));
   return (
@@ -156,13 +158,11 @@ function Clock({ network: { now, zone, clock, interfaces } }: { readonly network
         <>
           <Text>{say("time.not-trusted")}</Text>
           <Group>
-            <Button variant="default" loading={isPending} onClick={() => mutate()}>
-              {say("time.confirm")}
-            </Button>
+            <ActionButton action={action}>{say("time.confirm")}</ActionButton>
           </Group>
         </>
       )}
-      <ProblemNotice error={error} />
+      <ProblemNotice error={action.error} />
     </Stack>
   );
 }
@@ -176,39 +176,28 @@ interface ServiceTestProps {
 
 function ServiceTest({ kind, label, first, hint }: ServiceTestProps) {
   const { say } = useWords();
-  const form = useForm({ initialValues: { target: first } });
+  const form = useFields({ target: first });
   const { target } = form.values;
-  const { mutate, data, error, isPending } = useApiAction(
+  const action = useApiAction(
     "POST /api/v1/network/trial",
     { body: { try: kind, what: target } },
     { refetch: false },
   );
+  const { data } = action;
   return (
-    <form
-      onSubmit={form.onSubmit(() => {
-        mutate();
-      })}
-    >
+    <Form action={action} isReady={target.trim() !== ""} gap={0}>
       <Group align="flex-end" gap="xs">
-        <TextInput
+        <TextField
           flex={1}
           label={label}
           {...omitUndefined({ description: hint })}
-          {...form.getInputProps("target")}
+          {...form.bind("target")}
           maxLength={255}
-          spellCheck={false}
-          autoCapitalize="none"
-          autoComplete="off"
+          isVerbatim
         />
-        <Button
-          type="submit"
-          variant="default"
-          loading={isPending}
-          disabled={target.trim() === ""}
-          aria-label={say("network.try.it", { what: label })}
-        >
+        <SubmitButton variant="default" aria-label={say("network.try.it", { what: label })}>
           {say("network.try")}
-        </Button>
+        </SubmitButton>
       </Group>
       {data && (
         <Group gap={6} mt={6} wrap="nowrap" role="status">
@@ -222,7 +211,7 @@ function ServiceTest({ kind, label, first, hint }: ServiceTestProps) {
           </Text>
         </Group>
       )}
-      <ProblemNotice error={error} />
-    </form>
+      <ProblemNotice error={action.error} />
+    </Form>
   );
 }

@@ -1,18 +1,6 @@
 // Form that connects mail to Microsoft 365 or Google. Each step says where to click there, above the fields that
 // it fills.
-import {
-  Anchor,
-  Button,
-  FileButton,
-  Group,
-  List,
-  PasswordInput,
-  SimpleGrid,
-  Stack,
-  Text,
-  TextInput,
-} from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Anchor, Button, FileButton, Group, List, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
 import { IconKey } from "@tabler/icons-react";
 import { type ChangeEvent, type ReactNode, useState } from "react";
 import type {
@@ -22,8 +10,11 @@ import type {
 } from "../../../daemon/features/notifications/routes/mail-oauth.ts";
 import { buildExchangeCommands, googleMailScope } from "../../../daemon/words/mail-oauth.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
-import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, PasswordField, SubmitButton, TextField } from "../../shared/form.tsx";
+import { Hint, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 type Field = Exclude<keyof OAuthSetup, "provider">;
@@ -50,7 +41,7 @@ export function OAuthForm({ provider, saved, done }: Props) {
     ...kept
   } = saved?.provider === provider ? saved : {};
   const empty: Draft = { tenant: "", clientId: "", secret: "", secretEndsOn: "", sender: "", mailbox: "" };
-  const form = useForm<Draft>({ initialValues: { ...empty, ...kept } });
+  const form = useFields<Draft>({ ...empty, ...kept });
   const draft = form.values;
   const filled = Object.entries(draft).flatMap(([field, text]) =>
     text.trim() ? [[field, text.trim()]] : [],
@@ -66,49 +57,34 @@ export function OAuthForm({ provider, saved, done }: Props) {
   const props = { draft, change, hasSecret };
   const { sending, reading } = trial.data ?? {};
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        save.mutate();
-      }}
-    >
-      <Stack>
-        <List
-          type="ordered"
-          spacing="lg"
-          styles={{ itemWrapper: { display: "block" }, itemLabel: { display: "block" } }}
-        >
-          <Step text={say(`mail.steps.mailboxes.${provider}`)}>
-            {(["sender", "mailbox"] as const).map((field) => (
-              <TextInput
-                key={field}
-                type="email"
-                label={say(`mail.oauth.${field}`)}
-                description={say(`mail.oauth.${field}.hint`)}
-                {...bind(props, field)}
-              />
-            ))}
-          </Step>
-          {provider === "microsoft" ? <MicrosoftSteps {...props} /> : <GoogleSteps {...props} />}
-        </List>
-        {sending && <Result title={say("mail.sending")} result={sending} />}
-        {reading && <Result title={say("mail.reading")} result={reading} />}
-        {(sending?.works === false || reading?.works === false) && (
-          <Text size="sm" c="dimmed">
-            {say("mail.oauth.delay")}
-          </Text>
-        )}
-        <ProblemNotice error={save.error ?? trial.error} />
-        <Group gap="xs">
-          <Button variant="default" loading={trial.isPending} onClick={() => trial.mutate()}>
-            {say("mail.oauth.try")}
-          </Button>
-          <Button type="submit" loading={save.isPending}>
-            {say("page.save")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <Form action={save}>
+      <List
+        type="ordered"
+        spacing="lg"
+        styles={{ itemWrapper: { display: "block" }, itemLabel: { display: "block" } }}
+      >
+        <Step text={say(`mail.steps.mailboxes.${provider}`)}>
+          {(["sender", "mailbox"] as const).map((field) => (
+            <TextInput
+              key={field}
+              type="email"
+              label={say(`mail.oauth.${field}`)}
+              description={say(`mail.oauth.${field}.hint`)}
+              {...bind(props, field)}
+            />
+          ))}
+        </Step>
+        {provider === "microsoft" ? <MicrosoftSteps {...props} /> : <GoogleSteps {...props} />}
+      </List>
+      {sending && <Result title={say("mail.sending")} result={sending} />}
+      {reading && <Result title={say("mail.reading")} result={reading} />}
+      {(sending?.works === false || reading?.works === false) && <Hint>{say("mail.oauth.delay")}</Hint>}
+      <ProblemNotice error={save.error ?? trial.error} />
+      <Group gap="xs">
+        <ActionButton action={trial}>{say("mail.oauth.try")}</ActionButton>
+        <SubmitButton>{say("page.save")}</SubmitButton>
+      </Group>
+    </Form>
   );
 }
 
@@ -147,7 +123,7 @@ function Result({ title, result }: { readonly title: string; readonly result: Ma
 function MicrosoftSteps(props: FieldsProps) {
   const { say } = useWords();
   const { draft, change, hasSecret } = props;
-  const form = useForm({ initialValues: { objectId: "" } });
+  const form = useFields({ objectId: "" });
   const { objectId } = form.values;
   // The saved end date belongs to the saved secret.
   const setSecret = (secret: string): void =>
@@ -161,11 +137,11 @@ function MicrosoftSteps(props: FieldsProps) {
       <Step text={say("mail.steps.microsoft.permissions")} />
       <Step text={say("mail.steps.microsoft.secret")}>
         <SimpleGrid cols={{ base: 1, xs: 2 }}>
-          <PasswordInput
+          <PasswordField
             label={say("source.cloud.secret")}
             placeholder={hasSecret ? say("source.password.kept") : ""}
             value={draft.secret}
-            onChange={(event) => setSecret(event.currentTarget.value)}
+            change={setSecret}
             autoComplete="new-password"
           />
           <TextInput
@@ -185,9 +161,9 @@ function MicrosoftSteps(props: FieldsProps) {
         </FileButton>
       </Step>
       <Step text={say("mail.steps.microsoft.object")}>
-        <TextInput
+        <TextField
           label={say("mail.oauth.object")}
-          {...form.getInputProps("objectId")}
+          {...form.bind("objectId")}
           autoComplete="off"
           spellCheck={false}
         />
@@ -223,9 +199,7 @@ function GoogleSteps({ draft, change, hasSecret }: FieldsProps) {
               </Button>
             )}
           </FileButton>
-          <Text size="sm" c="dimmed" style={{ overflowWrap: "anywhere" }}>
-            {fileName}
-          </Text>
+          <Hint style={{ overflowWrap: "anywhere" }}>{fileName}</Hint>
         </Group>
       </Step>
       <Step text={say("mail.steps.google.delegation")}>

@@ -1,10 +1,12 @@
 // Tests a configured mail server by sending a real mail, and lists the mails that could not be delivered.
-import { Button, Group, List, Stack, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Group, List, Stack, Text } from "@mantine/core";
 import { IconMail } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useAction, useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { mailQuery } from "./queries.ts";
@@ -20,9 +22,9 @@ interface Props {
 /** Sends a test mail through one mail server. */
 export function MailTrial({ server, onSent }: Props) {
   const { say } = useWords();
-  const form = useForm({ initialValues: { to: "" } });
+  const form = useFields({ to: "" });
   const { to } = form.values;
-  const { mutate, error, isPending, data } = useAction(async () => {
+  const action = useAction(async () => {
     await callApi("POST /api/v1/mail/trial", { body: { to: to.trim(), server } });
     await onSent?.(to.trim());
     return to.trim();
@@ -36,46 +38,36 @@ export function MailTrial({ server, onSent }: Props) {
   if (server !== 1 && !mail?.servers.some(({ number }) => number === server)) return null;
   return (
     <Stack gap="sm">
-      <Group
-        component="form"
-        align="flex-end"
-        gap="xs"
-        onSubmit={(event) => {
-          event.preventDefault();
-          mutate();
-        }}
-      >
-        <TextInput
-          flex="0 1 320px"
-          type="email"
-          label={say("mail.trial.to")}
-          {...form.getInputProps("to")}
-          maxLength={254}
-        />
-        <Button
-          variant="default"
-          leftSection={<IconMail size={18} aria-hidden />}
-          loading={isPending}
-          disabled={!to.includes("@")}
-          type="submit"
-        >
-          {say("mail.trial.act")}
-        </Button>
-      </Group>
-      <ProblemNotice error={error} />
-      {problem !== undefined && !error && (
+      <Form action={action} isReady={to.includes("@")}>
+        <Group align="flex-end" gap="xs">
+          <TextField
+            flex="0 1 320px"
+            type="email"
+            label={say("mail.trial.to")}
+            {...form.bind("to")}
+            maxLength={254}
+          />
+          <SubmitButton variant="default" leftSection={<IconMail size={18} aria-hidden />}>
+            {say("mail.trial.act")}
+          </SubmitButton>
+        </Group>
+      </Form>
+      <ProblemNotice error={action.error} />
+      {problem !== undefined && !action.error && (
         <Text role="status" style={{ overflowWrap: "anywhere" }}>
           {problem}
         </Text>
       )}
-      {data !== undefined && !error && <Text role="status">{say("mail.trial.done", { to: data })}</Text>}
+      {action.data !== undefined && !action.error && (
+        <Text role="status">{say("mail.trial.done", { to: action.data })}</Text>
+      )}
       {failed.length > 0 && (
         <>
           <Group gap="xs">
             <Text fw={550}>{say("mail.waiting", { n: failed.length })}</Text>
-            <Button variant="default" size="xs" loading={retry.isPending} onClick={() => retry.mutate()}>
+            <ActionButton action={retry} size="xs">
               {say("mail.retry")}
-            </Button>
+            </ActionButton>
           </Group>
           <List size="sm">
             {failed.slice(0, maxShown).map(({ id, to: recipient, subject, sentence }) => (

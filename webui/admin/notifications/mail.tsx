@@ -1,5 +1,5 @@
 // Mail page: whether mail leaves and the mailbox for documents is read, and the connection to Microsoft or Google.
-import { Anchor, Button, Group, Skeleton, Stack, Switch, Text } from "@mantine/core";
+import { Anchor, Button, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Link } from "wouter";
@@ -7,6 +7,8 @@ import type { MailStateView } from "../../../daemon/features/notifications/route
 import type { OAuthSetupView } from "../../../daemon/features/notifications/routes/mail-oauth.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { SwitchField } from "../../shared/choices.tsx";
 import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
@@ -189,9 +191,7 @@ function Reading({
             {mailbox.user} · {mailbox.server}
           </Text>
           <Group>
-            <Button variant="default" loading={trial.isPending} onClick={() => trial.mutate()}>
-              {say("mail.mailbox.try")}
-            </Button>
+            <ActionButton action={trial}>{say("mail.mailbox.try")}</ActionButton>
           </Group>
           <ProblemNotice error={trial.error} />
           {sentence !== undefined && (
@@ -214,12 +214,12 @@ function TrustSwitch({ oauth: { provider, trustsSenders } }: { readonly oauth: O
   }));
   return (
     <>
-      <Switch
+      <SwitchField
         label={say("mail.oauth.trust", { name: say(providerNames[provider]) })}
         description={say("mail.oauth.trust.hint")}
-        checked={trustsSenders}
+        value={trustsSenders}
         disabled={isPending}
-        onChange={(event) => mutate(event.currentTarget.checked)}
+        change={mutate}
       />
       <ProblemNotice error={error} />
     </>

@@ -1,7 +1,8 @@
 // Asks whether credit is taken, offered or carried over, with a sentence on what each means.
-import { Radio, Stack, TextInput, type TextInputProps } from "@mantine/core";
-import type { ImportQuery } from "../../../daemon/features/lists/routes/imports.ts";
+import { Radio, Stack, type TextInputProps } from "@mantine/core";
+import type { ImportQuery } from "../../../daemon/features/directories/routes/imports.ts";
 import { callApi } from "../../shared/api.ts";
+import { TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 export type CreditOrigin = NonNullable<ImportQuery["creditAs"]>;
@@ -60,12 +61,12 @@ interface LastDayProps extends Pick<TextInputProps, "w" | "disabled"> {
 export function LastDayInput({ value, change, ...inputProps }: LastDayProps) {
   const { say } = useWords();
   return (
-    <TextInput
+    <TextField
       type="date"
       label={say("admin.credit.grant.until")}
       description={say("origin.until.hint")}
       value={value}
-      onChange={(event) => change(event.currentTarget.value)}
+      change={change}
       {...inputProps}
     />
   );

@@ -1,8 +1,9 @@
 // Warns that API keys end with their makers' rights, and offers to take them over.
-import { Alert, Button, Stack, Text } from "@mantine/core";
+import { Alert, Stack, Text } from "@mantine/core";
 import { IconKey } from "@tabler/icons-react";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { useSession } from "../../shared/session.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -27,9 +28,9 @@ export function EndingKeys({ logins }: { readonly logins: readonly string[] }) {
     <Alert color="yellow" icon={<IconKey aria-hidden />} role="note">
       <Stack gap="xs" align="flex-start">
         <Text size="sm">{say(sentence, { n: names.length, names: names.join(", ") })}</Text>
-        <Button size="xs" variant="default" loading={takeOver.isPending} onClick={() => takeOver.mutate()}>
+        <ActionButton action={takeOver} size="xs">
           {say("key.take-over")}
-        </Button>
+        </ActionButton>
         <ProblemNotice error={takeOver.error} />
       </Stack>
     </Alert>

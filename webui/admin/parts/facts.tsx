@@ -1,10 +1,11 @@
 // Shows the fields of a record ("facts") as plain text. The user opens one at a time to edit it.
 import { Button, Group, UnstyledButton, VisuallyHidden } from "@mantine/core";
-import { type UseFormInput, type UseFormReturnType, useForm } from "@mantine/form";
+import type { UseFormInput } from "@mantine/form";
 import { IconPencil } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { useAction } from "../../shared/actions.ts";
+import { type Fields, useFields } from "../../shared/fields.ts";
 import { refetchAll } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -97,7 +98,7 @@ interface FactFormProps<Values extends Record<string, unknown>> {
   /** Replaces the default error notice, for example to offer a choice after an edit conflict. */
   readonly showError?: (error: unknown, values: Values, saveAgain: () => void) => ReactNode;
   /** Returns the fields. Each needs a label or an `aria-label`. */
-  readonly children: (form: UseFormReturnType<Values>) => ReactNode;
+  readonly children: (form: Fields<Values>) => ReactNode;
 }
 
 /**
@@ -106,7 +107,7 @@ interface FactFormProps<Values extends Record<string, unknown>> {
 export function FactForm<Values extends Record<string, unknown>>(props: FactFormProps<Values>) {
   const { initialValues, validate = {}, save, close, showError, children } = props;
   const { say } = useWords();
-  const form = useForm<Values>({ initialValues, validate });
+  const form = useFields<Values>(initialValues, { validate });
   const client = useQueryClient();
   // The form closes only when the record is read anew. Otherwise the next edit would carry the old version, and
   // conflict with this one.

@@ -1,5 +1,6 @@
 // Shared parts of an import preview: the editable column mapping, and the rejected rows.
-import { Alert, Select, SimpleGrid, Stack, Text } from "@mantine/core";
+import { Alert, SimpleGrid, Stack, Text } from "@mantine/core";
+import { SelectField } from "../../shared/choices.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 interface ColumnsProps<Field extends string> {
@@ -14,13 +15,13 @@ export function ListColumns<Field extends string>({ columns, fields, labelOf, ch
   return (
     <SimpleGrid cols={{ base: 1, xs: 2 }}>
       {columns.map(({ head, field, example }, i) => (
-        <Select
+        <SelectField
           // biome-ignore lint/suspicious/noArrayIndexKey: a column is its place
           key={i}
           label={head === "" ? say("import.column", { n: i + 1 }) : head}
           description={example}
           value={field ?? ""}
-          onChange={(value) =>
+          change={(value) =>
             choose(
               columns.map((column, at) => (at === i ? fields.find((each) => each === value) : column.field)),
             )
@@ -29,7 +30,6 @@ export function ListColumns<Field extends string>({ columns, fields, labelOf, ch
             { value: "", label: say("import.column.none") },
             ...fields.map((each) => ({ value: each, label: labelOf(each) })),
           ]}
-          allowDeselect={false}
         />
       ))}
     </SimpleGrid>

@@ -1,6 +1,6 @@
 // Field for a name that is used in URLs: unaccented letters, digits, dot, dash and underscore. Other text is
 // converted.
-import { TextInput } from "@mantine/core";
+import { TextField } from "../../shared/form.tsx";
 import { toUrlName } from "../../shared/names.ts";
 import { useWords } from "../../shared/words.tsx";
 
@@ -31,19 +31,17 @@ export function NameInput({ value, change, hint, label }: Props) {
   // Do not make the name URL-safe during typing, because an accent may be typed before its letter.
   const normalize = () => change(toUrlName(value));
   return (
-    <TextInput
+    <TextField
       label={label ?? say("admin.name")}
       description={hint}
       value={value}
-      onChange={(event) => change(event.currentTarget.value)}
+      change={change}
       onBlur={normalize}
       onKeyDown={(event) => event.key === "Enter" && normalize()}
       pattern="[A-Za-z0-9][A-Za-z0-9._\-]*"
       title={say("admin.name.pattern")}
       maxLength={63}
-      autoComplete="off"
-      autoCapitalize="none"
-      spellCheck={false}
+      isVerbatim
       required
       withAsterisk={false}
       data-autofocus
@@ -66,7 +64,7 @@ interface TitledProps {
 export function TitledNameInput({ value: { name, title }, change, hint, isInAddress = false }: TitledProps) {
   const { say } = useWords();
   return (
-    <TextInput
+    <TextField
       label={say("admin.name")}
       description={
         isInAddress && name !== "" && titleToStore({ name, title }) !== ""
@@ -74,9 +72,7 @@ export function TitledNameInput({ value: { name, title }, change, hint, isInAddr
           : hint
       }
       value={title}
-      onChange={({ currentTarget: { value } }) =>
-        change({ title: value, name: toUrlName(value).slice(0, 63) })
-      }
+      change={(value) => change({ title: value, name: toUrlName(value).slice(0, 63) })}
       maxLength={64}
       autoComplete="off"
       required
@@ -96,11 +92,11 @@ export function TitleInput({
 }) {
   const { say } = useWords();
   return (
-    <TextInput
+    <TextField
       label={say("place.title")}
       description={say("place.title.hint")}
       value={value}
-      onChange={(event) => change(event.currentTarget.value)}
+      change={change}
       maxLength={64}
       autoComplete="off"
     />

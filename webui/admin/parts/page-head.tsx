@@ -1,9 +1,10 @@
 // Head of every console page: title, hint and action buttons.
-import { Text, VisuallyHidden } from "@mantine/core";
+import { VisuallyHidden } from "@mantine/core";
 import { IconChevronRight } from "@tabler/icons-react";
 import { createContext, type ReactNode, useContext, useEffect } from "react";
 import { createPortal } from "react-dom";
 import { Link } from "wouter";
+import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import classes from "./page-head.module.css";
 
@@ -56,11 +57,7 @@ export function PageHead({ title, beside, hint, children }: Props) {
   return (
     <>
       {slot ? slot.element && createPortal(head, slot.element) : <div className={classes.alone}>{head}</div>}
-      {hint !== undefined && (
-        <Text c="dimmed" size="sm" mb="sm">
-          {hint}
-        </Text>
-      )}
+      {hint !== undefined && <Hint mb="sm">{hint}</Hint>}
     </>
   );
 }

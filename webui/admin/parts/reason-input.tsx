@@ -1,6 +1,7 @@
 // Field for the reason of a payment or correction, which the user sees in their statement.
 import { TextInput } from "@mantine/core";
 import type { ComponentProps } from "react";
+import { TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 interface Props extends Pick<ComponentProps<typeof TextInput>, "flex" | "disabled"> {
@@ -11,11 +12,11 @@ interface Props extends Pick<ComponentProps<typeof TextInput>, "flex" | "disable
 export function ReasonInput({ value, change, ...inputProps }: Props) {
   const { say } = useWords();
   return (
-    <TextInput
+    <TextField
       label={say("admin.credit.reason")}
       description={say("admin.credit.reason.hint")}
       value={value}
-      onChange={(event) => change(event.currentTarget.value)}
+      change={change}
       maxLength={200}
       {...inputProps}
     />

@@ -1,6 +1,6 @@
 // Button that deletes the item being shown, such as a queue, and offers an undo.
-import { Button } from "@mantine/core";
 import { useAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
@@ -13,16 +13,16 @@ interface Props {
 
 export function RemoveButton({ act, back, sentence, done }: Props) {
   const { say } = useWords();
-  const { mutate, error, isPending } = useAction(act, {
+  const action = useAction(act, {
     onSuccess: done,
     toast: () => ({ sentence, undo: back }),
   });
   return (
     <>
-      <Button variant="default" c="var(--quoin-danger)" loading={isPending} onClick={() => mutate()}>
+      <ActionButton action={action} c="var(--quoin-danger)">
         {say("admin.remove")}
-      </Button>
-      <ProblemNotice error={error} />
+      </ActionButton>
+      <ProblemNotice error={action.error} />
     </>
   );
 }

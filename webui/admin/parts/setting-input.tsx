@@ -1,8 +1,9 @@
 // Renders the right input for a setting's type. Every value is edited as text, in the form that the API
 // accepts.
-import { NativeSelect, Switch, Textarea, TextInput } from "@mantine/core";
+import { NativeSelect, Textarea, TextInput } from "@mantine/core";
 import type { ReactNode } from "react";
-import type { SettingView } from "../../../daemon/features/settings/routes/settings.ts";
+import type { SettingView } from "../../../daemon/features/system/routes/settings.ts";
+import { SwitchField } from "../../shared/choices.tsx";
 import { useWords } from "../../shared/words.tsx";
 import classes from "./setting-list.module.css";
 
@@ -54,13 +55,7 @@ export function SettingInput({ setting, value, change, error, autoFocus = false 
     classNames: { input: classes.input, error: classes.error },
   };
   if (kind === "yes")
-    return (
-      <Switch
-        {...common}
-        checked={value === "true"}
-        onChange={(event) => change(String(event.currentTarget.checked))}
-      />
-    );
+    return <SwitchField {...common} value={value === "true"} change={(isOn) => change(String(isOn))} />;
   const typed = {
     ...common,
     value,

@@ -3,7 +3,7 @@ import { Anchor, Skeleton, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link, useSearchParams } from "wouter";
 import type { SettingView } from "../../../daemon/features/system/routes/settings.ts";
-import { LoadError, StatusBadge } from "../../shared/states.tsx";
+import { Hint, LoadError, StatusBadge } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { settingsQuery } from "./queries.ts";
 import { RestartOffer } from "./restart.tsx";
@@ -49,21 +49,19 @@ function SettingRow({ setting, editAt }: { readonly setting: SettingView; readon
     <div className={classes.row}>
       <div>
         <Text fw={500}>{label}</Text>
-        <Text size="sm" c="dimmed">
-          {what}
-        </Text>
+        <Hint>{what}</Hint>
       </div>
       <div>
         <Text lineClamp={3} dir="auto">
           {formatValue(words, setting)}
         </Text>
         {waits && <StatusBadge tone="waiting">{say("settings.waits")}</StatusBadge>}
-        <Text size="sm" c="dimmed">
+        <Hint>
           {isFixedSetting(setting) && <FixedNote setting={setting} />}
           {source === "box" &&
             changed &&
             say("settings.changed.by", { by: changed.byName ?? changed.by, at: when(changed.at) })}
-        </Text>
+        </Hint>
       </div>
       {!isFixedSetting(setting) && (
         <Anchor component={Link} href={editAt} size="sm" aria-label={say("settings.edit", { label })}>

@@ -1,11 +1,12 @@
 // Form for a few settings, which are saved together or not at all.
-import { Button, Group, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Button, Group, Text } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { useRef } from "react";
 import type { SettingsView, SettingView } from "../../../daemon/features/settings/routes/settings.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi, Problem } from "../../shared/api.ts";
+import { useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton } from "../../shared/form.tsx";
 import { setAnswer } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -43,45 +44,42 @@ export function SettingsForm({ view, names, close }: Props) {
   const [first] = shown;
   const isConflict = error instanceof Problem && error.code === "settings-changed";
   return (
-    <form onSubmit={form.onSubmit(() => hostCheck.submit(() => save(toChanges(edits, shown))))}>
-      <Stack gap="sm" maw={560}>
-        {shown.map((setting) => (
-          <div key={setting.name}>
-            <SettingInput
-              setting={setting}
-              value={edits[setting.name] ?? setting.value}
-              change={(text) => form.setFieldValue("edits", { ...edits, [setting.name]: text })}
-              error={errors.get(setting.name)}
-              autoFocus={setting === first}
-            />
-            {isConflict && !setting.secret && (
-              <Text size="sm">
-                {say("settings.now", { value: setting.value || say("settings.nothing") })}
-              </Text>
-            )}
-          </div>
-        ))}
-        {hostCheck.notice}
-        {!shown.some(({ name }) => errors.has(name)) && <ProblemNotice error={error} />}
-        <Group gap="xs">
-          <Button
-            type="submit"
-            loading={isPending || hostCheck.isChecking}
-            disabled={shown.every(isFixedSetting)}
-          >
-            {say(hostCheck.isWarning ? "admin.certificate.outside.save" : "page.save")}
-          </Button>
-          <Button variant="default" onClick={leave}>
-            {say("settings.undo")}
-          </Button>
-          {names.length === 1 && first?.source === "box" && (
-            <Button variant="subtle" maw="100%" onClick={() => save({ [first.name]: null })}>
-              {say("settings.default", { value: first.default.slice(0, 40) || say("settings.nothing") })}
-            </Button>
+    <Form
+      isReady={!shown.every(isFixedSetting)}
+      onSubmit={() => hostCheck.submit(() => save(toChanges(edits, shown)))}
+      gap="sm"
+      maw={560}
+    >
+      {shown.map((setting) => (
+        <div key={setting.name}>
+          <SettingInput
+            setting={setting}
+            value={edits[setting.name] ?? setting.value}
+            change={(text) => form.setFieldValue("edits", { ...edits, [setting.name]: text })}
+            error={errors.get(setting.name)}
+            autoFocus={setting === first}
+          />
+          {isConflict && !setting.secret && (
+            <Text size="sm">{say("settings.now", { value: setting.value || say("settings.nothing") })}</Text>
           )}
-        </Group>
-      </Stack>
-    </form>
+        </div>
+      ))}
+      {hostCheck.notice}
+      {!shown.some(({ name }) => errors.has(name)) && <ProblemNotice error={error} />}
+      <Group gap="xs">
+        <SubmitButton loading={isPending || hostCheck.isChecking}>
+          {say(hostCheck.isWarning ? "admin.certificate.outside.save" : "page.save")}
+        </SubmitButton>
+        <Button variant="default" onClick={leave}>
+          {say("settings.undo")}
+        </Button>
+        {names.length === 1 && first?.source === "box" && (
+          <Button variant="subtle" maw="100%" onClick={() => save({ [first.name]: null })}>
+            {say("settings.default", { value: first.default.slice(0, 40) || say("settings.nothing") })}
+          </Button>
+        )}
+      </Group>
+    </Form>
   );
 }
 
@@ -106,14 +104,16 @@ function useSettingsEdits({ view, names, close }: Props) {
   const storageKey = `quoin-settings ${names.join(" ")}`;
   const since = useRef(view.revision);
   const isSecret = (name: string): boolean => view.settings.some((each) => each.name === name && each.secret);
-  const form = useForm<{ edits: Edits }>({
-    initialValues: { edits: loadEdits(storageKey) },
-    onValuesChange: ({ edits }) =>
-      sessionStorage.setItem(
-        storageKey,
-        JSON.stringify(Object.entries(edits).filter(([name]) => !isSecret(name))),
-      ),
-  });
+  const form = useFields<{ edits: Edits }>(
+    { edits: loadEdits(storageKey) },
+    {
+      onValuesChange: ({ edits }) =>
+        sessionStorage.setItem(
+          storageKey,
+          JSON.stringify(Object.entries(edits).filter(([name]) => !isSecret(name))),
+        ),
+    },
+  );
   const leave = (): void => {
     sessionStorage.removeItem(storageKey);
     close();

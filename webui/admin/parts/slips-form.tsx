@@ -7,7 +7,7 @@ import { useApiAction } from "../../shared/actions.ts";
 import { callApi, Problem } from "../../shared/api.ts";
 import { downloadBlob } from "../../shared/download.ts";
 import { useApi } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside } from "./drawer.tsx";
 import { useIsServiceOn } from "./services-on.ts";
@@ -153,13 +153,13 @@ function SkippedPeople({ skipped }: { readonly skipped: readonly SkippedSlip[] }
   return [...Map.groupBy(skipped, ({ sentence }) => sentence)].map(([sentence, people]) => (
     <div key={sentence}>
       <Text>{`${say("slips.skipped", { n: people.length })}. ${sentence}`}</Text>
-      <Text size="sm" c="dimmed">
+      <Hint>
         {people
           .slice(0, maxShownNames)
           .map(({ name }) => name)
           .join(", ")}
         {people.length > maxShownNames && ", …"}
-      </Text>
+      </Hint>
     </div>
   ));
 }

@@ -1,5 +1,5 @@
 // Field in which the administrator types a user's login to confirm an action that cannot be undone.
-import { TextInput } from "@mantine/core";
+import { TextField } from "../../shared/form.tsx";
 
 interface Props {
   readonly label: string;
@@ -8,12 +8,5 @@ interface Props {
 }
 
 export const LoginConfirmation = ({ label, typed, type }: Props) => (
-  <TextInput
-    label={label}
-    value={typed}
-    onChange={(event) => type(event.currentTarget.value)}
-    autoCapitalize="none"
-    autoComplete="off"
-    spellCheck={false}
-  />
+  <TextField label={label} value={typed} change={type} isVerbatim />
 );

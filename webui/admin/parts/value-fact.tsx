@@ -65,7 +65,7 @@ function ValueForm<Value>(props: Props<Value> & { readonly close: () => void }) 
     >
       {(form) => (
         <>
-          {children(form.values.value as Value, (next) => form.setValues({ value: next }))}
+          {children(form.values.value as Value, form.set("value"))}
           {form.errors["value"] && <Input.Error role="alert">{form.errors["value"]}</Input.Error>}
         </>
       )}

@@ -1,9 +1,11 @@
 // Form for a contract with a payment provider: the provider's own fields, the top-up amounts, and the URLs to
 // register with the provider.
-import { Alert, Button, Group, PasswordInput, Select, Stack, Switch, Text, TextInput } from "@mantine/core";
-import { type UseFormReturnType, useForm } from "@mantine/form";
+import { Alert, Group, PasswordInput, Stack, Text, TextInput } from "@mantine/core";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { SelectField, SwitchField } from "../../shared/choices.tsx";
+import { type Fields, useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { bindField } from "../parts/bind-field.ts";
 import { IconAddressBook } from "@tabler/icons-react";
 import { useState } from "react";
 import type {
@@ -13,7 +15,7 @@ import type {
 import { formatAmount, readAmount } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { ProblemOrConflict } from "../parts/conflict.tsx";
 import { type NameAndTitle, TitledNameInput, titleToStore } from "../parts/name-input.tsx";
@@ -47,21 +49,19 @@ interface ContractValues {
 
 export function ContractForm({ contract, providers, done, added, anew }: Props) {
   const { say, money, language } = useWords();
-  const form = useForm<ContractValues>({
-    initialValues: {
-      naming: { name: contract?.name ?? "", title: contract?.title ?? "" },
-      providerName: contract?.provider ?? providers[0]?.name ?? "",
-      fields: contract?.fields ?? {},
-      amounts: (contract?.amounts ?? []).map((amount) => formatAmount(language, amount)).join(" "),
-      site: contract?.site ?? "",
-      offered: contract?.offered ?? false,
-    },
+  const form = useFields<ContractValues>({
+    naming: { name: contract?.name ?? "", title: contract?.title ?? "" },
+    providerName: contract?.provider ?? providers[0]?.name ?? "",
+    fields: contract?.fields ?? {},
+    amounts: (contract?.amounts ?? []).map((amount) => formatAmount(language, amount)).join(" "),
+    site: contract?.site ?? "",
+    offered: contract?.offered ?? false,
   });
   const { naming, providerName, fields, amounts, site, offered } = form.values;
   const [version] = useState(contract?.version ?? 0);
   const provider = providers.find(({ name }) => name === providerName);
   const parsedAmounts = parseAmounts(amounts);
-  const { mutate, error, isPending } = useApiAction(
+  const save = useApiAction(
     "PUT /api/v1/payment-contracts/{contract}",
     (baseVersion: number) => ({
       params: { contract: naming.name },
@@ -78,48 +78,39 @@ export function ContractForm({ contract, providers, done, added, anew }: Props) 
     (saved) => (added ? added(saved) : done()),
   );
   return (
-    <form onSubmit={form.onSubmit(() => mutate(version))}>
-      <Stack>
-        <ContractNameFields contract={contract} providers={providers} form={form} />
-        {provider && (
-          <ProviderFields
-            provider={provider}
-            contract={contract}
-            fields={fields}
-            set={(value) => form.setValues({ fields: value })}
-          />
-        )}
-        <TextInput
-          label={say("contracts.amounts")}
-          description={provider && say("contracts.amounts.hint", { amount: money(provider.least) })}
-          placeholder="5 10 20"
-          {...form.getInputProps("amounts")}
-          error={parsedAmounts.includes(undefined) ? say("page.amount.wrong") : undefined}
-          autoComplete="off"
-        />
-        <SiteSelect {...bindField(form, "site")} />
-        {contract && <RegistrationUrls contract={contract} isNeeded={provider?.registersAddress ?? false} />}
-        <Switch label={say("contracts.offered")} {...form.getInputProps("offered", { type: "checkbox" })} />
-        <ProblemOrConflict
-          error={error}
-          fields={[]}
-          keep={() => mutate(contract?.version ?? 0)}
-          take={() => anew?.()}
-        />
-        <Group>
-          <Button type="submit" loading={isPending} disabled={parsedAmounts.includes(undefined)}>
-            {say(contract ? "page.save" : "contracts.add")}
-          </Button>
-        </Group>
-        {contract && <ContractActions contract={contract} done={done} />}
-      </Stack>
-    </form>
+    <Form action={save} isReady={!parsedAmounts.includes(undefined)} onSubmit={() => save.mutate(version)}>
+      <ContractNameFields contract={contract} providers={providers} form={form} />
+      {provider && (
+        <ProviderFields provider={provider} contract={contract} fields={fields} set={form.set("fields")} />
+      )}
+      <TextField
+        label={say("contracts.amounts")}
+        description={provider && say("contracts.amounts.hint", { amount: money(provider.least) })}
+        placeholder="5 10 20"
+        {...form.bind("amounts")}
+        error={parsedAmounts.includes(undefined) ? say("page.amount.wrong") : undefined}
+        autoComplete="off"
+      />
+      <SiteSelect {...form.bind("site")} />
+      {contract && <RegistrationUrls contract={contract} isNeeded={provider?.registersAddress ?? false} />}
+      <SwitchField label={say("contracts.offered")} {...form.bind("offered")} />
+      <ProblemOrConflict
+        error={save.error}
+        fields={[]}
+        keep={() => save.mutate(contract?.version ?? 0)}
+        take={() => anew?.()}
+      />
+      <Group>
+        <SubmitButton>{say(contract ? "page.save" : "contracts.add")}</SubmitButton>
+      </Group>
+      {contract && <ContractActions contract={contract} done={done} />}
+    </Form>
   );
 }
 
 interface ContractNameFieldsProps extends Pick<Props, "providers"> {
   readonly contract: PaymentContractView | undefined;
-  readonly form: UseFormReturnType<ContractValues>;
+  readonly form: Fields<ContractValues>;
 }
 
 /**
@@ -139,13 +130,12 @@ function ContractNameFields({ contract, providers, form }: ContractNameFieldsPro
     );
   return (
     <>
-      <Select
+      <SelectField
         label={say("contracts.provider")}
-        {...form.getInputProps("providerName")}
-        allowDeselect={false}
+        {...form.bind("providerName")}
         data={providers.map(({ name, title }) => ({ value: name, label: title }))}
       />
-      <TitledNameInput isInAddress {...bindField(form, "naming")} hint={say("contracts.title.hint")} />
+      <TitledNameInput isInAddress {...form.bind("naming")} hint={say("contracts.title.hint")} />
     </>
   );
 }
@@ -165,12 +155,11 @@ function ProviderFields({ provider, contract, fields, set }: ProviderFieldsProps
     const isStored = contract?.secrets.includes(name) ?? false;
     if (options.length > 0)
       return (
-        <Select
+        <SelectField
           key={name}
           label={label}
           value={value || (options[0]?.value ?? "")}
-          onChange={(option) => option && setField(option)}
-          allowDeselect={false}
+          change={setField}
           data={options}
         />
       );
@@ -200,11 +189,10 @@ function SiteSelect({ value, change }: { readonly value: string; readonly change
   const sites = data?.units ?? [];
   if (sites.length === 0) return null;
   return (
-    <Select
+    <SelectField
       label={say("contracts.site")}
       value={value}
-      onChange={(site) => change(site ?? "")}
-      allowDeselect={false}
+      change={change}
       data={[
         { value: "", label: say("contracts.site.all") },
         ...sites.map(({ name, title = name }) => ({ value: name, label: title })),
@@ -223,12 +211,7 @@ function RegistrationUrls({
 }) {
   const { say } = useWords();
   if (!isNeeded) return null;
-  if (notification === undefined || back === undefined)
-    return (
-      <Text size="sm" c="dimmed">
-        {say("contracts.register.none")}
-      </Text>
-    );
+  if (notification === undefined || back === undefined) return <Hint>{say("contracts.register.none")}</Hint>;
   return (
     <Alert color="teal" icon={<IconAddressBook aria-hidden />} title={say("contracts.register")}>
       <Stack gap="xs">
@@ -257,18 +240,11 @@ function ContractActions({
   return (
     <>
       <Group>
-        <Button variant="default" loading={trial.isPending} onClick={() => trial.mutate()}>
-          {say("contracts.test")}
-        </Button>
+        <ActionButton action={trial}>{say("contracts.test")}</ActionButton>
         {!offered && (
-          <Button
-            variant="default"
-            c="var(--quoin-danger)"
-            loading={removal.isPending}
-            onClick={() => removal.mutate()}
-          >
+          <ActionButton action={removal} c="var(--quoin-danger)">
             {say("admin.remove")}
-          </Button>
+          </ActionButton>
         )}
       </Group>
       {trial.data && <TrialChecks trial={trial.data} />}

@@ -1,6 +1,5 @@
 // Page of the contracts with payment providers.
-import { Anchor, Button, Text } from "@mantine/core";
-import { IconPlus } from "@tabler/icons-react";
+import { Anchor, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
@@ -8,6 +7,7 @@ import type {
   PaymentContractView,
   PaymentProviderView,
 } from "../../../daemon/features/payments/routes/contracts.ts";
+import { AddButton } from "../../shared/buttons.tsx";
 import { apiQuery } from "../../shared/queries.ts";
 import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
@@ -32,9 +32,9 @@ export function PaymentContractsPage() {
   return (
     <>
       <PageHead title={say("admin.page.payment-contracts")} hint={say("contracts.hint")}>
-        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add} disabled={!data}>
+        <AddButton onClick={aside.add} disabled={!data}>
           {say("contracts.add")}
-        </Button>
+        </AddButton>
       </PageHead>
       <DataTable
         name={say("admin.page.payment-contracts")}

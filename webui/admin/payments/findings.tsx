@@ -1,9 +1,9 @@
 // Lists online payments that no box could enter in the ledger, with a form in which an administrator resolves
 // each.
-import { Anchor, Button, Divider, Radio, Stack, Table, Text, TextInput, Title } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Anchor, Divider, Radio, Stack, Table, Text, Title } from "@mantine/core";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { bindField } from "../parts/bind-field.ts";
 import { useState } from "react";
 import { Link } from "wouter";
 import type { PaymentFindingView } from "../../../daemon/features/payments/routes/payment-findings.ts";
@@ -115,13 +115,11 @@ function FindingDetails({ finding, onSettled }: FindingProps) {
 
 function SettlementForm({ finding, onSettled }: FindingProps) {
   const { say } = useWords();
-  const form = useForm({
-    initialValues: {
-      isCredit: finding.creditable,
-      login: finding.login ?? "",
-      amount: finding.amount,
-      reason: "",
-    },
+  const form = useFields({
+    isCredit: finding.creditable,
+    login: finding.login ?? "",
+    amount: finding.amount,
+    reason: "",
   });
   const { isCredit, login, amount, reason } = form.values;
   // For a reinstated payment (one whose reversal was undone), the administrator cannot choose the amount to
@@ -133,47 +131,37 @@ function SettlementForm({ finding, onSettled }: FindingProps) {
     : {};
   const name = (login.trim() === finding.login && finding.userName) || login;
   const request = { params: { finding: finding.id }, body: { reason, ...credit } };
-  const { mutate, error, isPending } = useApiAction(
-    "POST /api/v1/payment-findings/{finding}/settlement",
-    request,
-    () =>
-      onSettled(
-        isCredit ? say("payments.settle.credited", { login: name }) : say("payments.settle.dismissed"),
-      ),
+  const action = useApiAction("POST /api/v1/payment-findings/{finding}/settlement", request, () =>
+    onSettled(isCredit ? say("payments.settle.credited", { login: name }) : say("payments.settle.dismissed")),
   );
   const isReady = reason.trim() !== "" && (!isCredit || (login.trim() !== "" && (amount ?? 0) > 0));
   return (
-    <form
-      onSubmit={form.onSubmit(() => {
-        if (isReady) mutate();
-      })}
-    >
-      <Stack gap="xs">
-        <Divider mb="xs" />
-        {finding.creditable && (
-          <Radio.Group
-            label={say("payments.settle.how")}
-            value={String(isCredit)}
-            onChange={(value) => form.setValues({ isCredit: value === "true" })}
-          >
-            <Radio mt="xs" value="true" label={say("payments.settle.credit")} />
-            <Radio mt="xs" value="false" label={say("payments.settle.dismiss")} />
-          </Radio.Group>
-        )}
-        <Stack gap="xs" display={isCredit && !isFixed ? "flex" : "none"}>
-          <TextInput label={say("payments.settle.login")} {...form.getInputProps("login")} />
-          <MoneyInput
-            label={say("payments.amount")}
-            {...(finding.amount ? { first: finding.amount } : {})}
-            onAmount={(value) => form.setFieldValue("amount", value)}
-          />
-        </Stack>
-        <ReasonInput {...bindField(form, "reason")} disabled={isPending} />
-        <ProblemNotice error={error} />
-        <Button type="submit" loading={isPending} disabled={!isReady} style={{ alignSelf: "flex-start" }}>
-          {say(isCredit ? "payments.settle.credit" : "payments.settle.dismiss")}
-        </Button>
+    <Form action={action} isReady={isReady} gap="xs">
+      <Divider mb="xs" />
+      {finding.creditable && (
+        <Radio.Group
+          label={say("payments.settle.how")}
+          value={String(isCredit)}
+          onChange={(value) => form.setValues({ isCredit: value === "true" })}
+        >
+          <Radio mt="xs" value="true" label={say("payments.settle.credit")} />
+          <Radio mt="xs" value="false" label={say("payments.settle.dismiss")} />
+        </Radio.Group>
+      )}
+      <Stack gap="xs" display={isCredit && !isFixed ? "flex" : "none"}>
+        <TextField label={say("payments.settle.login")} {...form.bind("login")} />
+        <MoneyInput
+          label={say("payments.amount")}
+          {...(finding.amount ? { first: finding.amount } : {})}
+          onAmount={form.set("amount")}
+        />
       </Stack>
-    </form>
+      <ReasonInput {...form.bind("reason")} disabled={action.isPending} />
+      <FormFoot
+        label={say(isCredit ? "payments.settle.credit" : "payments.settle.dismiss")}
+        w="fit-content"
+        row={false}
+      />
+    </Form>
   );
 }

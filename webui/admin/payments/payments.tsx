@@ -5,6 +5,7 @@ import { useMemo, useState } from "react";
 import { Link } from "wouter";
 import type { PaymentView } from "../../../daemon/features/payments/routes/payments.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
@@ -183,9 +184,7 @@ function PaymentDetails({ payment }: { readonly payment: PaymentView }) {
         ]}
       />
       <Group>
-        <Button variant="default" loading={statusCheck.isPending} onClick={() => statusCheck.mutate()}>
-          {say("payments.ask")}
-        </Button>
+        <ActionButton action={statusCheck}>{say("payments.ask")}</ActionButton>
       </Group>
       {statusCheck.data && <Text role="status">{say("payments.asked")}</Text>}
       <ProblemNotice error={statusCheck.error} />

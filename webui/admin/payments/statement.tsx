@@ -1,5 +1,5 @@
 // Reconciles a provider's statement with the recorded payments and lists the differences.
-import { Alert, Button, FileButton, Group, List, Text } from "@mantine/core";
+import { Alert, Button, FileButton, Group, List } from "@mantine/core";
 import { IconFileSpreadsheet } from "@tabler/icons-react";
 import type {
   PaymentDifferenceView,
@@ -9,7 +9,7 @@ import { useAction } from "../../shared/actions.ts";
 import { apiUrl } from "../../shared/api.ts";
 import { useApi } from "../../shared/queries.ts";
 import { sendFile } from "../../shared/send-file.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { RefusedRows } from "../parts/list-preview.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
@@ -60,9 +60,7 @@ export function StatementReconciliation() {
             )}
           </FileButton>
         ))}
-        <Text size="sm" c="dimmed">
-          {say("payments.statement.hint")}
-        </Text>
+        <Hint>{say("payments.statement.hint")}</Hint>
       </Group>
       <ProblemNotice error={error} />
       {comparison && <Comparison {...comparison} />}

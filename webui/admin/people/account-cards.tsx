@@ -1,10 +1,11 @@
 // Lists a user's cards by their last characters, with the expiry date of cards on loan.
-import { ActionIcon, Button, Group, Stack, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { ActionIcon, Button, Group, Stack, Text } from "@mantine/core";
 import { IconX } from "@tabler/icons-react";
 import { useSearchParams } from "wouter";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -56,8 +57,8 @@ export function CardsFact({ user }: { readonly user: UserView }) {
 
 function AddCardForm({ login, close }: { readonly login: string; readonly close: () => void }) {
   const { say } = useWords();
-  const form = useForm({ initialValues: { number: "", endsAt: 0 } });
-  const { mutate, error, isPending } = useApiAction(
+  const form = useFields({ number: "", endsAt: 0 });
+  const action = useApiAction(
     "POST /api/v1/users/{login}/cards",
     ({ number, endsAt }: typeof form.values) => ({
       params: { login },
@@ -67,27 +68,26 @@ function AddCardForm({ login, close }: { readonly login: string; readonly close:
   );
   const isReady = form.values.number.trim().length >= 4;
   return (
-    <form onSubmit={form.onSubmit((values) => (isReady ? mutate(values) : undefined))}>
-      <Stack gap="xs">
-        <TextInput
-          label={say("admin.secrets.card")}
-          {...form.getInputProps("number")}
-          maxLength={64}
-          autoFocus
-          autoComplete="off"
-          spellCheck={false}
-        />
-        <ExpiryInput label={say("admin.card.end")} change={(end = 0) => form.setFieldValue("endsAt", end)} />
-        <ProblemNotice error={error} />
-        <Group gap="xs">
-          <Button type="submit" size="xs" loading={isPending} disabled={!isReady}>
-            {say("admin.secrets.card.give")}
-          </Button>
-          <Button variant="subtle" size="xs" onClick={close}>
-            {say("page.close")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <Form
+      action={action}
+      isReady={isReady}
+      onSubmit={form.onSubmit((values) => (isReady ? action.mutate(values) : undefined))}
+      gap="xs"
+    >
+      <TextField
+        label={say("admin.secrets.card")}
+        {...form.bind("number")}
+        maxLength={64}
+        autoFocus
+        autoComplete="off"
+        spellCheck={false}
+      />
+      <ExpiryInput label={say("admin.card.end")} change={(end = 0) => form.setFieldValue("endsAt", end)} />
+      <FormFoot label={say("admin.secrets.card.give")} size="xs" row={{ gap: "xs" }}>
+        <Button variant="subtle" size="xs" onClick={close}>
+          {say("page.close")}
+        </Button>
+      </FormFoot>
+    </Form>
   );
 }

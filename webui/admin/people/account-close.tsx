@@ -1,10 +1,10 @@
 // Form that closes an account for good. It lists what will be lost and asks for the login as confirmation.
-import { Button, Group, List, Stack, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { List } from "@mantine/core";
 import { useLocation } from "wouter";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { useApiAction } from "../../shared/actions.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { EndingKeys } from "../parts/ending-keys.tsx";
 import { LoginConfirmation } from "../parts/typed-login.tsx";
@@ -13,46 +13,37 @@ import { accountUrl } from "../parts/urls.ts";
 export function CloseAccountForm({ user }: { readonly user: UserView }) {
   const { say, money } = useWords();
   const [, navigate] = useLocation();
-  const form = useForm({ initialValues: { typed: "", reason: "" } });
+  const form = useFields({ typed: "", reason: "" });
   const { typed, reason } = form.values;
-  const { mutate, error, isPending } = useApiAction(
+  const remove = useApiAction(
     "DELETE /api/v1/users/{login}",
     { params: { login: user.login }, query: reason.trim() === "" ? {} : { reason } },
     (closedUser) => navigate(accountUrl(closedUser.id)),
   );
   const ready = typed.normalize("NFC").trim().toLowerCase() === user.login;
   return (
-    <form onSubmit={form.onSubmit(() => (ready ? mutate() : undefined))}>
-      <Stack gap="sm">
-        <List size="sm">
-          <List.Item>{say("admin.close.cards")}</List.Item>
-          <List.Item>{say("admin.close.jobs")}</List.Item>
-          <List.Item>
-            {user.debt === undefined
-              ? say("admin.close.money", { amount: money(user.own) })
-              : say("admin.close.debt", { amount: money(user.debt) })}
-          </List.Item>
-        </List>
-        {typed !== "" && <EndingKeys logins={[user.login]} />}
-        <TextInput label={say("admin.close.reason")} {...form.getInputProps("reason")} maxLength={200} />
-        <LoginConfirmation
-          label={say("admin.close.typed", { login: user.login })}
-          typed={typed}
-          type={(text) => form.setFieldValue("typed", text)}
-        />
-        <ProblemNotice error={error} />
-        <Group>
-          <Button
-            type="submit"
-            variant="default"
-            c="var(--quoin-danger)"
-            loading={isPending}
-            disabled={!ready}
-          >
-            {say("admin.close.act", { login: user.name })}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <Form action={remove} isReady={ready} gap="sm">
+      <List size="sm">
+        <List.Item>{say("admin.close.cards")}</List.Item>
+        <List.Item>{say("admin.close.jobs")}</List.Item>
+        <List.Item>
+          {user.debt === undefined
+            ? say("admin.close.money", { amount: money(user.own) })
+            : say("admin.close.debt", { amount: money(user.debt) })}
+        </List.Item>
+      </List>
+      {typed !== "" && <EndingKeys logins={[user.login]} />}
+      <TextField label={say("admin.close.reason")} {...form.bind("reason")} maxLength={200} />
+      <LoginConfirmation
+        label={say("admin.close.typed", { login: user.login })}
+        typed={typed}
+        type={form.set("typed")}
+      />
+      <FormFoot
+        label={say("admin.close.act", { login: user.name })}
+        variant="default"
+        c="var(--quoin-danger)"
+      />
+    </Form>
   );
 }

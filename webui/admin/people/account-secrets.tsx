@@ -1,10 +1,12 @@
 // A user's cards, code, PIN and password. The box stores only hashes, so they can be replaced but never
 // shown.
-import { Button, PasswordInput, Stack, TextInput } from "@mantine/core";
+import { Stack } from "@mantine/core";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { formatLastWholeDay } from "../../../daemon/words/format.ts";
 import { useAction, useToast } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { PasswordField, TextField } from "../../shared/form.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
@@ -47,7 +49,7 @@ export function AccountSecrets({ user }: Props) {
 function UnusedSlip({ user: { login, name }, endsAt }: Props & { readonly endsAt: number }) {
   const { say, language } = useWords();
   const zone = useZone();
-  const { mutate, error, isPending } = useAction(() => giveOneSlip(login), {
+  const action = useAction(() => giveOneSlip(login), {
     toast: () => say("slips.renewed", { name }),
   });
   return (
@@ -55,10 +57,10 @@ function UnusedSlip({ user: { login, name }, endsAt }: Props & { readonly endsAt
       {endsAt <= Date.now()
         ? say("slips.ended")
         : say("slips.waiting", { day: formatLastWholeDay(language, endsAt, zone) })}
-      <Button variant="default" size="xs" loading={isPending} onClick={() => mutate()}>
+      <ActionButton action={action} size="xs">
         {say("slips.renew")}
-      </Button>
-      <ProblemNotice error={error} />
+      </ActionButton>
+      <ProblemNotice error={action.error} />
     </Stack>
   );
 }
@@ -93,19 +95,19 @@ function SecretFact({ user, kind }: Props & { readonly kind: SecretKind }) {
     >
       {(secret, change) =>
         kind === "password" ? (
-          <PasswordInput
+          <PasswordField
             label={say("portal.mine.password.new")}
             value={secret}
-            onChange={(event) => change(event.currentTarget.value)}
+            change={change}
             maxLength={256}
             autoComplete="new-password"
             visibilityToggleButtonProps={{ "aria-label": say("admin.secrets.look"), tabIndex: 0 }}
           />
         ) : (
-          <TextInput
+          <TextField
             label={say(`admin.secrets.${kind}`)}
             value={secret}
-            onChange={(event) => change(event.currentTarget.value.replaceAll(/\D/g, ""))}
+            change={(text) => change(text.replaceAll(/\D/g, ""))}
             inputMode="numeric"
             maxLength={16}
             autoComplete="off"

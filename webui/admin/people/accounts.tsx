@@ -2,8 +2,9 @@
 // filters as `/admin/accounts?show=cannot-print` and `?show=quota-used-up`.
 import { Button, SegmentedControl } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
-import { IconPlus, IconTableImport, IconUserPlus } from "@tabler/icons-react";
+import { IconTableImport, IconUserPlus } from "@tabler/icons-react";
 import { useSearchParams } from "wouter";
+import { AddButton } from "../../shared/buttons.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { UserImportDrawer } from "../lists/import-people.tsx";
 import { useAside } from "../parts/drawer.tsx";
@@ -58,9 +59,7 @@ export function AccountsPage() {
           >
             {say("guest.add")}
           </Button>
-          <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
-            {say("admin.accounts.add")}
-          </Button>
+          <AddButton onClick={aside.add}>{say("admin.accounts.add")}</AddButton>
         </Allowed>
       </PageHead>
       <PeopleList

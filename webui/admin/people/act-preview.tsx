@@ -5,7 +5,7 @@ import type { ActPreview } from "../../../daemon/features/people/routes/user-act
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import type { Body } from "../../shared/api.ts";
 import { useApi } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 export type UserAct = Body<"POST /api/v1/users/acts">["what"];
@@ -57,9 +57,7 @@ export function ActPreviewList({ isAsked, preview, error }: PreviewState) {
                 <Text size="sm" c={color}>
                   {sentence}
                 </Text>
-                <Text size="sm" c="dimmed">
-                  {alike.map(({ name }) => name).join(", ")}
-                </Text>
+                <Hint>{alike.map(({ name }) => name).join(", ")}</Hint>
               </div>
             )),
           )}

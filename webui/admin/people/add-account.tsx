@@ -1,12 +1,12 @@
 // Drawer that adds one person as a list would: with a login made of their name, their class's groups, and a
 // slip.
 import { Button, Group, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
 import { useRef, useState } from "react";
 import { useLocation } from "wouter";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { useAction, useToast } from "../../shared/actions.ts";
 import { callApi, newIdempotencyKey } from "../../shared/api.ts";
+import { useFields } from "../../shared/fields.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
@@ -38,7 +38,7 @@ function AddAccountForm() {
   const [, navigate] = useLocation();
   const showToast = useToast();
   const school = useSchoolGroups();
-  const form = useForm({ initialValues: emptyNewcomer });
+  const form = useFields(emptyNewcomer);
   // Set once the user is created, so that a retry after a later step failed (adding the card, say) does not
   // create the user again.
   const [added, setAdded] = useState<UserView>();

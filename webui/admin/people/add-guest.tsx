@@ -1,13 +1,13 @@
 // Makes an account for a guest, and shows the slip to hand over: login, code, and how to print.
-import { Alert, Button, Group, Stack, Text, TextInput, Title } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Alert, Button, Group, Stack, Text, Title } from "@mantine/core";
 import { IconPrinter, IconUserPlus } from "@tabler/icons-react";
 import { lazy, Suspense, useState } from "react";
 import type { GuestView } from "../../../daemon/features/people/routes/guests.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
 import { formatLocalTime, parseLocalTime } from "../../shared/time-zone.ts";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { CreditOriginInput, type NewCreditOrigin, newCreditOrigins } from "../parts/credit-origin.tsx";
@@ -42,16 +42,14 @@ function GuestForm({ made }: { readonly made: (guest: GuestView) => void }) {
   const [defaultEnd] = useState(() =>
     parseLocalTime(zone, `${formatLocalTime(zone, Date.now() + shortestVisitMs).slice(0, 10)}T23:59`),
   );
-  const form = useForm({
-    initialValues: {
-      name: "",
-      credit: undefined as number | undefined,
-      creditAs: undefined as NewCreditOrigin | undefined,
-      endsAt: defaultEnd,
-    },
+  const form = useFields({
+    name: "",
+    credit: undefined as number | undefined,
+    creditAs: undefined as NewCreditOrigin | undefined,
+    endsAt: defaultEnd,
   });
   const { name, credit, creditAs, endsAt } = form.values;
-  const { mutate, error, isPending } = useApiAction(
+  const action = useApiAction(
     "POST /api/v1/guests",
     (end: number) => ({
       body: {
@@ -63,47 +61,23 @@ function GuestForm({ made }: { readonly made: (guest: GuestView) => void }) {
     made,
   );
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (endsAt !== undefined) mutate(endsAt);
-      }}
+    <Form
+      action={action}
+      isReady={endsAt !== undefined}
+      onSubmit={() => endsAt !== undefined && action.mutate(endsAt)}
     >
-      <Stack>
-        <TextInput
-          label={say("guest.name")}
-          value={name}
-          onChange={(event) => form.setFieldValue("name", event.currentTarget.value)}
-          maxLength={200}
-          autoComplete="off"
-          data-autofocus
-        />
-        <ExpiryInput
-          label={say("guest.ends")}
-          first={defaultEnd}
-          change={(value) => form.setValues({ endsAt: value })}
-        />
-        <MoneyInput label={say("guest.credit")} onAmount={(value) => form.setValues({ credit: value })} />
-        {(credit ?? 0) > 0 && (
-          <CreditOriginInput
-            origins={newCreditOrigins}
-            value={creditAs}
-            change={(value) => form.setValues({ creditAs: value })}
-          />
-        )}
-        <ProblemNotice error={error} />
-        <Group>
-          <Button
-            type="submit"
-            leftSection={<IconUserPlus size={18} aria-hidden />}
-            loading={isPending}
-            disabled={endsAt === undefined}
-          >
-            {say("guest.make")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+      <TextField
+        label={say("guest.name")}
+        {...form.bind("name")}
+        maxLength={200}
+        autoComplete="off"
+        data-autofocus
+      />
+      <ExpiryInput label={say("guest.ends")} first={defaultEnd} change={form.set("endsAt")} />
+      <MoneyInput label={say("guest.credit")} onAmount={form.set("credit")} />
+      {(credit ?? 0) > 0 && <CreditOriginInput origins={newCreditOrigins} {...form.bind("creditAs")} />}
+      <FormFoot label={say("guest.make")} leftSection={<IconUserPlus size={18} aria-hidden />} />
+    </Form>
   );
 }
 

@@ -1,13 +1,13 @@
 // Drawer that offers the same credit to a selection of users or to a whole unit. It shows the cost first.
-import { Button, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Text } from "@mantine/core";
 import type { Gift, GiftResult } from "../../../daemon/features/credit/routes/gifts.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { callApi, newIdempotencyKey } from "../../shared/api.ts";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { assertUndone, describeOutcome } from "../parts/bulk-result.ts";
 import { LastDayInput } from "../parts/credit-origin.tsx";
@@ -39,7 +39,7 @@ export function GiftDrawer({ title, opened, close, to, done }: DrawerProps) {
 function GiftForm({ to, done }: FormProps) {
   const words = useWords();
   const { say, money } = words;
-  const form = useForm({ initialValues: { amount: 0, until: "", reason: say("gift.reason") } });
+  const form = useFields({ amount: 0, until: "", reason: say("gift.reason") });
   const { amount, until, reason } = form.values;
   const gift = { to, amount, ...(until === "" ? {} : { until }) };
   const { data: cost, error: previewError } = useApi("POST /api/v1/gifts/preview", {
@@ -48,43 +48,33 @@ function GiftForm({ to, done }: FormProps) {
     enabled: amount > 0,
     retry: false,
   });
-  const { mutate, error, isPending } = useGift(done);
+  const action = useGift(done);
   const isReady = cost !== undefined && reason.trim() !== "";
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (isReady) mutate({ ...gift, until: cost.until, shown: cost.total, reason });
-      }}
+    <Form
+      action={action}
+      isReady={isReady}
+      onSubmit={() => isReady && action.mutate({ ...gift, until: cost.until, shown: cost.total, reason })}
     >
-      <Stack>
-        <Text c="dimmed">{say("origin.offered.hint")}</Text>
-        <MoneyInput
-          label={say("admin.credit.amount")}
-          description={say("acts.users.each")}
-          onAmount={(value = 0) => form.setValues({ amount: value })}
-          disabled={isPending}
-          data-autofocus
-        />
-        <LastDayInput
-          value={until}
-          change={(value) => form.setValues({ until: value })}
-          disabled={isPending}
-        />
-        <ReasonInput
-          value={reason}
-          change={(value) => form.setValues({ reason: value })}
-          disabled={isPending}
-        />
-        <Text role="status" fw={550}>
-          {cost && say("gift.cost", { n: cost.people, ...formatSums(words, amount, cost) })}
-        </Text>
-        <ProblemNotice error={error ?? previewError} />
-        <Button type="submit" loading={isPending} disabled={!isReady}>
-          {cost ? say("gift.act", { total: money(cost.total) }) : say("origin.offered")}
-        </Button>
-      </Stack>
-    </form>
+      <Text c="dimmed">{say("origin.offered.hint")}</Text>
+      <MoneyInput
+        label={say("admin.credit.amount")}
+        description={say("acts.users.each")}
+        onAmount={(value = 0) => form.setValues({ amount: value })}
+        disabled={action.isPending}
+        data-autofocus
+      />
+      <LastDayInput {...form.bind("until")} disabled={action.isPending} />
+      <ReasonInput {...form.bind("reason")} disabled={action.isPending} />
+      <Text role="status" fw={550}>
+        {cost && say("gift.cost", { n: cost.people, ...formatSums(words, amount, cost) })}
+      </Text>
+      <FormFoot
+        label={cost ? say("gift.act", { total: money(cost.total) }) : say("origin.offered")}
+        otherError={previewError}
+        row={false}
+      />
+    </Form>
   );
 }
 

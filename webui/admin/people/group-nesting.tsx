@@ -1,12 +1,13 @@
 // Sections for the groups inside a group, and for the group that holds a department's people.
 import { ActionIcon, Anchor, Button, Group, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
 import { IconPlus, IconX } from "@tabler/icons-react";
 import { Link, useLocation } from "wouter";
 import type { UnitDetails } from "../../../daemon/features/people/routes/units.ts";
 import { foldForSearch } from "../../../daemon/words/index.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton } from "../../shared/form.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { useDepartmentGroup } from "../parts/class-groups.ts";
@@ -33,9 +34,9 @@ export function ChildGroups({ unit }: { readonly unit: UnitDetails }) {
   const { say } = useWords();
   const mayChange = usePermissions()("settings.change");
   const { titleOf } = useUnitNames("group");
-  const form = useForm({ initialValues: { typed: "" } });
+  const form = useFields({ typed: "" });
   const { typed } = form.values;
-  const { mutate, error, isPending } = useAction((move: Move) => moveGroup(unit.name, move), {
+  const action = useAction((move: Move) => moveGroup(unit.name, move), {
     onSuccess: () => form.reset(),
     toast: (_, { child, isInside }) => {
       const names = { name: titleOf(child), unit: unitTitle(unit) };
@@ -60,7 +61,7 @@ export function ChildGroups({ unit }: { readonly unit: UnitDetails }) {
                   variant="subtle"
                   color="gray"
                   aria-label={say("group.children.remove", { name: titleOf(child) })}
-                  onClick={() => mutate({ child, isInside: false })}
+                  onClick={() => action.mutate({ child, isInside: false })}
                 >
                   <IconX size={16} aria-hidden />
                 </ActionIcon>
@@ -70,31 +71,20 @@ export function ChildGroups({ unit }: { readonly unit: UnitDetails }) {
         </Group>
       )}
       {mayChange && !unit.closed && (
-        <form
-          onSubmit={(event) => {
-            event.preventDefault();
-            mutate({ child: typed.trim(), isInside: true });
-          }}
+        <Form
+          action={action}
+          isReady={typed.trim() !== ""}
+          onSubmit={() => action.mutate({ child: typed.trim(), isInside: true })}
         >
           <Group align="flex-end" gap="xs">
-            <GroupInput
-              label={say("group.children.add")}
-              value={typed}
-              change={(value) => form.setValues({ typed: value })}
-            />
-            <Button
-              type="submit"
-              variant="default"
-              leftSection={<IconPlus size={18} aria-hidden />}
-              loading={isPending}
-              disabled={typed.trim() === ""}
-            >
+            <GroupInput label={say("group.children.add")} {...form.bind("typed")} />
+            <SubmitButton variant="default" leftSection={<IconPlus size={18} aria-hidden />}>
               {say("unit.member.add.act", { name: titleOf(typed) })}
-            </Button>
+            </SubmitButton>
           </Group>
-        </form>
+        </Form>
       )}
-      <ProblemNotice error={error} />
+      <ProblemNotice error={action.error} />
     </Section>
   );
 }

@@ -1,8 +1,9 @@
 // Says that a person is in none of the groups that the rest of their class is in, and adds them with one
 // press.
-import { Alert, Button, Stack, Text } from "@mantine/core";
+import { Alert, Stack, Text } from "@mantine/core";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -26,7 +27,7 @@ export function MissingGroups({ user }: { readonly user: UserView }) {
   // A teacher may be filed under a class without being one of its pupils.
   const isStaff = user.groups.some((group) => group === school?.staff?.group);
   const missing = (data?.groups ?? []).filter((group) => !isStaff || group !== school?.pupils?.group);
-  const { mutate, error, isPending } = useApiAction("PATCH /api/v1/users/{login}", {
+  const save = useApiAction("PATCH /api/v1/users/{login}", {
     params,
     body: { groups: [...user.groups, ...missing], version },
   });
@@ -40,12 +41,8 @@ export function MissingGroups({ user }: { readonly user: UserView }) {
         <Text size="sm">
           {say("person.missing", { name, groups, department: departmentNames.titleOf(department) })}
         </Text>
-        {mayChange && (
-          <Button variant="default" loading={isPending} onClick={() => mutate()}>
-            {say("person.missing.join", { groups })}
-          </Button>
-        )}
-        <ProblemNotice error={error} />
+        {mayChange && <ActionButton action={save}>{say("person.missing.join", { groups })}</ActionButton>}
+        <ProblemNotice error={save.error} />
       </Stack>
     </Alert>
   );

@@ -1,8 +1,10 @@
 // The fields of the form that adds a person: what a class list says of somebody, and the rarer ones.
-import { SegmentedControl, SimpleGrid, Switch, Text, TextInput } from "@mantine/core";
-import type { UseFormReturnType } from "@mantine/form";
+import { SegmentedControl, SimpleGrid, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { personFields } from "../../../daemon/words/person-fields.ts";
+import { SwitchField } from "../../shared/choices.tsx";
+import type { Fields } from "../../shared/fields.ts";
+import { TextField } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { useWords } from "../../shared/words.tsx";
@@ -13,7 +15,7 @@ import { useUnitNames } from "../parts/unit-names.ts";
 import { findKind, type Newcomer, toProposalQuery } from "./newcomer.ts";
 
 interface Props {
-  readonly form: UseFormReturnType<Newcomer>;
+  readonly form: Fields<Newcomer>;
   /** Whether the person exists already, so that only their card, code and credit can still change. */
   readonly isAdded: boolean;
 }
@@ -39,18 +41,18 @@ export function IdentityFields({ form, isAdded }: Props) {
   return (
     <>
       <SimpleGrid cols={{ base: 1, xs: 2 }} verticalSpacing="sm">
-        <TextInput
+        <TextField
           label={say("import.field.firstName")}
           maxLength={maxNamePartLength}
           data-autofocus
           {...typed}
-          {...form.getInputProps("first")}
+          {...form.bind("first")}
         />
-        <TextInput
+        <TextField
           label={say("import.field.lastName")}
           maxLength={maxNamePartLength}
           {...typed}
-          {...form.getInputProps("last")}
+          {...form.bind("last")}
         />
       </SimpleGrid>
       {kind && (
@@ -68,14 +70,13 @@ export function IdentityFields({ form, isAdded }: Props) {
       <UnitInput
         kind="department"
         label={say(kind === "pupils" ? "admin.account.class" : "admin.account.department")}
-        value={values.department}
-        change={(department) => form.setValues({ department })}
+        {...form.bind("department")}
         disabled={isAdded}
       />
-      <TextInput
+      <TextField
         label={say("sign-in.login")}
         description={say("admin.account.login.hint")}
-        {...form.getInputProps("login")}
+        {...form.bind("login")}
         value={values.login ?? proposal?.login ?? ""}
         autoCapitalize="none"
         maxLength={64}
@@ -99,56 +100,47 @@ export function IdentityFields({ form, isAdded }: Props) {
 
 export function RareFields({ form, isAdded }: Props) {
   const { say } = useWords();
-  const { groups, code, credit = 0, origin, limited } = form.values;
+  const { groups, code, credit = 0, limited } = form.values;
   return (
     <>
-      <TextInput
+      <TextField
         label={say("admin.account.email")}
         maxLength={personFields.email.maxLength}
         autoComplete="off"
         disabled={isAdded}
-        {...form.getInputProps("email")}
+        {...form.bind("email")}
       />
       <UnitsInput
         kind="group"
         label={say("admin.accounts.add.other-groups")}
         words={groups}
-        change={(chosen) => form.setValues({ groups: chosen })}
+        change={form.set("groups")}
         disabled={isAdded}
       />
       <SimpleGrid cols={{ base: 1, xs: 2 }}>
-        <TextInput
+        <TextField
           label={say("admin.secrets.card")}
           maxLength={64}
           autoComplete="off"
           spellCheck={false}
-          {...form.getInputProps("card")}
+          {...form.bind("card")}
         />
-        <TextInput
+        <TextField
           label={say("person.secret.code")}
           value={code}
-          onChange={(event) => form.setValues({ code: event.currentTarget.value.replaceAll(/\D/g, "") })}
+          change={(text) => form.setValues({ code: text.replaceAll(/\D/g, "") })}
           inputMode="numeric"
           maxLength={16}
           autoComplete="off"
         />
-        <MoneyInput
-          label={say("admin.accounts.first-credit")}
-          onAmount={(amount) => form.setValues({ credit: amount })}
-        />
+        <MoneyInput label={say("admin.accounts.first-credit")} onAmount={form.set("credit")} />
       </SimpleGrid>
-      {credit > 0 && (
-        <CreditOriginInput
-          origins={newCreditOrigins}
-          value={origin}
-          change={(value) => form.setValues({ origin: value })}
-        />
-      )}
-      <Switch
+      {credit > 0 && <CreditOriginInput origins={newCreditOrigins} {...form.bind("origin")} />}
+      <SwitchField
         label={say("admin.account.limited")}
         description={say(limited ? "admin.account.limited.yes" : "admin.account.limited.no")}
         disabled={isAdded}
-        {...form.getInputProps("limited", { type: "checkbox" })}
+        {...form.bind("limited")}
       />
     </>
   );

@@ -1,14 +1,15 @@
 // Says which credentials keep some of a user's rights on hold, and confirms their cards and personal addresses.
-import { Alert, Button, Stack, Text } from "@mantine/core";
+import { Alert, Stack, Text } from "@mantine/core";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 
 export function RightsOnHold({ user: { login, untrusted } }: { readonly user: UserView }) {
   const { say } = useWords();
-  const { mutate, error, isPending } = useApiAction("POST /api/v1/users/{login}/confirmation", {
+  const action = useApiAction("POST /api/v1/users/{login}/confirmation", {
     params: { login },
   });
   if (!untrusted) return null;
@@ -26,12 +27,10 @@ export function RightsOnHold({ user: { login, untrusted } }: { readonly user: Us
         <Text size="sm">{say("roles.untrusted.still-prints")}</Text>
         {(untrusted.includes("cards") || untrusted.includes("addresses")) && (
           <Allowed to="roles.give">
-            <Button variant="default" loading={isPending} onClick={() => mutate()}>
-              {say("roles.untrusted.confirm")}
-            </Button>
+            <ActionButton action={action}>{say("roles.untrusted.confirm")}</ActionButton>
           </Allowed>
         )}
-        <ProblemNotice error={error} />
+        <ProblemNotice error={action.error} />
       </Stack>
     </Alert>
   );

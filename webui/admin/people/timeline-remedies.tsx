@@ -3,6 +3,7 @@ import { Button } from "@mantine/core";
 import { Link } from "wouter";
 import type { TimelineEntry } from "../../../daemon/http/schemas/timeline.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import type { CreditAct } from "../credit/account-credit.tsx";
@@ -87,9 +88,9 @@ export function Remedies({ entry, changeCredit }: Props) {
     return (
       <>
         <ProblemNotice error={restoreJob.error} />
-        <Button variant="subtle" size="xs" loading={restoreJob.isPending} onClick={() => restoreJob.mutate()}>
+        <ActionButton action={restoreJob} variant="subtle" size="xs">
           {label}
-        </Button>
+        </ActionButton>
       </>
     );
   const setting = settingUrlOf(entry);

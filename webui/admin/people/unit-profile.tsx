@@ -1,9 +1,10 @@
 // The editable fields of a site, group, department or activity, and the menu that closes or deletes it.
-import { Menu, MultiSelect, Textarea, TextInput } from "@mantine/core";
+import { Menu, MultiSelect, Textarea } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useLocation } from "wouter";
 import type { UnitChange, UnitDetails, UnitView } from "../../../daemon/features/people/routes/units.ts";
 import { useAction } from "../../shared/actions.ts";
+import { TextField } from "../../shared/form.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { clusterQuery } from "../cluster/queries.ts";
@@ -46,11 +47,11 @@ export function UnitProfile({ unit }: Props) {
           {...saving("title")}
         >
           {(text, change) => (
-            <TextInput
+            <TextField
               aria-label={say("unit.title")}
               value={text}
               placeholder={unit.name}
-              onChange={(event) => change(event.currentTarget.value)}
+              change={change}
               maxLength={200}
               autoComplete="off"
             />
@@ -145,11 +146,11 @@ function SiteFacts({ unit }: Props) {
     <>
       <ValueFact<string> label={say("unit.zone")} value={unit.zone ?? ""} format={String} {...saving("zone")}>
         {(zone, change) => (
-          <TextInput
+          <TextField
             aria-label={say("unit.zone")}
             description={say("unit.zone.hint")}
             value={zone}
-            onChange={(event) => change(event.currentTarget.value)}
+            change={change}
             maxLength={64}
             autoComplete="off"
           />

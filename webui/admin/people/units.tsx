@@ -1,13 +1,14 @@
 // Lists of groups, departments, activities and sites, each with its number of members.
-import { Button, Group, Stack, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
-import { IconPlus } from "@tabler/icons-react";
+import { Button, Group } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { useLocation } from "wouter";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
 import { useAction } from "../../shared/actions.ts";
-import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { AddButton } from "../../shared/buttons.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
+import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable, RowLink } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { SharedAccountsImport } from "../lists/import-accounts.tsx";
@@ -43,9 +44,7 @@ export function UnitsPage({ kind }: { readonly kind: UnitKind }) {
               {say("import.accounts")}
             </Button>
           )}
-          <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
-            {say(`units.add.${kind}`)}
-          </Button>
+          <AddButton onClick={aside.add}>{say(`units.add.${kind}`)}</AddButton>
         </Allowed>
       </PageHead>
       <DataTable
@@ -110,48 +109,29 @@ function buildColumns({ say, count }: Words, groups: readonly UnitView[] | undef
 function AddUnitForm({ kind }: { readonly kind: UnitKind }) {
   const { say } = useWords();
   const [, navigate] = useLocation();
-  const form = useForm({ initialValues: { name: "", title: "" } });
+  const form = useFields({ name: "", title: "" });
   const { name, title } = form.values;
-  const { mutate, error, isPending } = useAction(
+  const action = useAction(
     () => saveUnit(kind, name.trim(), { title, version: 0 }),
     (created) => navigate(unitUrl(kind, created.name)),
   );
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate();
-      }}
-    >
-      <Stack>
-        <TextInput
-          label={say("unit.name")}
-          description={say("unit.name.hint")}
-          value={name}
-          onChange={(event) => form.setFieldValue("name", event.currentTarget.value)}
-          {...(kind === "group" || kind === "activity"
-            ? { pattern: "[^,=]+", title: say("admin.price.group.pattern"), maxLength: 64 }
-            : {})}
-          maxLength={kind === "group" || kind === "activity" ? 64 : 200}
-          autoComplete="off"
-          required
-          withAsterisk={false}
-          data-autofocus
-        />
-        <TextInput
-          label={say("unit.title")}
-          value={title}
-          onChange={(event) => form.setFieldValue("title", event.currentTarget.value)}
-          maxLength={200}
-          autoComplete="off"
-        />
-        <ProblemNotice error={error} />
-        <Group>
-          <Button type="submit" loading={isPending} disabled={name.trim() === ""}>
-            {say(`units.add.${kind}`)}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <Form action={action} isReady={name.trim() !== ""}>
+      <TextField
+        label={say("unit.name")}
+        description={say("unit.name.hint")}
+        {...form.bind("name")}
+        {...(kind === "group" || kind === "activity"
+          ? { pattern: "[^,=]+", title: say("admin.price.group.pattern"), maxLength: 64 }
+          : {})}
+        maxLength={kind === "group" || kind === "activity" ? 64 : 200}
+        autoComplete="off"
+        required
+        withAsterisk={false}
+        data-autofocus
+      />
+      <TextField label={say("unit.title")} {...form.bind("title")} maxLength={200} autoComplete="off" />
+      <FormFoot label={say(`units.add.${kind}`)} />
+    </Form>
   );
 }

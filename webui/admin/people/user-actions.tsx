@@ -1,11 +1,12 @@
 // Bulk actions on users: take payments, give or correct credit, set the department, groups or limit, and close accounts.
-import { Button, Menu, SegmentedControl, Stack, Text, TextInput } from "@mantine/core";
-import { type UseFormReturnType, useForm } from "@mantine/form";
+import { Button, Menu, SegmentedControl, Text } from "@mantine/core";
 import { IconCashRegister } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi, newIdempotencyKey } from "../../shared/api.ts";
+import { type Fields, useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -214,14 +215,12 @@ interface ActionFormProps {
 
 function ActionForm({ form, chosen, act, error, isPending }: ActionFormProps) {
   const { say, money } = useWords();
-  const fields = useForm<ActionFields>({
-    initialValues: {
-      amount: undefined,
-      text: form === "top-up" ? say("people.credit.reason") : "",
-      typed: "",
-      limited: true,
-      move: "join",
-    },
+  const fields = useFields<ActionFields>({
+    amount: undefined,
+    text: form === "top-up" ? say("people.credit.reason") : "",
+    typed: "",
+    limited: true,
+    move: "join",
   });
   const { amount, text, typed, limited, move } = fields.values;
   const n = chosen.length;
@@ -235,60 +234,48 @@ function ActionForm({ form, chosen, act, error, isPending }: ActionFormProps) {
   const preview = useActPreview(chosen, action);
   const isMoney = form === "top-up" || form === "adjust";
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (action && preview.isReady) act(action);
-      }}
-    >
-      <Stack>
-        {form === "top-up" && <Text c="dimmed">{say("origin.taken.hint")}</Text>}
-        {isMoney && (
-          <MoneyInput
-            label={say("admin.credit.amount")}
-            description={`${say(`admin.credit.${form === "top-up" ? "top-up" : "adjustment"}.amount`)}, ${say("acts.users.each")}`}
-            onAmount={(value) => fields.setValues({ amount: value })}
-            data-autofocus
-          />
-        )}
-        {form === "top-up" && amount !== undefined && (
-          <Text fw={550}>{say("acts.users.takings", { total: money(amount * n) })}</Text>
-        )}
-        {form === "close" && <Text>{say("acts.users.close.hint")}</Text>}
-        <ActionDetail form={form} fields={fields} />
-        {form === "close" && (
-          <TextInput
-            label={say("acts.users.typed", { n })}
-            {...fields.getInputProps("typed")}
-            inputMode="numeric"
-            autoComplete="off"
-          />
-        )}
-        <ActPreviewList {...preview} />
-        <ProblemNotice error={error} />
-        <Button
-          type="submit"
-          loading={isPending}
-          disabled={!preview.isReady}
-          {...(form === "close" ? { color: "red" } : {})}
-        >
-          {say(`acts.users.${form === "groups" ? move : form}`, { n })}
-          {isMoney && amount !== undefined && ` · ${money(amount * n)}`}
-        </Button>
-      </Stack>
-    </form>
+    <Form isReady={preview.isReady} onSubmit={() => action && preview.isReady && act(action)}>
+      {form === "top-up" && <Text c="dimmed">{say("origin.taken.hint")}</Text>}
+      {isMoney && (
+        <MoneyInput
+          label={say("admin.credit.amount")}
+          description={`${say(`admin.credit.${form === "top-up" ? "top-up" : "adjustment"}.amount`)}, ${say("acts.users.each")}`}
+          onAmount={fields.set("amount")}
+          data-autofocus
+        />
+      )}
+      {form === "top-up" && amount !== undefined && (
+        <Text fw={550}>{say("acts.users.takings", { total: money(amount * n) })}</Text>
+      )}
+      {form === "close" && <Text>{say("acts.users.close.hint")}</Text>}
+      <ActionDetail form={form} fields={fields} />
+      {form === "close" && (
+        <TextField
+          label={say("acts.users.typed", { n })}
+          {...fields.bind("typed")}
+          inputMode="numeric"
+          autoComplete="off"
+        />
+      )}
+      <ActPreviewList {...preview} />
+      <ProblemNotice error={error} />
+      <SubmitButton loading={isPending} {...(form === "close" ? { color: "red" } : {})}>
+        {say(`acts.users.${form === "groups" ? move : form}`, { n })}
+        {isMoney && amount !== undefined && ` · ${money(amount * n)}`}
+      </SubmitButton>
+    </Form>
   );
 }
 
 interface ActionDetailProps {
   readonly form: ActionKind;
-  readonly fields: UseFormReturnType<ActionFields>;
+  readonly fields: Fields<ActionFields>;
 }
 
 /** Asks for the group, the department, the limit or the reason, depending on the action. */
 function ActionDetail({ form, fields }: ActionDetailProps) {
   const { say } = useWords();
-  const { text, limited } = fields.values;
+  const { limited } = fields.values;
   switch (form) {
     case "groups":
       return <GroupMoveFields fields={fields} />;
@@ -296,18 +283,17 @@ function ActionDetail({ form, fields }: ActionDetailProps) {
       return (
         <UnitInput
           kind="department"
-          value={text}
-          change={(value) => fields.setValues({ text: value })}
+          {...fields.bind("text")}
           description={say("acts.users.department.hint")}
         />
       );
     case "limit":
-      return <LimitSwitch limited={limited} change={(value) => fields.setValues({ limited: value })} />;
+      return <LimitSwitch limited={limited} change={fields.set("limited")} />;
     default:
       return (
-        <TextInput
+        <TextField
           label={say(form === "close" ? "admin.close.reason" : "admin.credit.reason")}
-          {...fields.getInputProps("text")}
+          {...fields.bind("text")}
           maxLength={200}
         />
       );
@@ -329,8 +315,7 @@ function GroupMoveFields({ fields }: Pick<ActionDetailProps, "fields">) {
       <GroupInput
         label={say("right.group")}
         description={say("acts.users.groups.hint")}
-        value={fields.values.text}
-        change={(value) => fields.setValues({ text: value })}
+        {...fields.bind("text")}
       />
     </>
   );

@@ -1,16 +1,17 @@
 // Print room page. It lists the orders that staff must price, print or hand over. It also has the form for
 // the papers and bindings that the print room offers.
 import { Anchor, Button, Group, Stack, Text, Textarea } from "@mantine/core";
-import { useForm } from "@mantine/form";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import type { OrderView } from "../../../daemon/features/print-room/routes.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { useFields } from "../../shared/fields.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useApi } from "../../shared/queries.ts";
-import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { Hint, LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -150,7 +151,7 @@ function OrderDetails({ order }: { readonly order: OrderView }) {
 
 function QuoteForm({ order: { id, price, estimate } }: { readonly order: OrderView }) {
   const { say, money } = useWords();
-  const form = useForm({ initialValues: { amount: price ?? estimate, answer: "" } });
+  const form = useFields({ amount: price ?? estimate, answer: "" });
   const { amount, answer } = form.values;
   const { mutate, error, isPending } = useApiAction(
     "PUT /api/v1/orders/{order}/quote",
@@ -164,7 +165,7 @@ function QuoteForm({ order: { id, price, estimate } }: { readonly order: OrderVi
       <MoneyInput
         label={say("orders.price")}
         {...omitUndefined({ first: amount })}
-        onAmount={(value) => form.setFieldValue("amount", value)}
+        onAmount={form.set("amount")}
       />
       <Textarea label={say("orders.answer")} {...form.getInputProps("answer")} maxLength={500} autosize />
       <ProblemNotice error={error} />
@@ -201,9 +202,7 @@ function PrintButtons({ order }: { readonly order: OrderView }) {
         ))}
       </Group>
       <ProblemNotice error={error} />
-      <Text size="sm" c="dimmed">
-        {say("orders.elsewhere")}
-      </Text>
+      <Hint>{say("orders.elsewhere")}</Hint>
       <AdvanceOrderButton order={order} to="printed" />
     </>
   );
@@ -217,21 +216,17 @@ function AdvanceOrderButton({
   readonly to: "printed" | "collected";
 }) {
   const { say } = useWords();
-  const { mutate, error, isPending } = useApiAction("PUT /api/v1/orders/{order}/state", {
+  const save = useApiAction("PUT /api/v1/orders/{order}/state", {
     params: { order: id },
     body: { state: to },
   });
   return (
     <>
-      <ProblemNotice error={error} />
+      <ProblemNotice error={save.error} />
       <Group>
-        <Button
-          variant={to === "printed" ? "default" : "filled"}
-          loading={isPending}
-          onClick={() => mutate()}
-        >
+        <ActionButton action={save} variant={to === "printed" ? "default" : "filled"}>
           {say(`orders.mark.${to}`)}
-        </Button>
+        </ActionButton>
       </Group>
     </>
   );

@@ -1,13 +1,15 @@
 // Form for the print room's settings: whether it accepts orders, and its papers and bindings with their
 // prices.
-import { ActionIcon, Button, Fieldset, Group, Stack, Switch, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { ActionIcon, Button, Fieldset, Group, Stack } from "@mantine/core";
 import { IconTrash } from "@tabler/icons-react";
 import { useApiAction } from "../../shared/actions.ts";
 import type { Answer } from "../../shared/api.ts";
+import { SwitchField } from "../../shared/choices.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 type PrintRoom = Answer<"GET /api/v1/print-room">;
@@ -20,17 +22,15 @@ export function PrintRoomForm({ done }: { readonly done: () => void }) {
 
 function SettingsForm({ room, done }: { readonly room: PrintRoom; readonly done: () => void }) {
   const { say } = useWords();
-  const form = useForm({
-    initialValues: {
-      open: room.open,
-      papers: room.papers as readonly Option[],
-      bindings: room.bindings as readonly Option[],
-    },
+  const form = useFields({
+    open: room.open,
+    papers: room.papers as readonly Option[],
+    bindings: room.bindings as readonly Option[],
   });
   const { open, papers, bindings } = form.values;
   const omitUnnamed = (options: readonly Option[]): Option[] =>
     options.filter(({ name }) => name.trim() !== "");
-  const { mutate, error, isPending } = useApiAction(
+  const save = useApiAction(
     "PUT /api/v1/print-room",
     () => ({
       body: { open, papers: omitUnnamed(papers), bindings: omitUnnamed(bindings), version: room.version },
@@ -38,29 +38,22 @@ function SettingsForm({ room, done }: { readonly room: PrintRoom; readonly done:
     done,
   );
   return (
-    <form onSubmit={form.onSubmit(() => mutate())}>
-      <Stack>
-        <Switch label={say("orders.open")} {...form.getInputProps("open", { type: "checkbox" })} />
-        <PricedOptionList
-          label={say("orders.papers")}
-          price={say("orders.papers.price")}
-          options={papers}
-          change={(value) => form.setValues({ papers: value })}
-        />
-        <PricedOptionList
-          label={say("orders.bindings")}
-          price={say("orders.bindings.price")}
-          options={bindings}
-          change={(value) => form.setValues({ bindings: value })}
-        />
-        <ProblemNotice error={error} />
-        <Group>
-          <Button type="submit" loading={isPending}>
-            {say("page.save")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <Form action={save}>
+      <SwitchField label={say("orders.open")} {...form.bind("open")} />
+      <PricedOptionList
+        label={say("orders.papers")}
+        price={say("orders.papers.price")}
+        options={papers}
+        change={form.set("papers")}
+      />
+      <PricedOptionList
+        label={say("orders.bindings")}
+        price={say("orders.bindings.price")}
+        options={bindings}
+        change={form.set("bindings")}
+      />
+      <FormFoot label={say("page.save")} />
+    </Form>
   );
 }
 
@@ -78,19 +71,15 @@ function PricedOptionList({ label, price, options, change }: PricedOptionListPro
   return (
     <Fieldset legend={label}>
       <Stack gap="xs">
-        {options.length > 0 && (
-          <Text size="sm" c="dimmed" ta="right">
-            {price}
-          </Text>
-        )}
+        {options.length > 0 && <Hint ta="right">{price}</Hint>}
         {options.map((option, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: rows have no other name while theirs is typed
           <Group key={i} wrap="nowrap" align="flex-end" gap="xs">
-            <TextInput
+            <TextField
               flex={1}
               aria-label={say("admin.name")}
               value={option.name}
-              onChange={(event) => updateOption(i, { name: event.currentTarget.value })}
+              change={(name) => updateOption(i, { name })}
               maxLength={100}
             />
             <MoneyInput

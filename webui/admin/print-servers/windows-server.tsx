@@ -1,7 +1,6 @@
 // Takes over a Windows print server's queues. It reads the server's list of printers, creates matching queues
 // on the box, and generates a script that redirects the server's queues to the box.
-import { Alert, Anchor, Button, Group, List, NativeSelect, Stack, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Alert, Anchor, Button, Group, List, NativeSelect, Stack, Text } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
@@ -9,8 +8,11 @@ import type { WindowsQueueView } from "../../../daemon/features/print-servers/ro
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { downloadBlob } from "../../shared/download.ts";
+import { useFields } from "../../shared/fields.ts";
+import { TextField } from "../../shared/form.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -60,18 +62,14 @@ function QueueSelection({ preview: { queues, lpdPort } }: { readonly preview: Pr
   const [selected, setSelected] = useState<ReadonlySet<string>>(
     () => new Set(queues.flatMap(({ name, uri }) => (uri === undefined ? [] : [name]))),
   );
-  const form = useForm({ initialValues: { mode: "tracked" as QueueView["mode"], server: "" } });
+  const form = useFields({ mode: "tracked" as QueueView["mode"], server: "" });
   const { mode, server } = form.values;
   const trustedComputers = server.split(/[\s,;]+/).filter((address) => address !== "");
   const areAddressesValid = trustedComputers.every(isIpAddress);
   const columns = useMemo(() => buildColumns(words), [words]);
   const selectedQueues = queues.filter(({ name, uri }) => uri !== undefined && selected.has(name));
-  const {
-    mutate,
-    data: scripts,
-    error,
-    isPending,
-  } = useAction(() => importQueues(selectedQueues, { mode, trustedComputers }));
+  const action = useAction(() => importQueues(selectedQueues, { mode, trustedComputers }));
+  const { data: scripts } = action;
   return (
     <>
       <DataTable
@@ -91,12 +89,12 @@ function QueueSelection({ preview: { queues, lpdPort } }: { readonly preview: Pr
         </Alert>
       )}
       <SenderNotes />
-      <TextInput
+      <TextField
         maw={480}
         label={say("print-servers.windows.address")}
         description={say("print-servers.windows.address.hint")}
         placeholder="10.0.0.4"
-        {...form.getInputProps("server")}
+        {...form.bind("server")}
         error={areAddressesValid ? undefined : say("print-servers.windows.address.bad")}
       />
       <Group align="flex-end">
@@ -106,15 +104,15 @@ function QueueSelection({ preview: { queues, lpdPort } }: { readonly preview: Pr
           {...form.getInputProps("mode")}
           data={queueModes.map((value) => ({ value, label: say(`mode.${value}`) }))}
         />
-        <Button
+        <ActionButton
+          action={action}
+          variant="filled"
           disabled={selectedQueues.length === 0 || lpdPort === undefined || !areAddressesValid}
-          loading={isPending}
-          onClick={() => mutate()}
         >
           {say("print-servers.windows.go", { n: selectedQueues.length })}
-        </Button>
+        </ActionButton>
       </Group>
-      <ProblemNotice error={error} />
+      <ProblemNotice error={action.error} />
       {scripts && <ScriptDownloads {...scripts} />}
     </>
   );

@@ -1,11 +1,12 @@
 // The button that sends a stopped printer's documents to a working one, with its preview and its result.
-import { Button, Checkbox, Group, Skeleton, Stack, Text } from "@mantine/core";
+import { Button, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { IconArrowsExchange } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { ReroutedJobView, ReroutingPlanView } from "../../../daemon/features/jobs/routes/rerouting.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { CheckboxField } from "../../shared/choices.tsx";
 import { LongSelect } from "../../shared/long-select.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { apiQuery } from "../../shared/queries.ts";
@@ -91,12 +92,12 @@ function ReroutingForm({ printer, proposed, targets }: FormProps) {
       {plan?.jobs
         .filter(({ kept }) => !kept)
         .map((job) => (
-          <Checkbox
+          <CheckboxField
             key={job.id}
             label={nameJob(words, job)}
             description={`${when(job.createdAt)} · ${money(job.price ?? 0)}`}
-            checked={!unticked.includes(job.id)}
-            onChange={({ currentTarget: { checked } }) =>
+            value={!unticked.includes(job.id)}
+            change={(checked) =>
               setUnticked(checked ? unticked.filter((id) => id !== job.id) : [...unticked, job.id])
             }
           />

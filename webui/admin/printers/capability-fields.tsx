@@ -1,7 +1,8 @@
 // Lets the administrator enter the capabilities of a printer that reports none. They are stored as parameters
 // of its URI.
-import { Checkbox, Fieldset, Group, NativeSelect, Stack, Text } from "@mantine/core";
+import { Fieldset, Group, NativeSelect, Stack, Text } from "@mantine/core";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
+import { CheckboxField } from "../../shared/choices.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 const languages = [
@@ -38,10 +39,10 @@ export function CapabilityFields({
     change(url.href);
   };
   const renderCheckbox = (name: "color" | "duplex", label: string) => (
-    <Checkbox
+    <CheckboxField
       label={label}
-      checked={url.searchParams.get(name) !== "no"}
-      onChange={(event) => setParam(name, event.currentTarget.checked ? undefined : "no")}
+      value={url.searchParams.get(name) !== "no"}
+      change={(isOn) => setParam(name, isOn ? undefined : "no")}
     />
   );
   return (

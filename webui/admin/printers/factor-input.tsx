@@ -1,7 +1,8 @@
 // Field for a price factor, typed as a decimal. It reports the factor in thousandths, or undefined if the
 // text is invalid.
-import { TextInput, type TextInputProps } from "@mantine/core";
+import type { TextInputProps } from "@mantine/core";
 import { useState } from "react";
+import { TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { formatFactor, parsePriceFactor } from "./price-factors.ts";
 
@@ -16,12 +17,12 @@ export function FactorInput({ first = 1000, free = false, change, ...rest }: Pro
   const { say, language } = useWords();
   const [typed, setTyped] = useState(formatFactor(language, first));
   return (
-    <TextInput
+    <TextField
       {...rest}
       value={typed}
-      onChange={(event) => {
-        setTyped(event.currentTarget.value);
-        change(parsePriceFactor(event.currentTarget.value, free));
+      change={(text) => {
+        setTyped(text);
+        change(parsePriceFactor(text, free));
       }}
       error={
         parsePriceFactor(typed, free) === undefined

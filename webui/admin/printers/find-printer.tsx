@@ -1,15 +1,17 @@
 // Searches the network for printers on request, and keeps searching while the page is open. A printer that is
 // not found can be entered by address.
-import { Button, Group, Loader, Stack, Text, TextInput, UnstyledButton } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Button, Group, Loader, Stack, Text, UnstyledButton } from "@mantine/core";
 import { IconCircleCheck, IconCircleCheckFilled, IconPrinter, IconSearch } from "@tabler/icons-react";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import type { FoundPrinter } from "../../../daemon/features/printers/routes/discovery.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { TextField } from "../../shared/form.tsx";
 import { derivedKey } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import classes from "./find-printer.module.css";
 
@@ -106,9 +108,9 @@ export function PrinterSearch({ chosen, choose }: Props) {
  */
 function AddressLookup({ found }: { readonly found: (printers: readonly FoundPrinter[]) => void }) {
   const { say } = useWords();
-  const form = useForm({ initialValues: { address: "" } });
+  const form = useFields({ address: "" });
   const { address } = form.values;
-  const { mutate, data, error, isPending } = useApiAction(
+  const action = useApiAction(
     "POST /api/v1/discovery/printers",
     { body: { address } },
     { onSuccess: ({ printers }) => found(printers), refetch: false },
@@ -116,32 +118,25 @@ function AddressLookup({ found }: { readonly found: (printers: readonly FoundPri
   return (
     <>
       <Group align="flex-end" gap="xs">
-        <TextInput
+        <TextField
           flex={1}
           label={say("discovery.address")}
           description={say("discovery.address.hint")}
-          {...form.getInputProps("address")}
+          {...form.bind("address")}
           onKeyDown={(event) => {
             if (event.key !== "Enter" || address.trim() === "") return;
             event.preventDefault();
-            mutate();
+            action.mutate();
           }}
           maxLength={1000}
-          spellCheck={false}
-          autoCapitalize="none"
-          autoComplete="off"
+          isVerbatim
         />
-        <Button
-          variant="default"
-          loading={isPending}
-          disabled={address.trim() === ""}
-          onClick={() => mutate()}
-        >
+        <ActionButton action={action} disabled={address.trim() === ""}>
           {say("discovery.ask")}
-        </Button>
+        </ActionButton>
       </Group>
-      {data?.sentence && <Text role="status">{data.sentence}</Text>}
-      <ProblemNotice error={error} />
+      {action.data?.sentence && <Text role="status">{action.data.sentence}</Text>}
+      <ProblemNotice error={action.error} />
     </>
   );
 }
@@ -170,9 +165,7 @@ function FoundPrinterButton({ printer, chosen, choose }: FoundPrinterButtonProps
         <Text fw={550} truncate>
           {name}
         </Text>
-        <Text size="sm" c="dimmed" truncate>
-          {details === "" ? printer.uri : details}
-        </Text>
+        <Hint truncate>{details === "" ? printer.uri : details}</Hint>
         {added !== undefined && (
           <Group gap={6} wrap="nowrap">
             <IconCircleCheck size={16} aria-hidden />

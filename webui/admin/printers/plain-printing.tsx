@@ -1,9 +1,10 @@
 // Section of the queues page: who still prints without encryption, and the button that closes plain IPP.
-import { Box, Button, Group, Table, Text } from "@mantine/core";
+import { Box, Group, Table, Text } from "@mantine/core";
 import type { PlainPrintingView } from "../../../daemon/features/jobs/routes/encryption.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
@@ -68,22 +69,20 @@ function SenderTable({ senders }: Pick<PlainPrintingView, "senders">) {
 
 function PlainIppButton({ isOpen }: { readonly isOpen: boolean }) {
   const { say } = useWords();
-  const { mutate, isPending, error } = useApiAction("PATCH /api/v1/settings", {
+  const save = useApiAction("PATCH /api/v1/settings", {
     body: { values: { "listen.plainIpp": String(!isOpen) } },
   });
   return (
     <>
       {isOpen && (
-        <Text size="sm" c="dimmed">
+        <Hint>
           {say("plain.close.hint")}
           <SettingLink after="plain.close.hint" />
-        </Text>
+        </Hint>
       )}
-      <ProblemNotice error={error} />
+      <ProblemNotice error={save.error} />
       <Group>
-        <Button variant="default" loading={isPending} onClick={() => mutate()}>
-          {say(isOpen ? "plain.close" : "plain.reopen")}
-        </Button>
+        <ActionButton action={save}>{say(isOpen ? "plain.close" : "plain.reopen")}</ActionButton>
       </Group>
     </>
   );

@@ -1,6 +1,6 @@
 // The live example beside the form of a price profile.
 import { Group, NumberInput, Paper, Stack, Text, Title } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { useFields } from "../../shared/fields.ts";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { applyFactor } from "./price-factors.ts";
@@ -13,7 +13,7 @@ interface Props extends Record<"mono" | "color" | "a3" | "duplex" | "sheet", num
 /** Prices a sample document with an adjustable number of pages and colour pages. */
 export function PriceExample({ mono = 0, color = 0, a3 = 1000, duplex = 1000, sheet = 0, groups }: Props) {
   const { say, money } = useWords();
-  const form = useForm({ initialValues: { pages: 10, colored: 2 } });
+  const form = useFields({ pages: 10, colored: 2 });
   const { pages, colored } = form.values;
   const inColor = Math.min(colored, pages);
   const black = (pages - inColor) * mono;

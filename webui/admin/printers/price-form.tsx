@@ -1,7 +1,8 @@
 // Form for a price profile, with a live example that prices a sample document.
-import { Alert, Button, Group, NumberInput, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
-import { bindField } from "../parts/bind-field.ts";
+import { Alert, Group, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { IconCalendarEvent } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -108,38 +109,31 @@ function toPrices({
 export function PriceForm({ price, name: initialName = "", done, anew }: Props) {
   const words = useWords();
   const { say, language } = words;
-  const form = useForm({ initialValues: { name: price?.name ?? initialName, from: "", ...toDraft(price) } });
+  const form = useFields({ name: price?.name ?? initialName, from: "", ...toDraft(price) });
   const { name, from, ...draft } = form.values;
   const prices = toPrices(draft);
   const [version] = useState(price?.version ?? 0);
   const savedPrices = toPrices(toDraft(price));
   const changes =
     prices && savedPrices && from !== "" ? { ...findChangedPrices(prices, savedPrices), from } : prices;
-  const { mutate, error, isPending } = useApiAction(
+  const save = useApiAction(
     "PUT /api/v1/prices/{price}",
     (baseVersion: number) => ({ params: { price: name }, body: { ...changes, version: baseVersion } }),
     done,
   );
   const canSchedule = price !== undefined && from === "" && prices !== undefined && savedPrices !== undefined;
   return (
-    <form
-      onSubmit={form.onSubmit(() => {
-        if (prices) mutate(version);
-      })}
-    >
+    <Form action={save} isReady={prices !== undefined} onSubmit={() => save.mutate(version)}>
       <SimpleGrid cols={{ base: 1, sm: 2 }} spacing="lg">
         <Stack>
           {!price && initialName === "" && (
-            <NameInput {...bindField(form, "name")} hint={say("admin.price.name.hint")} />
+            <NameInput {...form.bind("name")} hint={say("admin.price.name.hint")} />
           )}
           <BasePriceFields draft={draft} put={form.setValues} />
-          <FinishPrices prices={draft.finishes} onChange={(finishes) => form.setValues({ finishes })} />
-          <PaperTypePrices
-            prices={draft.paperTypes}
-            onChange={(paperTypes) => form.setValues({ paperTypes })}
-          />
-          <CopierPrices prices={draft.copier} change={(copier) => form.setValues({ copier })} />
-          <PriceGroups first={draft.groups} change={(groups) => form.setValues({ groups })} />
+          <FinishPrices prices={draft.finishes} onChange={form.set("finishes")} />
+          <PaperTypePrices prices={draft.paperTypes} onChange={form.set("paperTypes")} />
+          <CopierPrices prices={draft.copier} change={form.set("copier")} />
+          <PriceGroups first={draft.groups} change={form.set("groups")} />
           <NumberInput
             label={say("admin.price.vat")}
             description={say("admin.price.vat.hint")}
@@ -153,24 +147,15 @@ export function PriceForm({ price, name: initialName = "", done, anew }: Props) 
             decimalSeparator={language === "fr" ? "," : "."}
             suffix=" %"
           />
-          {price && (
-            <StartDateField
-              price={price}
-              from={from}
-              change={(value) => form.setValues({ from: value })}
-              done={done}
-            />
-          )}
+          {price && <StartDateField price={price} from={from} change={form.set("from")} done={done} />}
           <ProblemOrConflict
-            error={error}
+            error={save.error}
             fields={prices && price ? comparePrices(words, prices, price) : []}
-            keep={() => price && mutate(price.version)}
+            keep={() => price && save.mutate(price.version)}
             take={() => anew?.()}
           />
           <Group>
-            <Button type="submit" loading={isPending} disabled={!prices}>
-              {say(price ? "page.save" : "admin.prices.add")}
-            </Button>
+            <SubmitButton>{say(price ? "page.save" : "admin.prices.add")}</SubmitButton>
             {canSchedule && (
               <NextMondayButton price={price} change={findChangedPrices(prices, savedPrices)} done={done} />
             )}
@@ -179,7 +164,7 @@ export function PriceForm({ price, name: initialName = "", done, anew }: Props) 
         </Stack>
         <PriceExample {...draft} />
       </SimpleGrid>
-    </form>
+    </Form>
   );
 }
 
@@ -257,7 +242,7 @@ function NextMondayButton({ price, change, done }: NextMondayButtonProps) {
   const { say, language } = useWords();
   const zone = useZone();
   const [from] = useState(() => nextMonday(zone, Date.now()));
-  const { mutate, error, isPending } = useApiAction(
+  const save = useApiAction(
     "PUT /api/v1/prices/{price}",
     { params: { price: price.name }, body: { ...change, from, version: price.version } },
     done,
@@ -270,15 +255,10 @@ function NextMondayButton({ price, change, done }: NextMondayButtonProps) {
   }).format(Date.parse(from));
   return (
     <>
-      <Button
-        variant="default"
-        loading={isPending}
-        disabled={Object.keys(change).length === 0}
-        onClick={() => mutate()}
-      >
+      <ActionButton action={save} disabled={Object.keys(change).length === 0}>
         {say("price.from-day", { day })}
-      </Button>
-      <ProblemNotice error={error} />
+      </ActionButton>
+      <ProblemNotice error={save.error} />
     </>
   );
 }
@@ -295,12 +275,12 @@ function StartDateField({ price, from, change, done }: StartDateFieldProps) {
   const { next } = price;
   return (
     <>
-      <TextInput
+      <TextField
         type="date"
         label={say("admin.price.from")}
         description={say("admin.price.from.hint")}
         value={from}
-        onChange={(event) => change(event.currentTarget.value)}
+        change={change}
       />
       {next && from !== "" && from !== next.day && (
         <ErrorAlert>
@@ -320,7 +300,7 @@ function ScheduledChange({
 }: Required<Pick<Props, "price">> & Pick<Props, "done"> & { readonly next: NonNullable<PriceView["next"]> }) {
   const words = useWords();
   const { say, language } = words;
-  const { mutate, error, isPending } = useApiAction(
+  const save = useApiAction(
     "PUT /api/v1/prices/{price}",
     { params: { price: price.name }, body: { from: "never", version: price.version } },
     done,
@@ -335,10 +315,10 @@ function ScheduledChange({
           {say("admin.price.coming", { day: formatDay(language, Date.parse(next.day), "UTC") })}
         </Text>
         <Facts facts={changes} />
-        <Button variant="default" size="xs" loading={isPending} onClick={() => mutate()}>
+        <ActionButton action={save} size="xs">
           {say("admin.price.coming.not")}
-        </Button>
-        <ProblemNotice error={error} />
+        </ActionButton>
+        <ProblemNotice error={save.error} />
       </Stack>
     </Alert>
   );

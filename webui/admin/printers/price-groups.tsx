@@ -1,7 +1,8 @@
 // Price factors for user groups that pay more or less than the base price.
-import { ActionIcon, Button, Fieldset, Group, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { ActionIcon, Button, Fieldset, Group, Stack } from "@mantine/core";
 import { IconPlus, IconX } from "@tabler/icons-react";
+import { useFields } from "../../shared/fields.ts";
+import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { GroupInput } from "../parts/unit-input.tsx";
 import { FactorInput } from "./factor-input.tsx";
@@ -19,7 +20,7 @@ interface Props {
 
 export function PriceGroups({ first, change }: Props) {
   const { say } = useWords();
-  const form = useForm({ initialValues: { rows: first.map((row, key) => ({ ...row, key })) } });
+  const form = useFields({ rows: first.map((row, key) => ({ ...row, key })) });
   const { rows } = form.values;
   const updateRows = (next: typeof rows): void => {
     form.setValues({ rows: next });
@@ -30,9 +31,7 @@ export function PriceGroups({ first, change }: Props) {
   return (
     <Fieldset legend={say("admin.price.groups")}>
       <Stack gap="sm" align="flex-start">
-        <Text size="sm" c="dimmed">
-          {say("admin.price.groups.hint")}
-        </Text>
+        <Hint>{say("admin.price.groups.hint")}</Hint>
         {rows.map(({ key, name, permille }) => (
           <Group key={key} gap="xs" wrap="nowrap" align="flex-start" w="100%">
             <GroupInput

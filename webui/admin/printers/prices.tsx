@@ -1,7 +1,6 @@
 // Price profiles page. A change applies to every printer that uses the profile, but not to jobs already
 // printed.
 import { Anchor, Badge, Button, Group } from "@mantine/core";
-import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
@@ -9,6 +8,7 @@ import { defaultPriceName, priceTitle } from "../../../daemon/words/price-names.
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
+import { AddButton } from "../../shared/buttons.tsx";
 import { LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -43,9 +43,7 @@ export function PricesPage() {
             {say("import.prices")}
           </Button>
         </Allowed>
-        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
-          {say("admin.prices.add")}
-        </Button>
+        <AddButton onClick={aside.add}>{say("admin.prices.add")}</AddButton>
       </PageHead>
       <DataTable
         name={say("admin.page.prices")}

@@ -1,7 +1,9 @@
 // Fields for the accounting code that a printer requires with each job. Once saved, the code is never shown
 // again.
-import { NativeSelect, PasswordInput, Stack, Switch, TextInput } from "@mantine/core";
+import { NativeSelect, Stack } from "@mantine/core";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
+import { SwitchField } from "../../shared/choices.tsx";
+import { PasswordField, TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 type Make = NonNullable<PrinterView["accounting"]>["make"];
@@ -51,31 +53,29 @@ export function PrinterAccounting({ saved, fields = { make: saved?.make ?? "none
       />
       {fields.make !== "none" && (
         <>
-          <PasswordInput
+          <PasswordField
             label={say("printer.accounting.code")}
             placeholder={storedPlaceholder}
             value={fields.code ?? ""}
-            onChange={({ currentTarget: { value } }) =>
-              change(value === "" ? withoutCode : { ...fields, code: value })
-            }
+            change={(value) => change(value === "" ? withoutCode : { ...fields, code: value })}
             maxLength={32}
             autoComplete="new-password"
           />
           {makesWithAccounts.includes(fields.make) && (
-            <TextInput
+            <TextField
               label={say("printer.accounting.account")}
               placeholder={fields.account === undefined ? storedPlaceholder : undefined}
               value={fields.account ?? ""}
-              onChange={(event) => change({ ...fields, account: event.currentTarget.value })}
+              change={(account) => change({ ...fields, account })}
               maxLength={32}
               autoComplete="off"
             />
           )}
-          <Switch
+          <SwitchField
             label={say("printer.accounting.payers")}
             description={say("printer.accounting.payers.hint")}
-            checked={fields.payers ?? saved?.payers ?? false}
-            onChange={(event) => change({ ...fields, payers: event.currentTarget.checked })}
+            value={fields.payers ?? saved?.payers ?? false}
+            change={(payers) => change({ ...fields, payers })}
           />
         </>
       )}

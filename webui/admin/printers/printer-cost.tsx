@@ -1,5 +1,5 @@
 // Cost tab of a printer: its price profile, that profile's prices, and any scheduled change.
-import { Anchor, Select, Stack, Text } from "@mantine/core";
+import { Anchor, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import { priceTitle } from "../../../daemon/words/price-names.ts";
@@ -7,6 +7,7 @@ import type { PriceView } from "../../../daemon/features/printers/routes/prices.
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { SelectField } from "../../shared/choices.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
@@ -23,14 +24,13 @@ export function PrinterCost({ printer }: { readonly printer: PrinterView }) {
   const price = prices.find(({ name }) => name === printer.price);
   return (
     <Stack>
-      <Select
+      <SelectField
         label={say("admin.printer.price")}
         description={say("admin.printer.price.hint")}
         value={printer.price}
-        allowDeselect={false}
         disabled={isPending}
         data={prices.map(({ name }) => ({ value: name, label: priceTitle(language, name) }))}
-        onChange={(chosen) => chosen !== null && chosen !== printer.price && mutate(chosen)}
+        change={(chosen) => chosen !== printer.price && mutate(chosen)}
       />
       <ProblemNotice error={error} />
       {price && <PriceSummary price={price} />}

@@ -1,12 +1,13 @@
 // Form that adds a printer. After saving, it shows whether the printer responded.
-import { Alert, Button, Group, Select, Stack, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Alert, Group, Select } from "@mantine/core";
 import { IconCircleCheck, IconPlugConnectedX } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { priceTitle } from "../../../daemon/words/price-names.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useAction } from "../../shared/actions.ts";
 import { type Answer, callApi, Problem } from "../../shared/api.ts";
+import { useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { toPrinterUri } from "../../shared/names.ts";
 import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -15,7 +16,6 @@ import { type NameAndTitle, TitledNameInput, titleToStore } from "../parts/name-
 import { usePermissions } from "../parts/permissions.tsx";
 import { reportsNoCapabilities } from "./capability-fields.tsx";
 import { PrinterSearch } from "./find-printer.tsx";
-import { setterOf } from "./form-setter.ts";
 import { type AccountingFields, PrinterAccounting } from "./printer-accounting.tsx";
 import { findChangedUsageRules, HoursAndClearance, usageRulesOf } from "./printer-hours.tsx";
 import { SiteInput, useDefaultSite } from "./printer-site.tsx";
@@ -66,20 +66,17 @@ function PriceProfileSelect({
 export function PrinterForm({ done }: { readonly done: (name: string) => void }) {
   const { say } = useWords();
   const defaultSite = useDefaultSite();
-  const form = useForm<PrinterValues>({
-    initialValues: {
-      naming: { name: "", title: "" },
-      uri: "",
-      price: null,
-      comment: "",
-      usage: usageRulesOf(undefined),
-      version: 0,
-    },
+  const form = useFields<PrinterValues>({
+    naming: { name: "", title: "" },
+    uri: "",
+    price: null,
+    comment: "",
+    usage: usageRulesOf(undefined),
+    version: 0,
   });
   const { naming, uri, price, comment, usage, site = defaultSite, snmp, accounting, version } = form.values;
-  const set = setterOf(form);
-  const queueChoice = useQueueToJoin(form.values.queue, set("queue"));
-  const { mutate, data, error, isPending } = useAction(
+  const queueChoice = useQueueToJoin(form.values.queue, form.set("queue"));
+  const action = useAction(
     async () => {
       const response = await callApi("PUT /api/v1/printers/{printer}", {
         params: { printer: naming.name },
@@ -99,52 +96,48 @@ export function PrinterForm({ done }: { readonly done: (name: string) => void })
       return response;
     },
     (response) => {
-      set("version")(response.printer.version);
+      form.set("version")(response.printer.version);
       if (response.sentence === undefined) done(naming.name);
     },
   );
   return (
-    <form onSubmit={form.onSubmit(() => mutate())}>
-      <Stack>
-        <PrinterSearch
-          chosen={uri}
-          choose={(found) =>
-            form.setValues({
-              uri: found.uri,
-              naming: { name: found.suggested, title: found.suggestedTitle ?? found.suggested },
-            })
-          }
+    <Form action={action}>
+      <PrinterSearch
+        chosen={uri}
+        choose={(found) =>
+          form.setValues({
+            uri: found.uri,
+            naming: { name: found.suggested, title: found.suggestedTitle ?? found.suggested },
+          })
+        }
+      />
+      <TitledNameInput value={naming} change={form.set("naming")} hint={say("place.title.hint")} />
+      <UriField uri={uri} change={form.set("uri")} />
+      <SiteInput site={site} change={form.set("site")} />
+      {queueChoice.may && <QueueSelect {...queueChoice} />}
+      <AdvancedSection>
+        <PriceProfileSelect value={price} change={form.set("price")} />
+        <TextField
+          label={say("admin.printer.comment")}
+          description={say("admin.printer.comment.hint")}
+          maxLength={200}
+          autoComplete="off"
+          {...form.bind("comment")}
         />
-        <TitledNameInput value={naming} change={set("naming")} hint={say("place.title.hint")} />
-        <UriField uri={uri} change={set("uri")} />
-        <SiteInput site={site} change={set("site")} />
-        {queueChoice.may && <QueueSelect {...queueChoice} />}
-        <AdvancedSection>
-          <PriceProfileSelect value={price} change={set("price")} />
-          <TextInput
-            label={say("admin.printer.comment")}
-            description={say("admin.printer.comment.hint")}
-            maxLength={200}
-            autoComplete="off"
-            {...form.getInputProps("comment")}
-          />
-          <HoursAndClearance {...usage} change={set("usage")} />
-          <PrinterAccounting saved={undefined} fields={accounting} change={set("accounting")} />
-          <PrinterSnmp known={undefined} typed={snmp} type={set("snmp")} />
-        </AdvancedSection>
-        {error instanceof Problem && error.code === "changed-meanwhile" ? (
-          <ErrorAlert role="alert">{say("printer.name-taken")}</ErrorAlert>
-        ) : (
-          <ProblemNotice error={error} />
-        )}
-        {data && <PrinterContactNotice {...data} />}
-        <Group>
-          <Button type="submit" loading={isPending}>
-            {say("admin.printers.add")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+        <HoursAndClearance {...usage} change={form.set("usage")} />
+        <PrinterAccounting saved={undefined} fields={accounting} change={form.set("accounting")} />
+        <PrinterSnmp known={undefined} typed={snmp} type={form.set("snmp")} />
+      </AdvancedSection>
+      {action.error instanceof Problem && action.error.code === "changed-meanwhile" ? (
+        <ErrorAlert role="alert">{say("printer.name-taken")}</ErrorAlert>
+      ) : (
+        <ProblemNotice error={action.error} />
+      )}
+      {action.data && <PrinterContactNotice {...action.data} />}
+      <Group>
+        <SubmitButton>{say("admin.printers.add")}</SubmitButton>
+      </Group>
+    </Form>
   );
 }
 
@@ -233,18 +226,16 @@ export function PrinterContactNotice({
 export function UriField({ uri, change }: { readonly uri: string; readonly change: (uri: string) => void }) {
   const { say } = useWords();
   return (
-    <TextInput
+    <TextField
       label={say("admin.printer.uri")}
       description={say("admin.printer.uri.hint")}
       placeholder="ipp://192.168.1.20/ipp/print"
       value={uri}
-      onChange={(event) => change(event.currentTarget.value)}
+      change={change}
       onBlur={() => change(toPrinterUri(uri))}
       onKeyDown={(event) => event.key === "Enter" && change(toPrinterUri(uri))}
       maxLength={1000}
-      spellCheck={false}
-      autoCapitalize="none"
-      autoComplete="off"
+      isVerbatim
       required
       withAsterisk={false}
     />

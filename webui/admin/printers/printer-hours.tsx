@@ -1,7 +1,9 @@
 // Fields that restrict a printer's use: opening hours, whether a card also needs a PIN, and clearance for
 // confidential documents.
-import { Chip, Group, Input, Stack, Switch, TextInput } from "@mantine/core";
+import { Chip, Group, Input, Stack } from "@mantine/core";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
+import { SwitchField } from "../../shared/choices.tsx";
+import { TextField } from "../../shared/form.tsx";
 import { dayMs } from "../../shared/time-units.ts";
 import { useWords } from "../../shared/words.tsx";
 
@@ -60,11 +62,11 @@ export function HoursAndClearance({
   const formatWeekday = (day: number): string =>
     new Date(monday + (day - 1) * dayMs).toLocaleDateString(language, { weekday: "short", timeZone: "UTC" });
   const renderTime = (label: string, field: "from" | "to") => (
-    <TextInput
+    <TextField
       type="time"
       label={label}
       value={first?.[field] ?? ""}
-      onChange={(event) => updateHours({ [field]: event.currentTarget.value })}
+      change={(text) => updateHours({ [field]: text })}
     />
   );
   return (
@@ -93,17 +95,17 @@ export function HoursAndClearance({
           </Chip.Group>
         </Input.Wrapper>
       )}
-      <Switch
+      <SwitchField
         label={say("printer.pin-needed")}
         description={say("printer.pin-needed.hint")}
-        checked={pinNeeded}
-        onChange={(event) => change({ ...rules, pinNeeded: event.currentTarget.checked })}
+        value={pinNeeded}
+        change={(pinNeeded) => change({ ...rules, pinNeeded })}
       />
-      <Switch
+      <SwitchField
         label={say("printer.cleared")}
         description={say("printer.cleared.hint")}
-        checked={cleared}
-        onChange={(event) => change({ ...rules, cleared: event.currentTarget.checked })}
+        value={cleared}
+        change={(cleared) => change({ ...rules, cleared })}
       />
     </Stack>
   );

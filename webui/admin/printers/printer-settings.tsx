@@ -1,10 +1,11 @@
 // Shows the settings of a printer as text. The operator opens one at a time to edit it.
-import { Button, Group, Stack, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Button, Group, Stack, Text } from "@mantine/core";
 import type { ReactNode } from "react";
 import { useSearchParams } from "wouter";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ProblemOrConflict } from "../parts/conflict.tsx";
 import { EditableFact, Facts } from "../parts/facts.tsx";
@@ -14,7 +15,6 @@ import { UnitInput } from "../parts/unit-input.tsx";
 import { useUnitNames } from "../parts/unit-names.ts";
 import { CapabilityFields, reportsNoCapabilities } from "./capability-fields.tsx";
 import { PrinterSearch } from "./find-printer.tsx";
-import { setterOf } from "./form-setter.ts";
 import { OpenPorts } from "./open-ports.tsx";
 import { type AccountingFields, PrinterAccounting } from "./printer-accounting.tsx";
 import { PrinterFacts } from "./printer-facts.tsx";
@@ -114,64 +114,65 @@ interface FormProps {
 
 function SettingForm({ printer, setting, close }: FormProps) {
   const { say } = useWords();
-  const form = useForm({ initialValues: initialValuesOf(printer) });
+  const form = useFields(initialValuesOf(printer));
   const { values } = form;
-  const set = setterOf(form);
   const concernsConnection = setting === "uri" || setting === "snmp";
-  const { mutate, data, error, isPending } = useApiAction(
+  const save = useApiAction(
     "PUT /api/v1/printers/{printer}",
     (version: number) => ({
       params: { printer: printer.name },
       body: { uri: printer.uri, version, ...toChange(printer, setting, values) },
     }),
     (response) => {
-      if (concernsConnection && response.sentence !== undefined) set("version")(response.printer.version);
+      if (concernsConnection && response.sentence !== undefined)
+        form.set("version")(response.printer.version);
       else close();
     },
   );
+  const { data } = save;
   const fields: Readonly<Record<Setting, ReactNode>> = {
-    title: <TitleInput value={values.title} change={set("title")} />,
-    uri: <AddressFields printer={printer} uri={values.uri} change={set("uri")} />,
-    site: <UnitInput kind="site" value={values.site} change={set("site")} />,
+    title: <TitleInput {...form.bind("title")} />,
+    uri: <AddressFields printer={printer} uri={values.uri} change={form.set("uri")} />,
+    site: <UnitInput kind="site" {...form.bind("site")} />,
     comment: (
-      <TextInput
+      <TextField
         label={say("admin.printer.comment")}
         description={say("admin.printer.comment.hint")}
         maxLength={200}
         autoComplete="off"
-        {...form.getInputProps("comment")}
+        {...form.bind("comment")}
       />
     ),
-    usage: <HoursAndClearance {...values.usage} change={set("usage")} />,
+    usage: <HoursAndClearance {...values.usage} change={form.set("usage")} />,
     accounting: (
-      <PrinterAccounting saved={printer.accounting} fields={values.accounting} change={set("accounting")} />
+      <PrinterAccounting
+        saved={printer.accounting}
+        fields={values.accounting}
+        change={form.set("accounting")}
+      />
     ),
-    snmp: <PrinterSnmp known={printer.snmp} typed={values.snmp} type={set("snmp")} />,
+    snmp: <PrinterSnmp known={printer.snmp} typed={values.snmp} type={form.set("snmp")} />,
   };
   const mine = values[setting];
   const theirs = initialValuesOf(printer)[setting];
   const isText = typeof mine === "string" && typeof theirs === "string";
   return (
-    <form onSubmit={form.onSubmit(({ version }) => mutate(version))}>
-      <Stack gap="sm">
-        {fields[setting]}
-        <ProblemOrConflict
-          error={error}
-          fields={isText ? [{ label: say(settingLabels[setting]), mine, theirs }] : []}
-          keep={() => mutate(printer.version)}
-          take={close}
-        />
-        {data && <PrinterContactNotice {...data} />}
-        <Group gap="xs">
-          <Button type="submit" size="xs" loading={isPending}>
-            {say(concernsConnection ? "admin.printer.save" : "page.save")}
-          </Button>
-          <Button variant="subtle" color="gray" size="xs" onClick={close}>
-            {say(data ? "page.close" : "page.cancel")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <Form action={save} onSubmit={form.onSubmit(({ version }) => save.mutate(version))} gap="sm">
+      {fields[setting]}
+      <ProblemOrConflict
+        error={save.error}
+        fields={isText ? [{ label: say(settingLabels[setting]), mine, theirs }] : []}
+        keep={() => save.mutate(printer.version)}
+        take={close}
+      />
+      {data && <PrinterContactNotice {...data} />}
+      <Group gap="xs">
+        <SubmitButton size="xs">{say(concernsConnection ? "admin.printer.save" : "page.save")}</SubmitButton>
+        <Button variant="subtle" color="gray" size="xs" onClick={close}>
+          {say(data ? "page.close" : "page.cancel")}
+        </Button>
+      </Group>
+    </Form>
   );
 }
 

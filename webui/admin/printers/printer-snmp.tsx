@@ -1,6 +1,7 @@
 // Fields for a printer's SNMPv3 user. Once saved, the passwords are never shown again.
-import { Button, Fieldset, Group, NativeSelect, PasswordInput, Stack, Text, TextInput } from "@mantine/core";
+import { Button, Fieldset, Group, NativeSelect, Stack, Text } from "@mantine/core";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
+import { PasswordField, TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
 import type { SnmpAuthentication, SnmpFields } from "./snmp-fields.ts";
 
@@ -39,15 +40,13 @@ export function PrinterSnmp({ known, typed, type }: Props) {
   return (
     <Fieldset legend={say("admin.printer.snmp")}>
       <Stack gap="sm">
-        <TextInput
+        <TextField
           label={say("admin.printer.snmp.user")}
           description={say("admin.printer.snmp.user.hint")}
           value={user}
-          onChange={(event) => type({ ...typed, user: event.currentTarget.value })}
+          change={(user) => type({ ...typed, user })}
           maxLength={32}
-          spellCheck={false}
-          autoCapitalize="none"
-          autoComplete="off"
+          isVerbatim
         />
         <NativeSelect
           label={say("admin.printer.snmp.authentication")}
@@ -57,17 +56,17 @@ export function PrinterSnmp({ known, typed, type }: Props) {
             type({ ...typed, authentication: event.currentTarget.value as SnmpAuthentication })
           }
         />
-        <PasswordInput
+        <PasswordField
           label={say("admin.printer.snmp.password")}
           value={password}
-          onChange={(event) => type({ ...typed, password: event.currentTarget.value })}
+          change={(password) => type({ ...typed, password })}
           {...secretProps}
         />
-        <PasswordInput
+        <PasswordField
           label={say("admin.printer.snmp.encryption")}
           description={say("admin.printer.snmp.encryption.hint")}
           value={encryption}
-          onChange={(event) => type({ ...typed, encryption: event.currentTarget.value })}
+          change={(encryption) => type({ ...typed, encryption })}
           disabled={password === ""}
           {...secretProps}
         />

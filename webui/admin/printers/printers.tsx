@@ -1,6 +1,5 @@
 // Printers page: lists each printer with its model, location, price and queues.
-import { Anchor, Button, Group, Text } from "@mantine/core";
-import { IconPlus } from "@tabler/icons-react";
+import { Anchor, Group, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link, Redirect, useLocation, useSearchParams } from "wouter";
@@ -9,7 +8,8 @@ import type { PriceView } from "../../../daemon/features/printers/routes/prices.
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
-import { LoadError, StatusBadge } from "../../shared/states.tsx";
+import { AddButton } from "../../shared/buttons.tsx";
+import { Hint, LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
@@ -52,9 +52,7 @@ export function PrintersPage() {
   if (error && !printers) return <LoadError error={error} />;
   const addButton = (
     <Allowed to="printers.change">
-      <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
-        {say("admin.printers.add")}
-      </Button>
+      <AddButton onClick={aside.add}>{say("admin.printers.add")}</AddButton>
     </Allowed>
   );
   return (
@@ -124,9 +122,7 @@ function buildColumns({
       show: (printer) => (
         <Group gap="xs" wrap="nowrap">
           <PrinterState printer={printer} />
-          <Text size="sm" c="dimmed">
-            {reasonsOf(printer)}
-          </Text>
+          <Hint>{reasonsOf(printer)}</Hint>
         </Group>
       ),
     },
@@ -165,11 +161,7 @@ function buildColumns({
             ) : (
               <StatusBadge tone="needs">{say("admin.printer.no-price")}</StatusBadge>
             )}
-            {printer.price !== "default" && (
-              <Text size="sm" c="dimmed">
-                {priceTitle(language, printer.price)}
-              </Text>
-            )}
+            {printer.price !== "default" && <Hint>{priceTitle(language, printer.price)}</Hint>}
           </Group>
         );
       },

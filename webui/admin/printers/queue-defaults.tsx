@@ -1,8 +1,9 @@
 // Fields for a queue's default print options: colour, sides, and any other options that its printers support.
-import { Accordion, Select, SimpleGrid, Text } from "@mantine/core";
+import { Accordion, SimpleGrid, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { QueueDefaultsView } from "../../../daemon/features/printers/routes/print-options.ts";
 import { optionValueLabel } from "../../../daemon/words/option-labels.ts";
+import { SelectField } from "../../shared/choices.tsx";
 import { OptionSelect } from "../../shared/option-select.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { printersQuery } from "../parts/queries.ts";
@@ -62,22 +63,20 @@ function DefaultsFields({ printers, defaults, onChange }: Props) {
   const names = [...new Set([...available.keys(), ...(Object.keys(options) as OptionName[])])];
   return (
     <SimpleGrid cols={{ base: 1, xs: 2 }}>
-      <Select
+      <SelectField
         label={say("portal.color")}
         value={color ?? "auto"}
-        allowDeselect={false}
         data={[
           { value: "auto", label: say("portal.in-color") },
           { value: "monochrome", label: say("portal.in-black") },
         ]}
-        onChange={(value) => onChange({ ...defaults, color: value === "monochrome" ? value : "auto" })}
+        change={(value) => onChange({ ...defaults, color: value === "monochrome" ? value : "auto" })}
       />
-      <Select
+      <SelectField
         label={say("portal.sides")}
         value={sides ?? "one-sided"}
-        allowDeselect={false}
         data={Object.entries(sidesKeys).map(([value, key]) => ({ value, label: say(key) }))}
-        onChange={(value) => onChange({ ...defaults, sides: value as keyof typeof sidesKeys })}
+        change={(value) => onChange({ ...defaults, sides: value as keyof typeof sidesKeys })}
       />
       {names.map((name) => {
         const { [name]: value = unsetValue(name), ...others } = options;

@@ -1,11 +1,13 @@
 // Queue form fields that choose whether the box converts the output of a computer's printer driver, or passes
 // it to the printer unchanged. They explain the risks of passing it on unchanged. Also lists the jobs passed
 // on in that way for which the printer counted more pages than the box did.
-import { Alert, Button, Group, MultiSelect, Radio, Select, Stack, Text, TextInput } from "@mantine/core";
+import { Alert, Button, Group, MultiSelect, Radio, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle } from "@tabler/icons-react";
 import type { QueueDriverView } from "../../../daemon/features/printers/routes/drivers.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { SelectField } from "../../shared/choices.tsx";
+import { TextField } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -83,18 +85,17 @@ export function DriverFields({ value: { kind, driver }, change, printers }: Prop
       )}
       {kind === "driver" && (
         <>
-          <TextInput
+          <TextField
             label={say("admin.queue.driver.name")}
             required
             value={driver.name}
-            onChange={(event) => edit({ name: event.currentTarget.value })}
+            change={(name) => edit({ name })}
           />
-          <Select
+          <SelectField
             label={say("admin.queue.driver.language")}
-            allowDeselect={false}
             data={Object.entries(languageNames).map(([language, label]) => ({ value: language, label }))}
             value={driver.language}
-            onChange={(language) => edit({ language: language as QueueDriverView["language"] })}
+            change={(language) => edit({ language: language })}
           />
           <MultiSelect
             label={say("admin.queue.driver.printers")}

@@ -1,19 +1,20 @@
 // Form for a queue: when and where its jobs print, and how reliably their senders must be identified.
-import { Button, Group, Radio, Select, Stack, Switch } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Group, Radio, Stack } from "@mantine/core";
 import type { ReactNode } from "react";
 import type { QueueDriverView } from "../../../daemon/features/printers/routes/drivers.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { SelectField, SwitchField } from "../../shared/choices.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton } from "../../shared/form.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
 import { type ConflictField, ProblemOrConflict } from "../parts/conflict.tsx";
 import { TitledNameInput, TitleInput, titleToStore } from "../parts/name-input.tsx";
 import { RemoveButton } from "../parts/remove.tsx";
-import { setterOf } from "./form-setter.ts";
 import { PrintersSelect } from "./printers-select.tsx";
 import { describeDefaults, QueueDefaults } from "./queue-defaults.tsx";
 import { DriverFields, driverChoiceOf, driverFieldsOf } from "./queue-driver.tsx";
@@ -83,12 +84,12 @@ function DefaultQueueSwitch(props: {
 }) {
   const { say } = useWords();
   return (
-    <Switch
+    <SwitchField
       label={say("admin.queue.default.make")}
       description={say("admin.queue.default.hint")}
-      checked={props.checked}
+      value={props.checked}
       disabled={props.isAlready}
-      onChange={(event) => props.change(event.currentTarget.checked)}
+      change={props.change}
     />
   );
 }
@@ -112,11 +113,10 @@ const initialValuesOf = (queue: QueueView | undefined, first: boolean) => ({
 export function QueueForm({ queue, first = false, done, anew }: Props) {
   const words = useWords();
   const { say } = words;
-  const form = useForm({ initialValues: initialValuesOf(queue, first) });
+  const form = useFields(initialValuesOf(queue, first));
   const { naming, mode, release, printers, minStrength, trustedComputers } = form.values;
   const { isDefault, closed, paused, defaults, driverChoice } = form.values;
-  const set = setterOf(form);
-  const { mutate, error, isPending } = useAction((baseVersion: number) => {
+  const action = useAction((baseVersion: number) => {
     const accessFields = {
       name: naming.name,
       title: titleToStore(naming),
@@ -140,68 +140,68 @@ export function QueueForm({ queue, first = false, done, anew }: Props) {
     });
   }, done);
   return (
-    <form onSubmit={form.onSubmit(({ version }) => mutate(version))}>
-      <Stack>
-        {queue ? (
-          <>
-            <CopyField label={say("admin.queue.uri")} value={queue.secureUri ?? queue.uri} />
-            <TitleInput value={naming.title} change={(title) => set("naming")({ ...naming, title })} />
-          </>
-        ) : (
-          <TitledNameInput isInAddress value={naming} change={set("naming")} hint={say("place.title.hint")} />
+    <Form
+      action={action}
+      isReady={printers.length > 0}
+      onSubmit={form.onSubmit(({ version }) => action.mutate(version))}
+    >
+      {queue ? (
+        <>
+          <CopyField label={say("admin.queue.uri")} value={queue.secureUri ?? queue.uri} />
+          <TitleInput value={naming.title} change={(title) => form.set("naming")({ ...naming, title })} />
+        </>
+      ) : (
+        <TitledNameInput isInAddress {...form.bind("naming")} hint={say("place.title.hint")} />
+      )}
+      <ModeField
+        mode={mode}
+        change={form.set("mode")}
+        atCard={<ReleaseModeSelect release={release} change={form.set("release")} />}
+      />
+      <PrintersSelect
+        hint={say(mode === "pull" ? "admin.queue.printers.hint" : "admin.queue.printers.pool")}
+        most={64}
+        printers={printers}
+        change={form.set("printers")}
+      />
+      <SenderFields
+        least={minStrength}
+        setLeast={form.set("minStrength")}
+        trusted={trustedComputers}
+        setTrusted={form.set("trustedComputers")}
+      />
+      <QueueDefaults printers={printers} defaults={defaults} onChange={form.set("defaults")} />
+      <AdvancedSection>
+        <DefaultQueueSwitch
+          checked={isDefault}
+          change={form.set("isDefault")}
+          isAlready={queue?.default ?? false}
+        />
+        <DriverFields {...form.bind("driverChoice")} printers={printers} />
+      </AdvancedSection>
+      {queue && (
+        <QueueStateSwitches
+          closed={closed}
+          setClosed={form.set("closed")}
+          paused={paused}
+          setPaused={form.set("paused")}
+        />
+      )}
+      <ProblemOrConflict
+        error={action.error}
+        fields={compareQueues(
+          words,
+          { mode, release, printers, least: minStrength, trustedComputers, title: naming.title, defaults },
+          queue,
         )}
-        <ModeField
-          mode={mode}
-          change={set("mode")}
-          atCard={<ReleaseModeSelect release={release} change={set("release")} />}
-        />
-        <PrintersSelect
-          hint={say(mode === "pull" ? "admin.queue.printers.hint" : "admin.queue.printers.pool")}
-          most={64}
-          printers={printers}
-          change={set("printers")}
-        />
-        <SenderFields
-          least={minStrength}
-          setLeast={set("minStrength")}
-          trusted={trustedComputers}
-          setTrusted={set("trustedComputers")}
-        />
-        <QueueDefaults printers={printers} defaults={defaults} onChange={set("defaults")} />
-        <AdvancedSection>
-          <DefaultQueueSwitch
-            checked={isDefault}
-            change={set("isDefault")}
-            isAlready={queue?.default ?? false}
-          />
-          <DriverFields value={driverChoice} change={set("driverChoice")} printers={printers} />
-        </AdvancedSection>
-        {queue && (
-          <QueueStateSwitches
-            closed={closed}
-            setClosed={set("closed")}
-            paused={paused}
-            setPaused={set("paused")}
-          />
-        )}
-        <ProblemOrConflict
-          error={error}
-          fields={compareQueues(
-            words,
-            { mode, release, printers, least: minStrength, trustedComputers, title: naming.title, defaults },
-            queue,
-          )}
-          keep={() => queue && mutate(queue.version)}
-          take={() => anew?.()}
-        />
-        <Group justify="space-between">
-          <Button type="submit" loading={isPending} disabled={printers.length === 0}>
-            {say(queue ? "page.save" : "admin.queues.add")}
-          </Button>
-          {queue && <RemoveQueueButton queue={queue} done={done} />}
-        </Group>
-      </Stack>
-    </form>
+        keep={() => queue && action.mutate(queue.version)}
+        take={() => anew?.()}
+      />
+      <Group justify="space-between">
+        <SubmitButton>{say(queue ? "page.save" : "admin.queues.add")}</SubmitButton>
+        {queue && <RemoveQueueButton queue={queue} done={done} />}
+      </Group>
+    </Form>
   );
 }
 
@@ -244,16 +244,12 @@ function QueueStateSwitches({ closed, setClosed, paused, setPaused }: QueueState
   const { say } = useWords();
   return (
     <>
-      <Switch
-        label={say("admin.queue.takes")}
-        checked={!closed}
-        onChange={(event) => setClosed(!event.currentTarget.checked)}
-      />
-      <Switch
+      <SwitchField label={say("admin.queue.takes")} value={!closed} change={(isOn) => setClosed(!isOn)} />
+      <SwitchField
         label={say("admin.queue.prints")}
         description={say("admin.queue.prints.hint")}
-        checked={!paused}
-        onChange={(event) => setPaused(!event.currentTarget.checked)}
+        value={!paused}
+        change={(isOn) => setPaused(!isOn)}
       />
     </>
   );
@@ -306,15 +302,14 @@ function ReleaseModeSelect({
 }) {
   const { say } = useWords();
   return (
-    <Select
+    <SelectField
       label={say("queue.release")}
       value={release}
-      allowDeselect={false}
       data={(["manual", "automatic"] as const).map((value) => ({
         value,
         label: say(`queue.release.${value}`),
       }))}
-      onChange={(value) => change(value === "automatic" ? "automatic" : "manual")}
+      change={(value) => change(value === "automatic" ? "automatic" : "manual")}
     />
   );
 }

@@ -1,9 +1,9 @@
 // Control in the queue list that switches a queue between printing at once, holding jobs for a card, and only
 // recording them. It offers an undo.
-import { SegmentedControl, Text } from "@mantine/core";
+import { SegmentedControl } from "@mantine/core";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useAction } from "../../shared/actions.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { putQueue, queueModes } from "./queue-form.tsx";
 
@@ -31,9 +31,9 @@ export function QueueModeSwitch({ queue }: { readonly queue: QueueView }) {
         data={queueModes.map((value) => ({ value, label: say(`mode.${value}`) }))}
         onChange={(value) => mutate(queueModes.find((each) => each === value) ?? mode)}
       />
-      <Text size="sm" c="dimmed" mt={4}>
+      <Hint mt={4}>
         {say(`admin.queue.mode.${mode}`)} {isPool && say("admin.queue.mode.shared")}
-      </Text>
+      </Hint>
       <ProblemNotice error={error} />
     </div>
   );

@@ -1,13 +1,15 @@
 // Queues page: lists the queues with their modes and the URIs that users print to.
-import { Anchor, Badge, Button, Group, Stack, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
-import { IconAlertTriangle, IconCircleCheck, IconPlus } from "@tabler/icons-react";
+import { Anchor, Badge, Button, Group, Stack, Text } from "@mantine/core";
+import { IconAlertTriangle, IconCircleCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { AddButton } from "../../shared/buttons.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
@@ -40,9 +42,7 @@ export function QueuesPage() {
           <Button variant="default" onClick={() => setZoneOpen(true)}>
             {say("admin.queues.zone")}
           </Button>
-          <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
-            {say("admin.queues.add")}
-          </Button>
+          <AddButton onClick={aside.add}>{say("admin.queues.add")}</AddButton>
         </Group>
       </PageHead>
       <Overruns />
@@ -104,49 +104,36 @@ function DnsZone() {
  */
 function ZoneCheck() {
   const { say } = useWords();
-  const form = useForm({ initialValues: { domain: "" } });
+  const form = useFields({ domain: "" });
   const { domain } = form.values;
-  const { mutate, data, error, isPending } = useApiAction(
-    "POST /api/v1/queues/zone/check",
-    { body: { domain } },
-    { refetch: false },
-  );
+  const action = useApiAction("POST /api/v1/queues/zone/check", { body: { domain } }, { refetch: false });
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate();
-      }}
-    >
-      <Stack gap="sm">
-        <Group align="flex-end">
-          <TextInput
-            flex={1}
-            label={say("admin.queues.zone.domain")}
-            description={say("admin.queues.zone.domain.hint")}
-            {...form.getInputProps("domain")}
-            autoCapitalize="none"
-            spellCheck={false}
-          />
-          <Button type="submit" variant="default" loading={isPending} disabled={domain.trim() === ""}>
-            {say("admin.queues.zone.check")}
-          </Button>
-        </Group>
-        <ProblemNotice error={error} />
-        <Stack gap={4} role="status">
-          {data?.lines.map(({ ok, sentence }) => (
-            <Group key={sentence} gap="xs" wrap="nowrap" align="flex-start">
-              {ok ? (
-                <IconCircleCheck size={20} color="green" aria-hidden />
-              ) : (
-                <IconAlertTriangle size={20} color="red" aria-hidden />
-              )}
-              <Text flex={1}>{sentence}</Text>
-            </Group>
-          ))}
-        </Stack>
+    <Form action={action} isReady={domain.trim() !== ""} gap="sm">
+      <Group align="flex-end">
+        <TextField
+          flex={1}
+          label={say("admin.queues.zone.domain")}
+          description={say("admin.queues.zone.domain.hint")}
+          {...form.bind("domain")}
+          autoCapitalize="none"
+          spellCheck={false}
+        />
+        <SubmitButton variant="default">{say("admin.queues.zone.check")}</SubmitButton>
+      </Group>
+      <ProblemNotice error={action.error} />
+      <Stack gap={4} role="status">
+        {action.data?.lines.map(({ ok, sentence }) => (
+          <Group key={sentence} gap="xs" wrap="nowrap" align="flex-start">
+            {ok ? (
+              <IconCircleCheck size={20} color="green" aria-hidden />
+            ) : (
+              <IconAlertTriangle size={20} color="red" aria-hidden />
+            )}
+            <Text flex={1}>{sentence}</Text>
+          </Group>
+        ))}
       </Stack>
-    </form>
+    </Form>
   );
 }
 

@@ -2,6 +2,7 @@
 // reports no counter.
 import { Box, Text, Title } from "@mantine/core";
 import { useApi } from "../../shared/queries.ts";
+import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { formatLongDay } from "../parts/day-name.ts";
 import { Facts } from "../parts/facts.tsx";
@@ -20,9 +21,7 @@ export function UnexplainedPages({ printer }: { readonly printer: string }) {
       {days.length === 0 && <Text c="dimmed">{say("unexplained.none")}</Text>}
       {days.length > 0 && (
         <>
-          <Text size="sm" c="dimmed" mb="xs">
-            {say("unexplained.hint")}
-          </Text>
+          <Hint mb="xs">{say("unexplained.hint")}</Hint>
           <Facts
             facts={days.map(({ day, pages, amount }) => [
               formatLongDay(words, { day }),

@@ -1,15 +1,15 @@
 // Privacy section of a user's page: exports all of the person's data as a file, or erases it for good.
-import { Alert, Button, Group, List, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
-import { IconDownload } from "@tabler/icons-react";
+import { Alert, Button, Group, List, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { apiUrl } from "../../shared/api.ts";
+import { DownloadLink } from "../../shared/buttons.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot } from "../../shared/form.tsx";
 import { useSession } from "../../shared/session.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
 import { dayMs } from "../../shared/time-units.ts";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
@@ -24,14 +24,9 @@ export function AccountPrivacy({ user }: { readonly user: UserView }) {
   return (
     <Section title={say("privacy.person")}>
       <Group>
-        <Button
-          component="a"
-          variant="default"
-          href={apiUrl("GET /api/v1/users/{login}/data", { login: userRef })}
-          leftSection={<IconDownload size={18} aria-hidden />}
-        >
+        <DownloadLink href={apiUrl("GET /api/v1/users/{login}/data", { login: userRef })}>
           {say("privacy.export")}
-        </Button>
+        </DownloadLink>
         {user.login !== login && user.login !== "" && !isOpen && (
           <Button variant="default" c="var(--quoin-danger)" onClick={() => setOpen(true)}>
             {say("privacy.erase")}
@@ -46,14 +41,15 @@ export function AccountPrivacy({ user }: { readonly user: UserView }) {
 function ErasureForm({ user }: { readonly user: UserView }) {
   const { say, money, language } = useWords();
   const formatDate = (at: number): string => formatDay(language, at);
-  const form = useForm({ initialValues: { typed: "" } });
+  const form = useFields({ typed: "" });
   const { typed } = form.values;
   const [now] = useState(() => Date.now());
   const { data: retention } = useQuery(privacyQuery);
-  const { mutate, data, error, isPending } = useApiAction("DELETE /api/v1/users/{login}/data", {
+  const remove = useApiAction("DELETE /api/v1/users/{login}/data", {
     params: { login: user.closed ? user.id : user.login },
   });
-  if (data) return <Text role="status">{say("privacy.erased", { day: formatDate(data.backupsEnd) })}</Text>;
+  if (remove.data)
+    return <Text role="status">{say("privacy.erased", { day: formatDate(remove.data.backupsEnd) })}</Text>;
   if (user.debt !== undefined)
     return (
       <Alert color="yellow">
@@ -64,14 +60,7 @@ function ErasureForm({ user }: { readonly user: UserView }) {
     return <Alert color="yellow">{say("privacy.erase.credit", { amount: money(user.own) })}</Alert>;
   const isTyped = typed.normalize("NFC").trim().toLowerCase() === user.login;
   return (
-    <Stack
-      component="form"
-      gap="sm"
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (isTyped) mutate();
-      }}
-    >
+    <Form action={remove} isReady={isTyped} gap="sm">
       <List size="sm">
         <List.Item>{say("privacy.erase.what")}</List.Item>
         <List.Item>{say("privacy.erase.totals")}</List.Item>
@@ -84,20 +73,13 @@ function ErasureForm({ user }: { readonly user: UserView }) {
       <LoginConfirmation
         label={say("privacy.erase.typed", { login: user.login })}
         typed={typed}
-        type={(text) => form.setFieldValue("typed", text)}
+        type={form.set("typed")}
       />
-      <ProblemNotice error={error} />
-      <Group>
-        <Button
-          type="submit"
-          variant="default"
-          c="var(--quoin-danger)"
-          loading={isPending}
-          disabled={!isTyped}
-        >
-          {say("privacy.erase.act", { login: user.name || user.login })}
-        </Button>
-      </Group>
-    </Stack>
+      <FormFoot
+        label={say("privacy.erase.act", { login: user.name || user.login })}
+        variant="default"
+        c="var(--quoin-danger)"
+      />
+    </Form>
   );
 }

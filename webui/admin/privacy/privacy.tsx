@@ -1,13 +1,14 @@
 // Privacy page: shows and sets how long the box keeps each kind of personal data.
 import { Alert, Anchor, Button, Group, List, NumberInput, Skeleton, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
 import { IconDownload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { PrivacyView } from "../../../daemon/features/privacy/routes/privacy.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot } from "../../shared/form.tsx";
 import { apiQuery } from "../../shared/queries.ts";
-import { LoadError, ProblemNotice } from "../../shared/states.tsx";
+import { Hint, LoadError } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
@@ -40,60 +41,48 @@ export function PrivacyPage() {
 
 function RetentionForm({ kept }: { readonly kept: PrivacyView }) {
   const { say } = useWords();
-  const form = useForm<Days>({ initialValues: {} });
+  const form = useFields<Days>({});
   const typed = form.values;
-  const { mutate, error, isPending, isSuccess } = useApiAction(
-    "PATCH /api/v1/privacy",
-    { body: typed },
-    form.reset,
-  );
+  const save = useApiAction("PATCH /api/v1/privacy", { body: typed }, form.reset);
   const isChanged = kinds.some((kind) => typed[kind] !== undefined && typed[kind] !== kept[kind]);
   return (
     <Section title={say("privacy.kept")}>
-      <form onSubmit={form.onSubmit(() => mutate())}>
-        <Stack gap="md">
-          {kinds.map((kind) => (
-            <Group key={kind} justify="space-between" wrap="nowrap" align="center">
-              <div>
-                <Text component="label" htmlFor={`keep-${kind}`}>
-                  {say(`privacy.${kind}`)}
-                </Text>
-                <Text size="sm" c="dimmed">
-                  {say(`privacy.${kind}.hint`)}
-                </Text>
-              </div>
-              <NumberInput
-                id={`keep-${kind}`}
-                w={132}
-                style={{ flexShrink: 0 }}
-                min={1}
-                max={maxDays}
-                allowDecimal={false}
-                suffix={` ${say("privacy.days")}`}
-                value={typed[kind] ?? kept[kind]}
-                onChange={(value) => form.setFieldValue(kind, typeof value === "number" ? value : undefined)}
-              />
-            </Group>
-          ))}
-          {(["leavers", "documents", "scans", "sessions", "secrets"] as const).map((kind) => (
-            <Group key={kind} justify="space-between" wrap="nowrap">
-              <Text>{say(`privacy.${kind}`)}</Text>
-              <Text c="dimmed" ta="right">
-                {say(`privacy.${kind}.kept`)}
+      <Form action={save} isReady={isChanged} gap="md">
+        {kinds.map((kind) => (
+          <Group key={kind} justify="space-between" wrap="nowrap" align="center">
+            <div>
+              <Text component="label" htmlFor={`keep-${kind}`}>
+                {say(`privacy.${kind}`)}
               </Text>
-            </Group>
-          ))}
-          <ProblemNotice error={error} />
-          <Group>
-            <Button type="submit" loading={isPending} disabled={!isChanged}>
-              {say("privacy.save")}
-            </Button>
-            <Text role="status" size="sm">
-              {isSuccess && !isChanged && say("privacy.saved")}
+              <Hint>{say(`privacy.${kind}.hint`)}</Hint>
+            </div>
+            <NumberInput
+              id={`keep-${kind}`}
+              w={132}
+              style={{ flexShrink: 0 }}
+              min={1}
+              max={maxDays}
+              allowDecimal={false}
+              suffix={` ${say("privacy.days")}`}
+              value={typed[kind] ?? kept[kind]}
+              onChange={(value) => form.setFieldValue(kind, typeof value === "number" ? value : undefined)}
+            />
+          </Group>
+        ))}
+        {(["leavers", "documents", "scans", "sessions", "secrets"] as const).map((kind) => (
+          <Group key={kind} justify="space-between" wrap="nowrap">
+            <Text>{say(`privacy.${kind}`)}</Text>
+            <Text c="dimmed" ta="right">
+              {say(`privacy.${kind}.kept`)}
             </Text>
           </Group>
-        </Stack>
-      </form>
+        ))}
+        <FormFoot label={say("privacy.save")}>
+          <Text role="status" size="sm">
+            {save.isSuccess && !isChanged && say("privacy.saved")}
+          </Text>
+        </FormFoot>
+      </Form>
     </Section>
   );
 }
@@ -103,9 +92,7 @@ function ComplianceDocuments() {
   const { say } = useWords();
   return (
     <Section title={say("papers.title")}>
-      <Text size="sm" c="dimmed">
-        {say("papers.hint")}
-      </Text>
+      <Hint>{say("papers.hint")}</Hint>
       {(["accessibility", "privacy-register"] as const).map((paper) => (
         <Group key={paper} justify="space-between" wrap="nowrap">
           <Anchor href={`/api/v1/papers/${paper}`} target="_blank">

@@ -1,15 +1,16 @@
 // The auditor's pages: who changed what, and who tried to get in. The filters are kept in the URL.
 import { Button, Group, NativeSelect, Stack, Text, TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
-import { IconDownload, IconSearch } from "@tabler/icons-react";
+import { IconSearch } from "@tabler/icons-react";
 import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
 import { useSearchParams } from "wouter";
 import type { AuditEntry, AuditPage } from "../../../daemon/features/reports/routes/audit.ts";
 import { callApi } from "../../shared/api.ts";
+import { DownloadLink } from "../../shared/buttons.tsx";
 import { EmptyState } from "../../shared/empty.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { derivedKey } from "../../shared/queries.ts";
-import { LoadError, StatusBadge } from "../../shared/states.tsx";
+import { Hint, LoadError, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { ChangeDetails } from "../parts/change-details.tsx";
 import { PageHead } from "../parts/page-head.tsx";
@@ -68,15 +69,12 @@ function AuditList({ list, onlyLimits = false }: ListProps) {
         hint={say(onlyLimits ? "may.changes.hint" : `audit.${list}.hint`)}
       >
         {(["xlsx", "csv"] as const).map((as) => (
-          <Button
+          <DownloadLink
             key={as}
-            component="a"
             href={`/api/v1/audit/${list}/file?${new URLSearchParams({ ...filter, as })}`}
-            variant="default"
-            leftSection={<IconDownload size={18} aria-hidden />}
           >
             {say(`report.file.${as}`)}
-          </Button>
+          </DownloadLink>
         ))}
       </PageHead>
       <Stack>
@@ -176,13 +174,7 @@ function AuditLine({ entry: { at, sentence, details, address, failed } }: { read
         </Group>
         <ChangeDetails
           details={[...new Set([address ?? [], details].flat())]}
-          render={(shown) =>
-            shown.map((detail) => (
-              <Text key={detail} size="sm" c="dimmed">
-                {detail}
-              </Text>
-            ))
-          }
+          render={(shown) => shown.map((detail) => <Hint key={detail}>{detail}</Hint>)}
         />
       </Stack>
     </li>

@@ -1,6 +1,7 @@
 // Bar chart of a report's largest rows, for the excerpts on other pages.
 import { Text } from "@mantine/core";
 import type { ReportView } from "../../../daemon/features/reports/routes/reports.ts";
+import { Hint } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import classes from "./report.module.css";
 
@@ -48,14 +49,14 @@ export function ReportBars({
         </div>
       ))}
       {isMixed && (
-        <Text size="sm" c="dimmed" className={classes.legend ?? ""}>
+        <Hint className={classes.legend ?? ""}>
           {([first, second] as const).map((index) => (
             <span key={index}>
               <span className={index === first ? classes.mono : classes.color} aria-hidden />
               {report.columns[index + 1]?.head}
             </span>
           ))}
-        </Text>
+        </Hint>
       )}
     </div>
   );

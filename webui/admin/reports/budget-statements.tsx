@@ -1,11 +1,12 @@
 // Closed months: closes the next one, and offers each budget's statement and the journal as files.
-import { Alert, Button, Select, Stack, Text } from "@mantine/core";
-import { IconDownload } from "@tabler/icons-react";
+import { Alert, Button, Stack, Text } from "@mantine/core";
 import { useMemo, useState } from "react";
 import { useSearchParams } from "wouter";
 import type { BudgetStatementView } from "../../../daemon/features/reports/routes/budget-statements.ts";
 import { formatMonth } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton, DownloadLink } from "../../shared/buttons.tsx";
+import { SelectField } from "../../shared/choices.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { StatementLinks } from "../../shared/statement-links.tsx";
 import { LoadError, ProblemNotice } from "../../shared/states.tsx";
@@ -48,13 +49,12 @@ export function BudgetStatementsPage() {
         empty={{ title: say(empty), hint: say(`${empty}.hint`) }}
         tools={
           month !== undefined && (
-            <Select
+            <SelectField
               w={180}
               aria-label={say("statement.month")}
               value={month}
-              allowDeselect={false}
               data={months.map((value) => ({ value, label: formatMonth(language, value) }))}
-              onChange={(value) => setSearch({ month: String(value) })}
+              change={(value) => setSearch({ month: String(value) })}
             />
           )
         }
@@ -66,15 +66,9 @@ export function BudgetStatementsPage() {
 function JournalLinks({ month }: { readonly month: string }) {
   const { say } = useWords();
   return (["xlsx", "csv"] as const).map((as) => (
-    <Button
-      key={as}
-      variant="default"
-      leftSection={<IconDownload size={18} aria-hidden />}
-      component="a"
-      href={`/api/v1/closed-months/${month}/journal?as=${as}`}
-    >
+    <DownloadLink key={as} href={`/api/v1/closed-months/${month}/journal?as=${as}`}>
       {say("statement.journal", { format: say(`report.file.${as}`) })}
-    </Button>
+    </DownloadLink>
   ));
 }
 
@@ -100,9 +94,9 @@ function CloseMonthButton({ month, onClosed }: { readonly month: string; readonl
             </Text>
           )}
           <ProblemNotice error={close.error} />
-          <Button loading={close.isPending} onClick={() => close.mutate()}>
+          <ActionButton action={close} variant="filled">
             {say("statement.close.confirm")}
-          </Button>
+          </ActionButton>
         </Stack>
       </Aside>
     </>

@@ -1,6 +1,7 @@
 // A report's options other than its period: grouping, user, threshold and filters. All are kept in the URL.
-import { Group, NumberInput, Pill, Select } from "@mantine/core";
+import { Group, NumberInput, Pill } from "@mantine/core";
 import type { ReportKey, ReportName, ReportView } from "../../../daemon/features/reports/routes/reports.ts";
+import { SelectField } from "../../shared/choices.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
 import { ReportFilterSelect } from "./filter-select.tsx";
@@ -45,11 +46,10 @@ export function ReportOptions({ name, query, put }: Props) {
   return (
     <Group align="flex-end" mb="md" className={classes.screen ?? ""}>
       {regroupable.has(name) && (
-        <Select
+        <SelectField
           label={say("report.by")}
-          allowDeselect={false}
           value={query["by"] ?? "department"}
-          onChange={(by) => put({ by: by ?? undefined })}
+          change={(by) => put({ by: by })}
           data={subjects.map((value) => ({ value, label: say(`report.column.${value}`) }))}
         />
       )}

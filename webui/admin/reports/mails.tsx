@@ -1,9 +1,12 @@
 // The page of scheduled mails: every report that is mailed, with a form that adds one.
-import { Button, Group, NativeSelect, SimpleGrid, Stack, Switch, TagsInput, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Group, NativeSelect, SimpleGrid, Stack, TagsInput, Text } from "@mantine/core";
 import { useSearchParams } from "wouter";
 import type { ReportMailView } from "../../../daemon/features/reports/routes/report-mails.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { SwitchField } from "../../shared/choices.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -75,12 +78,12 @@ function MailLine({ mail }: { readonly mail: ReportMailView }) {
         {mail.printer !== undefined && ` · ${printerName(mail.printer)}`}
       </Text>
       <Group gap="xs">
-        <Button size="xs" variant="default" loading={send.isPending} onClick={() => send.mutate()}>
+        <ActionButton action={send} size="xs">
           {say("report.mail.now")}
-        </Button>
-        <Button size="xs" variant="default" loading={stop.isPending} onClick={() => stop.mutate()}>
+        </ActionButton>
+        <ActionButton action={stop} size="xs">
           {say("report.mail.stop")}
-        </Button>
+        </ActionButton>
       </Group>
       {send.data && (
         <Text size="sm" role="status">
@@ -97,15 +100,17 @@ function MailForm() {
   const [search] = useSearchParams();
   const { names, recipientOf } = useRoleLabels();
   const report = mailedReports.find((name) => name === search.get("add")) ?? "costs";
-  const form = useForm<Omit<ReportMailView, "id" | "sent">>({
-    initialValues: { report, span: "month", as: report === "costs" ? "pdf" : "xlsx", to: [], heads: false },
-    validate: {
-      to: (to, values) =>
-        to.length === 0 && (!values.heads || values.report === "meters")
-          ? say("report.mail.to.missing")
-          : null,
+  const form = useFields<Omit<ReportMailView, "id" | "sent">>(
+    { report, span: "month", as: report === "costs" ? "pdf" : "xlsx", to: [], heads: false },
+    {
+      validate: {
+        to: (to, values) =>
+          to.length === 0 && (!values.heads || values.report === "meters")
+            ? say("report.mail.to.missing")
+            : null,
+      },
     },
-  });
+  );
   const isMeters = form.values.report === "meters";
   const printer = isMeters ? search.get("printer") : null;
   const add = useApiAction("POST /api/v1/report-mails", (values: typeof form.values) => ({
@@ -117,46 +122,45 @@ function MailForm() {
     },
   }));
   return (
-    <form onSubmit={form.onSubmit((values) => add.mutate(values, { onSuccess: form.reset }))}>
-      <Stack gap="sm" maw={760}>
-        <SimpleGrid cols={{ base: 1, sm: 3 }}>
-          <NativeSelect
-            label={say("report.choose")}
-            data={mailedReports.map((value) => ({ value, label: say(`report.${value}`) }))}
-            {...form.getInputProps("report")}
-          />
-          <NativeSelect
-            label={say("report.mail.span")}
-            description={say("report.mail.hint")}
-            inputWrapperOrder={["label", "input", "description"]}
-            data={spans.map((value) => ({ value, label: say(`report.mail.span.${value}`) }))}
-            {...form.getInputProps("span")}
-          />
-          <NativeSelect
-            label={say("report.mail.as")}
-            data={formats.map((value) => ({ value, label: say(`report.file.${value}`) }))}
-            {...form.getInputProps("as")}
-          />
-        </SimpleGrid>
-        <TagsInput
-          label={say("report.mail.to")}
-          description={say("report.mail.to.hint")}
-          data={names}
-          // Open the list upwards, or it would cover the button.
-          comboboxProps={{ position: "top" }}
-          {...form.getInputProps("to")}
+    <Form
+      action={add}
+      onSubmit={form.onSubmit((values) => add.mutate(values, { onSuccess: form.reset }))}
+      gap="sm"
+      maw={760}
+    >
+      <SimpleGrid cols={{ base: 1, sm: 3 }}>
+        <NativeSelect
+          label={say("report.choose")}
+          data={mailedReports.map((value) => ({ value, label: say(`report.${value}`) }))}
+          {...form.getInputProps("report")}
         />
-        {printer && <Text size="sm">{say("report.only", { name: printerName(printer) })}</Text>}
-        {!isMeters && (
-          <Switch label={say("report.mail.heads")} {...form.getInputProps("heads", { type: "checkbox" })} />
-        )}
-        <Group>
-          <Button type="submit" loading={add.isPending}>
-            {say("report.mail.add")}
-          </Button>
-        </Group>
-        <ProblemNotice error={add.error} />
-      </Stack>
-    </form>
+        <NativeSelect
+          label={say("report.mail.span")}
+          description={say("report.mail.hint")}
+          inputWrapperOrder={["label", "input", "description"]}
+          data={spans.map((value) => ({ value, label: say(`report.mail.span.${value}`) }))}
+          {...form.getInputProps("span")}
+        />
+        <NativeSelect
+          label={say("report.mail.as")}
+          data={formats.map((value) => ({ value, label: say(`report.file.${value}`) }))}
+          {...form.getInputProps("as")}
+        />
+      </SimpleGrid>
+      <TagsInput
+        label={say("report.mail.to")}
+        description={say("report.mail.to.hint")}
+        data={names}
+        // Open the list upwards, or it would cover the button.
+        comboboxProps={{ position: "top" }}
+        {...form.getInputProps("to")}
+      />
+      {printer && <Text size="sm">{say("report.only", { name: printerName(printer) })}</Text>}
+      {!isMeters && <SwitchField label={say("report.mail.heads")} {...form.bind("heads")} />}
+      <Group>
+        <SubmitButton>{say("report.mail.add")}</SubmitButton>
+      </Group>
+      <ProblemNotice error={add.error} />
+    </Form>
   );
 }

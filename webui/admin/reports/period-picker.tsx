@@ -1,9 +1,10 @@
 // Chooses a report's period: a month, a term, a year, or any two dates.
-import { Button, Popover, SegmentedControl, Stack, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Button, Popover, SegmentedControl, TextInput } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { IconCalendar, IconChevronDown } from "@tabler/icons-react";
 import { dateFormat } from "../../../daemon/words/format.ts";
+import { useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton } from "../../shared/form.tsx";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { type DayRange, listPeriodPresets } from "./periods.ts";
 import classes from "./report.module.css";
@@ -78,27 +79,27 @@ function DatesForm({
   readonly choose: (days: DayRange) => void;
 }) {
   const { say } = useWords();
-  const form = useForm({
-    initialValues: { from: period.from, to: period.to },
-    validate: { to: (to, { from }) => (to < from ? say("costs.period.reversed") : null) },
-  });
+  const form = useFields(
+    { from: period.from, to: period.to },
+    {
+      validate: { to: (to, { from }) => (to < from ? say("costs.period.reversed") : null) },
+    },
+  );
   return (
-    <form onSubmit={form.onSubmit(choose)}>
-      <Stack gap="xs">
-        {(["from", "to"] as const).map((end) => (
-          <TextInput
-            key={end}
-            type="date"
-            label={say(`report.${end}`)}
-            required
-            withAsterisk={false}
-            min="1971-01-01"
-            max="2999-12-31"
-            {...form.getInputProps(end)}
-          />
-        ))}
-        <Button type="submit">{say("costs.period.show")}</Button>
-      </Stack>
-    </form>
+    <Form onSubmit={form.onSubmit(choose)} gap="xs">
+      {(["from", "to"] as const).map((end) => (
+        <TextInput
+          key={end}
+          type="date"
+          label={say(`report.${end}`)}
+          required
+          withAsterisk={false}
+          min="1971-01-01"
+          max="2999-12-31"
+          {...form.getInputProps(end)}
+        />
+      ))}
+      <SubmitButton>{say("costs.period.show")}</SubmitButton>
+    </Form>
   );
 }

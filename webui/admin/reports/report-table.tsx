@@ -1,5 +1,5 @@
 // A report's table: names, figures, a bar beside the main figure, and a total. Figures link to their jobs.
-import { Box, Button, Group, Table, Text } from "@mantine/core";
+import { Box, Button, Group, Table } from "@mantine/core";
 import { useWindowEvent } from "@mantine/hooks";
 import { Fragment, type MouseEvent, useState } from "react";
 import { flushSync } from "react-dom";
@@ -7,7 +7,7 @@ import { useLocation } from "wouter";
 import type { ReportView } from "../../../daemon/features/reports/routes/reports.ts";
 import { costColumnAt, formatCents, formatShare } from "../../../daemon/words/costs.ts";
 import { dateFormat } from "../../../daemon/words/format.ts";
-import { StatusBadge } from "../../shared/states.tsx";
+import { Hint, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Bar } from "../../shared/bar.tsx";
 import { formatReportValue } from "./bars.tsx";
@@ -153,9 +153,7 @@ export function ReportTable({ report, query, isByPages, isLongestFirst }: Report
       </Table>
       {shownRows.length < rows.length && (
         <Group justify="center" my="sm">
-          <Text c="dimmed" size="sm" role="status">
-            {say("table.shown", { n: shownRows.length, total: rows.length })}
-          </Text>
+          <Hint role="status">{say("table.shown", { n: shownRows.length, total: rows.length })}</Hint>
           <Button variant="default" onClick={() => setShowsAll(true)}>
             {say("page.more")}
           </Button>

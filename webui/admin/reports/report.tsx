@@ -8,7 +8,7 @@ import { costColumnAt } from "../../../daemon/words/costs.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
 import { EmptyState } from "../../shared/empty.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { LoadError } from "../../shared/states.tsx";
+import { Hint, LoadError } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
@@ -149,9 +149,9 @@ function Report({ tab, name, allowed }: ReportProps) {
         ...(data?.left === undefined ? [] : [say("report.mail.more", { n: data.left })]),
         ...(data?.notes ?? []),
       ].map((note) => (
-        <Text key={note} size="sm" c="dimmed" mt="xs">
+        <Hint key={note} mt="xs">
           {note}
-        </Text>
+        </Hint>
       ))}
     </>
   );

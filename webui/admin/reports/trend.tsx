@@ -1,9 +1,9 @@
 // The top of a report: its main figure compared with last year, a few other figures, and a chart of the
 // months.
-import { Text } from "@mantine/core";
 import type { CostTrend, Measures } from "../../../daemon/features/reports/routes/reports.ts";
 import { describeYearChange, formatCents, formatShortMonth, nameYear } from "../../../daemon/words/costs.ts";
 import { formatMonth, formatRoundMoney } from "../../../daemon/words/format.ts";
+import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Curve, CurveLegend, type CurvePoint } from "../parts/curve.tsx";
 import { Facts } from "../parts/facts.tsx";
@@ -57,11 +57,7 @@ export function Trend({ trend: { period, year, months }, measure, isSchoolYear, 
     <div className={classes.trend}>
       <Section title={isSchoolYear ? say("costs.since-september", { title }) : title} isBare>
         <Headline value={format(now[measure])} change={change} />
-        {!change && (
-          <Text size="sm" c="dimmed">
-            {say("costs.no-last-year")}
-          </Text>
-        )}
+        {!change && <Hint>{say("costs.no-last-year")}</Hint>}
         <Facts isSpread facts={facts.filter(([, figure]) => figure)} />
       </Section>
       <Section

@@ -1,32 +1,29 @@
 // Form that assigns an unclaimed scan to a user.
-import { Button, Group, Stack } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Group, Stack } from "@mantine/core";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { useFields } from "../../shared/fields.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
 
 export function AssignScanForm({ scan, done }: { readonly scan: string; readonly done: () => void }) {
   const { say } = useWords();
-  const form = useForm({ initialValues: { login: undefined as string | undefined } });
+  const form = useFields({ login: undefined as string | undefined });
   const { login } = form.values;
-  const { mutate, error, isPending } = useApiAction(
+  const save = useApiAction(
     "PUT /api/v1/scans/{scan}/owner",
     { params: { scan }, body: { login: login ?? "" } },
     done,
   );
   return (
     <Stack>
-      <PersonSelect
-        label={say("admin.scans.owner")}
-        chosen={login}
-        choose={(value) => form.setValues({ login: value })}
-      />
-      <ProblemNotice error={error} />
+      <PersonSelect label={say("admin.scans.owner")} chosen={login} choose={form.set("login")} />
+      <ProblemNotice error={save.error} />
       <Group>
-        <Button disabled={login === undefined} loading={isPending} onClick={() => mutate()}>
+        <ActionButton action={save} variant="filled" disabled={login === undefined}>
           {say("admin.scans.assign")}
-        </Button>
+        </ActionButton>
       </Group>
     </Stack>
   );

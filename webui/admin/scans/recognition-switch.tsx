@@ -1,7 +1,8 @@
 // Turns text recognition on or off for the site, and says so if this box lacks the programs for it.
-import { Stack, Switch, Text } from "@mantine/core";
+import { Stack, Text } from "@mantine/core";
 import type { ScanningView } from "../../../daemon/features/scans/routes.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { SwitchField } from "../../shared/choices.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Allowed } from "../parts/permissions.tsx";
@@ -14,11 +15,11 @@ export function RecognitionSwitch({ scanning }: { readonly scanning: ScanningVie
   return (
     <Stack gap="xs" mt="md">
       <Allowed to="settings.change">
-        <Switch
+        <SwitchField
           label={say("admin.scans.searchable")}
           description={say("admin.scans.searchable.hint")}
-          checked={scanning.searchable}
-          onChange={(event) => mutate(event.currentTarget.checked)}
+          value={scanning.searchable}
+          change={mutate}
         />
       </Allowed>
       {!scanning.canRecognize && <Text size="sm">{say("admin.scans.searchable.missing")}</Text>}

@@ -12,8 +12,9 @@ import {
   Text,
   TextInput,
 } from "@mantine/core";
-import { useForm } from "@mantine/form";
-import { bindField } from "../parts/bind-field.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { IconTrash } from "@tabler/icons-react";
 import type { ScanningView } from "../../../daemon/features/scans/routes.ts";
 import { useAction, useApiAction } from "../../shared/actions.ts";
@@ -66,66 +67,59 @@ function saveTargets(scanning: ScanningView, values: ReturnType<typeof toFormVal
 
 export function ScanTargets({ scanning }: { readonly scanning: ScanningView }) {
   const { say } = useWords();
-  const form = useForm({ initialValues: toFormValues(scanning) });
+  const form = useFields(toFormValues(scanning));
   const { groups, folder, mailMegabytes } = form.values;
-  const { mutate, error, isPending } = useAction(() => saveTargets(scanning, form.values));
+  const action = useAction(() => saveTargets(scanning, form.values));
 
   return (
     <Stack>
-      <form onSubmit={form.onSubmit(() => mutate())}>
-        <Stack>
-          <TargetSelect label={say("admin.scans.to")} {...bindField(form, "to")} />
-          <GroupTargetFields groups={groups} change={(value) => form.setValues({ groups: value })} />
+      <Form action={action}>
+        <TargetSelect label={say("admin.scans.to")} {...form.bind("to")} />
+        <GroupTargetFields groups={groups} change={form.set("groups")} />
+        <TextInput
+          label={say("admin.scans.folder")}
+          description={say("admin.scans.folder.hint", { login: "{login}", home: "{home}" })}
+          placeholder="//server/share/{login}"
+          {...form.getInputProps("folder.path")}
+        />
+        {isHomePath(folder.path) && (
           <TextInput
-            label={say("admin.scans.folder")}
-            description={say("admin.scans.folder.hint", { login: "{login}", home: "{home}" })}
-            placeholder="//server/share/{login}"
-            {...form.getInputProps("folder.path")}
+            label={say("admin.scans.servers")}
+            description={say("admin.scans.servers.hint")}
+            {...form.getInputProps("folder.servers")}
           />
-          {isHomePath(folder.path) && (
-            <TextInput
-              label={say("admin.scans.servers")}
-              description={say("admin.scans.servers.hint")}
-              {...form.getInputProps("folder.servers")}
-            />
-          )}
-          <TextInput
-            label={say("admin.scans.user")}
-            autoComplete="off"
-            {...form.getInputProps("folder.user")}
-          />
-          <PasswordInput
-            label={say("admin.scans.password")}
-            {...(scanning.folder?.password ? { description: say("admin.scans.password.kept") } : {})}
-            autoComplete="new-password"
-            {...form.getInputProps("folder.password")}
-          />
-          <NumberInput
-            label={say("admin.scans.mail")}
-            min={1}
-            max={50}
-            value={mailMegabytes}
-            onChange={(value) => form.setValues({ mailMegabytes: Number(value) })}
-          />
-          <TextInput
-            label={say("admin.scans.recipients")}
-            description={say("admin.scans.recipients.hint")}
-            {...form.getInputProps("recipients")}
-          />
-          <TextInput
-            label={say("admin.scans.cloud-servers")}
-            description={say("admin.scans.cloud-servers.hint")}
-            placeholder="https://dav.example.org"
-            {...form.getInputProps("cloudServers")}
-          />
-          <ProblemNotice error={error} />
-          <Group>
-            <Button type="submit" loading={isPending}>
-              {say("page.save")}
-            </Button>
-          </Group>
-        </Stack>
-      </form>
+        )}
+        <TextInput
+          label={say("admin.scans.user")}
+          autoComplete="off"
+          {...form.getInputProps("folder.user")}
+        />
+        <PasswordInput
+          label={say("admin.scans.password")}
+          {...(scanning.folder?.password ? { description: say("admin.scans.password.kept") } : {})}
+          autoComplete="new-password"
+          {...form.getInputProps("folder.password")}
+        />
+        <NumberInput
+          label={say("admin.scans.mail")}
+          min={1}
+          max={50}
+          value={mailMegabytes}
+          onChange={(value) => form.setValues({ mailMegabytes: Number(value) })}
+        />
+        <TextField
+          label={say("admin.scans.recipients")}
+          description={say("admin.scans.recipients.hint")}
+          {...form.bind("recipients")}
+        />
+        <TextField
+          label={say("admin.scans.cloud-servers")}
+          description={say("admin.scans.cloud-servers.hint")}
+          placeholder="https://dav.example.org"
+          {...form.bind("cloudServers")}
+        />
+        <FormFoot label={say("page.save")} />
+      </Form>
       {scanning.folder && <FolderTrial />}
     </Stack>
   );
@@ -209,19 +203,19 @@ function GroupTargetFields({
 /** Tests the shared folder by writing a small file where a given user's scans would go. */
 function FolderTrial() {
   const { say } = useWords();
-  const form = useForm({ initialValues: { login: "" } });
+  const form = useFields({ login: "" });
   const { login } = form.values;
-  const { mutate, data, error, isPending } = useApiAction("POST /api/v1/scanning/trial", { body: { login } });
+  const action = useApiAction("POST /api/v1/scanning/trial", { body: { login } });
   return (
     <Stack gap="xs">
       <Group align="flex-end" wrap="nowrap">
-        <TextInput flex={1} label={say("admin.scans.trial.login")} {...form.getInputProps("login")} />
-        <Button variant="default" disabled={login === ""} loading={isPending} onClick={() => mutate()}>
+        <TextField flex={1} label={say("admin.scans.trial.login")} {...form.bind("login")} />
+        <ActionButton action={action} disabled={login === ""}>
           {say("admin.scans.trial")}
-        </Button>
+        </ActionButton>
       </Group>
-      {data && <Text role="status">{say("admin.scans.trial.done", { name: data.name })}</Text>}
-      <ProblemNotice error={error} />
+      {action.data && <Text role="status">{say("admin.scans.trial.done", { name: action.data.name })}</Text>}
+      <ProblemNotice error={action.error} />
     </Stack>
   );
 }

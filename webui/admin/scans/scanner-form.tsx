@@ -1,12 +1,12 @@
 // Form for a scanner: its terminal, and how its scans reach the box (eSCL, FTP or mail).
-import { Button, Checkbox, Group, PasswordInput, Stack, TextInput } from "@mantine/core";
-import { type UseFormReturnType, useForm } from "@mantine/form";
-import { bindField } from "../parts/bind-field.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { CheckboxField } from "../../shared/choices.tsx";
+import { type Fields, useFields } from "../../shared/fields.ts";
+import { Form, FormFoot, PasswordField, TextField } from "../../shared/form.tsx";
 import { useQuery } from "@tanstack/react-query";
 import type { ScannerView } from "../../../daemon/features/scans/routes.ts";
 import { useAction, useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
 import { LongSelect } from "../../shared/long-select.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { NameInput } from "../parts/name-input.tsx";
@@ -20,16 +20,14 @@ export function ScannerForm({
   readonly done: () => void;
 }) {
   const { say } = useWords();
-  const form = useForm<ScannerValues>({
-    initialValues: {
-      name: scanner?.name ?? "",
-      address: scanner?.address ?? "",
-      terminal: scanner?.terminal ?? "",
-      escl: scanner?.escl ?? "",
-      mail: scanner?.mail ?? "",
-      password: "",
-      ifax: scanner?.ifax ?? false,
-    },
+  const form = useFields<ScannerValues>({
+    name: scanner?.name ?? "",
+    address: scanner?.address ?? "",
+    terminal: scanner?.terminal ?? "",
+    escl: scanner?.escl ?? "",
+    mail: scanner?.mail ?? "",
+    password: "",
+    ifax: scanner?.ifax ?? false,
   });
   const { name, password, ...settings } = form.values;
 
@@ -43,33 +41,22 @@ export function ScannerForm({
     done,
   );
   return (
-    <form onSubmit={form.onSubmit(() => save.mutate())}>
-      <Stack>
-        {!scanner && <NameInput {...bindField(form, "name")} hint={say("admin.scanner.name.hint")} />}
-        <ConnectionFields form={form} hasPassword={Boolean(scanner?.ftp)} />
-        <Checkbox
-          label={say("admin.scanner.ifax")}
-          description={say("admin.scanner.ifax.hint")}
-          {...form.getInputProps("ifax", { type: "checkbox" })}
-        />
-        <ProblemNotice error={save.error ?? remove.error} />
-        <Group>
-          <Button type="submit" loading={save.isPending}>
-            {say(scanner ? "page.save" : "admin.scanner.add")}
-          </Button>
-          {scanner && (
-            <Button
-              variant="default"
-              c="var(--quoin-danger)"
-              loading={remove.isPending}
-              onClick={() => remove.mutate()}
-            >
-              {say("admin.remove")}
-            </Button>
-          )}
-        </Group>
-      </Stack>
-    </form>
+    <Form action={save}>
+      {!scanner && <NameInput {...form.bind("name")} hint={say("admin.scanner.name.hint")} />}
+      <ConnectionFields form={form} hasPassword={Boolean(scanner?.ftp)} />
+      <CheckboxField
+        label={say("admin.scanner.ifax")}
+        description={say("admin.scanner.ifax.hint")}
+        {...form.bind("ifax")}
+      />
+      <FormFoot label={say(scanner ? "page.save" : "admin.scanner.add")} otherError={remove.error}>
+        {scanner && (
+          <ActionButton action={remove} c="var(--quoin-danger)">
+            {say("admin.remove")}
+          </ActionButton>
+        )}
+      </FormFoot>
+    </Form>
   );
 }
 
@@ -79,7 +66,7 @@ interface ScannerValues
 }
 
 interface ConnectionFieldsProps {
-  readonly form: UseFormReturnType<ScannerValues>;
+  readonly form: Fields<ScannerValues>;
   readonly hasPassword: boolean;
 }
 
@@ -97,29 +84,29 @@ function ConnectionFields({ form, hasPassword }: ConnectionFieldsProps) {
           { value: "", label: say("admin.scanner.terminal.none") },
           ...terminals.map(({ name }) => ({ value: name, label: name })),
         ]}
-        {...bindField(form, "terminal")}
+        {...form.bind("terminal")}
       />
-      <TextInput
+      <TextField
         label={say("admin.scanner.escl")}
         description={say("admin.scanner.escl.hint")}
-        {...form.getInputProps("escl")}
+        {...form.bind("escl")}
       />
-      <TextInput
+      <TextField
         label={say("admin.scanner.address")}
         description={say("admin.scanner.address.hint")}
-        {...form.getInputProps("address")}
+        {...form.bind("address")}
       />
-      <PasswordInput
+      <PasswordField
         label={say("admin.scanner.password")}
         description={say(hasPassword ? "admin.scans.password.kept" : "admin.scanner.password.hint")}
         autoComplete="new-password"
-        {...form.getInputProps("password")}
+        {...form.bind("password")}
       />
-      <TextInput
+      <TextField
         label={say("admin.scanner.mail")}
         description={say("admin.scanner.mail.hint")}
         type="email"
-        {...form.getInputProps("mail")}
+        {...form.bind("mail")}
       />
     </>
   );

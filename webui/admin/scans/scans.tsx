@@ -1,14 +1,14 @@
 // Scans page: the scanners, where scans are delivered, and the latest scans.
-import { Anchor, Button, Stack, Text, Title } from "@mantine/core";
-import { IconPlus } from "@tabler/icons-react";
+import { Anchor, Button, Stack, Title } from "@mantine/core";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
 import type { ScannerView } from "../../../daemon/features/scans/routes.ts";
 import { formatBytes } from "../../../daemon/words/format.ts";
 import type { Answer } from "../../shared/api.ts";
+import { AddButton } from "../../shared/buttons.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { RecognitionNote } from "../../shared/recognition-note.tsx";
-import { LoadError, StatusBadge } from "../../shared/states.tsx";
+import { Hint, LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
@@ -40,9 +40,7 @@ export function ScansPage() {
             {say("admin.scans.to")}
           </Button>
         </Allowed>
-        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
-          {say("admin.scanner.add")}
-        </Button>
+        <AddButton onClick={aside.add}>{say("admin.scanner.add")}</AddButton>
       </PageHead>
       <DataTable
         name={say("admin.scanners")}
@@ -52,12 +50,12 @@ export function ScansPage() {
         empty={{ title: say("admin.scanners.none"), hint: null }}
       />
       {data && data.scanners.length > 0 && (
-        <Text size="sm" c="dimmed" mt="xs">
+        <Hint mt="xs">
           {data.ftp === undefined
             ? say("admin.scanner.ftp.off")
             : say("admin.scanner.ftp", { address: data.ftp })}
           {data.ftp === undefined && <SettingLink after="admin.scanner.ftp.off" />}
-        </Text>
+        </Hint>
       )}
       {data && data.scanners.length > 0 && <RecognitionSwitch scanning={data} />}
       <LatestScans />
@@ -189,11 +187,7 @@ const buildScanColumns = ({ say, when, language }: Words, assign?: (scan: Scan) 
           {say(`admin.scans.state.${stateOf(scan)}`)}
         </StatusBadge>
         <RecognitionNote scan={scan} />
-        {scan.problem !== undefined && (
-          <Text size="sm" c="dimmed">
-            {say(`detail.${scan.problem}`)}
-          </Text>
-        )}
+        {scan.problem !== undefined && <Hint>{say(`detail.${scan.problem}`)}</Hint>}
       </div>
     ),
   },

@@ -1,11 +1,13 @@
 // The advanced settings: an index of groups, one group at a time, or the settings that match a search.
-import { Anchor, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
+import { Anchor, SimpleGrid, Stack } from "@mantine/core";
 import { IconSearch } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { Link, useSearchParams } from "wouter";
 import type { SettingView } from "../../../daemon/features/settings/routes/settings.ts";
 import { foldForSearch } from "../../../daemon/words/index.ts";
 import { EmptyState } from "../../shared/empty.tsx";
+import { TextField } from "../../shared/form.tsx";
+import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { settingsQuery } from "../parts/queries.ts";
@@ -25,14 +27,14 @@ export function AdvancedSettingsPage() {
     <>
       <PageHead title={say("admin.page.advanced")} />
       <Stack>
-        <TextInput
+        <TextField
           type="search"
           maw={420}
           leftSection={<IconSearch size={16} aria-hidden />}
           aria-label={say("settings.find")}
           placeholder={say("settings.find")}
           value={filter}
-          onChange={(event) => setSearch({ q: event.currentTarget.value }, { replace: true })}
+          change={(q) => setSearch({ q }, { replace: true })}
         />
         {filter !== "" && data && (
           <Matches names={data.settings.filter(matchesFilter(filter)).map(({ name }) => name)} />
@@ -87,9 +89,9 @@ function GroupIndex({
             <Anchor component={Link} href={settingGroupUrl(group)} fw={500}>
               {say(`settings.group.${group}`)}
             </Anchor>
-            <Text size="sm" c="dimmed" lineClamp={1} mih="1lh">
+            <Hint lineClamp={1} mih="1lh">
               {listLabels(group)}
-            </Text>
+            </Hint>
           </div>
         ))}
       </SimpleGrid>

@@ -1,11 +1,12 @@
 // Form for the establishment's name and logo, in the settings and in the first run.
-import { Button, FileButton, Group, Input, Paper, Skeleton, Stack, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Button, FileButton, Group, Input, Paper, Skeleton, Text, TextInput } from "@mantine/core";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useRef } from "react";
 import type { EstablishmentView } from "../../../daemon/features/system/routes/establishment.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { establishmentQuery, Mark } from "../../shared/establishment-mark.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton } from "../../shared/form.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { setAnswer } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -45,8 +46,7 @@ function LoadedForm({ saved, id, onSaved }: Props & { readonly saved: Establishm
   const { say } = useWords();
   const client = useQueryClient();
   const resetFile = useRef<() => void>(null);
-  const form = useForm<Values>({
-    initialValues: toValues(saved),
+  const form = useFields<Values>(toValues(saved), {
     validate: { name: (name) => (name.trim() === "" ? say("establishment.name.needed") : null) },
   });
   const save = useApiAction(
@@ -76,60 +76,56 @@ function LoadedForm({ saved, id, onSaved }: Props & { readonly saved: Establishm
   const { name, subtitle, logo: newLogo } = form.values;
   const logo = newLogo === undefined ? saved.logo : (newLogo ?? undefined);
   return (
-    <form id={id} onSubmit={form.onSubmit((values) => save.mutate(values))}>
-      <Stack maw={520}>
-        <TextInput
-          label={say("establishment.name")}
-          placeholder={say("establishment.name.example")}
-          maxLength={maxLineLength}
-          autoComplete="organization"
-          {...form.getInputProps("name")}
-        />
-        <TextInput
-          label={say("establishment.subtitle")}
-          placeholder={say("establishment.subtitle.example")}
-          maxLength={maxLineLength}
-          {...form.getInputProps("subtitle")}
-        />
-        <Input.Wrapper
-          label={say("establishment.logo")}
-          labelElement="div"
-          description={say("establishment.logo.hint")}
-          error={form.errors["logo"]}
-          errorProps={{ role: "alert" }}
-        >
-          <Group gap="xs" my={4}>
-            <FileButton onChange={chooseFile} resetRef={resetFile} accept="image/*">
-              {(button) => (
-                <Button variant="default" loading={scaling.isPending} {...button}>
-                  {say(logo ? "establishment.logo.replace" : "establishment.logo.choose")}
-                </Button>
-              )}
-            </FileButton>
-            {logo && (
-              <Button variant="subtle" onClick={() => form.setFieldValue("logo", null)}>
-                {say("establishment.logo.remove")}
+    <Form action={save} onSubmit={form.onSubmit((values) => save.mutate(values))} id={id} maw={520}>
+      <TextInput
+        label={say("establishment.name")}
+        placeholder={say("establishment.name.example")}
+        maxLength={maxLineLength}
+        autoComplete="organization"
+        {...form.getInputProps("name")}
+      />
+      <TextInput
+        label={say("establishment.subtitle")}
+        placeholder={say("establishment.subtitle.example")}
+        maxLength={maxLineLength}
+        {...form.getInputProps("subtitle")}
+      />
+      <Input.Wrapper
+        label={say("establishment.logo")}
+        labelElement="div"
+        description={say("establishment.logo.hint")}
+        error={form.errors["logo"]}
+        errorProps={{ role: "alert" }}
+      >
+        <Group gap="xs" my={4}>
+          <FileButton onChange={chooseFile} resetRef={resetFile} accept="image/*">
+            {(button) => (
+              <Button variant="default" loading={scaling.isPending} {...button}>
+                {say(logo ? "establishment.logo.replace" : "establishment.logo.choose")}
               </Button>
             )}
-          </Group>
-        </Input.Wrapper>
-        {(name.trim() !== "" || logo) && (
-          <Paper withBorder p="md" role="group" aria-label={say("establishment.preview")}>
-            <Mark establishment={{ name, subtitle, ...omitUndefined({ logo }) }} size={56} isStacked />
-          </Paper>
-        )}
-        <ProblemNotice error={save.error} />
-        {id === undefined && (
-          <Group gap="sm">
-            <Button type="submit" loading={save.isPending} disabled={scaling.isPending}>
-              {say("page.save")}
+          </FileButton>
+          {logo && (
+            <Button variant="subtle" onClick={() => form.setFieldValue("logo", null)}>
+              {say("establishment.logo.remove")}
             </Button>
-            <Text role="status" c="dimmed">
-              {save.isSuccess && !form.isDirty() && say("establishment.saved")}
-            </Text>
-          </Group>
-        )}
-      </Stack>
-    </form>
+          )}
+        </Group>
+      </Input.Wrapper>
+      {(name.trim() !== "" || logo) && (
+        <Paper withBorder p="md" role="group" aria-label={say("establishment.preview")}>
+          <Mark establishment={{ name, subtitle, ...omitUndefined({ logo }) }} size={56} isStacked />
+        </Paper>
+      )}
+      <ProblemNotice error={save.error} />
+      {id === undefined && (
+        <Group gap="sm">
+          <SubmitButton disabled={scaling.isPending}>{say("page.save")}</SubmitButton>
+          <Text role="status" c="dimmed">
+            {save.isSuccess && !form.isDirty() && say("establishment.saved")}
+          </Text>
+        </Group>
+      )}
+    </Form>
   );
 }

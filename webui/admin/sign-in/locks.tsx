@@ -1,11 +1,12 @@
 // Page of what wrong tries have locked, and the same for one user on their page.
-import { Anchor, Button, Group, Stack, Text } from "@mantine/core";
+import { Anchor, Group, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import type { LockView } from "../../../daemon/features/sign-in/routes/locks.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { apiQuery } from "../../shared/queries.ts";
 import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
@@ -82,22 +83,17 @@ export function UserLocks({ login }: { readonly login: string }) {
 /** Lifts a lock. For a user, it lifts all of theirs. */
 function UnlockButton({ lock: { kind, name, person } }: { readonly lock: LockView }) {
   const { say } = useWords();
-  const { mutate, error, isPending } = useAction(() =>
+  const action = useAction(() =>
     person === undefined
       ? callApi("DELETE /api/v1/locks/{kind}/{name}", { params: { kind, name } })
       : callApi("DELETE /api/v1/users/{login}/locks", { params: { login: name } }),
   );
   return (
     <>
-      <Button
-        variant="default"
-        aria-label={say("locks.lift.named", { name: person ?? name })}
-        loading={isPending}
-        onClick={() => mutate()}
-      >
+      <ActionButton action={action} aria-label={say("locks.lift.named", { name: person ?? name })}>
         {say("locks.lift")}
-      </Button>
-      <ProblemNotice error={error} />
+      </ActionButton>
+      <ProblemNotice error={action.error} />
     </>
   );
 }

@@ -1,7 +1,9 @@
 // Fields that say where a sign-in service is, and where a SAML provider's keys come from.
-import { Button, Group, SegmentedControl, Text, Textarea, TextInput } from "@mantine/core";
+import { Group, SegmentedControl, Text, Textarea } from "@mantine/core";
 import type { SignInServiceView } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { TextField } from "../../shared/form.tsx";
 import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { type Draft, metadataSources, type PartProps, plainTextProps } from "./service-draft.ts";
@@ -12,10 +14,10 @@ const longTextProps = { autosize: true, minRows: 2, maxRows: 6, ...plainTextProp
 export function AddressField({ draft, put }: PartProps) {
   const { say } = useWords();
   return (
-    <TextInput
+    <TextField
       label={say(`services.address.${draft.kind}`)}
       value={draft.address}
-      onChange={(event) => put({ address: event.currentTarget.value })}
+      change={(address) => put({ address })}
       required
       {...urlProps}
     />
@@ -40,11 +42,11 @@ export function SamlFields({
       {source === "file" ? (
         <PastedFields draft={draft} put={put} />
       ) : (
-        <TextInput
+        <TextField
           label={say(source === "list" ? "services.metadata.list" : "field.metadataAddress")}
           description={say("services.metadata.address.hint")}
           value={draft.metadataAddress}
-          onChange={(event) => put({ metadataAddress: event.currentTarget.value })}
+          change={(metadataAddress) => put({ metadataAddress })}
           required
           {...urlProps}
         />
@@ -67,11 +69,11 @@ function FederationFields({ draft, put }: PartProps) {
         required
         {...longTextProps}
       />
-      <TextInput
+      <TextField
         label={say("services.issuer")}
         description={say("services.issuer.hint")}
         value={draft.issuer}
-        onChange={(event) => put({ issuer: event.currentTarget.value })}
+        change={(issuer) => put({ issuer })}
         maxLength={1024}
         {...plainTextProps}
       />
@@ -101,10 +103,10 @@ function PastedFields({ draft, put }: PartProps) {
             required
             {...longTextProps}
           />
-          <TextInput
+          <TextField
             label={say("services.sign-out")}
             value={draft.signOut}
-            onChange={(event) => put({ signOut: event.currentTarget.value })}
+            change={(signOut) => put({ signOut })}
             {...urlProps}
           />
         </>
@@ -115,7 +117,7 @@ function PastedFields({ draft, put }: PartProps) {
 
 function LastReading({ service: { name, metadataRead } }: { readonly service: SignInServiceView }) {
   const { say, when } = useWords();
-  const { mutate, error, isPending } = useApiAction("POST /api/v1/sign-in-services/{service}/refresh", {
+  const action = useApiAction("POST /api/v1/sign-in-services/{service}/refresh", {
     params: { service: name },
   });
   if (!metadataRead) return null;
@@ -125,14 +127,12 @@ function LastReading({ service: { name, metadataRead } }: { readonly service: Si
     <>
       <Group justify="space-between">
         <Text size="sm">{say("services.metadata.read", { at: when(at) })}</Text>
-        <Button variant="default" loading={isPending} onClick={() => mutate()}>
-          {say("services.metadata.refresh")}
-        </Button>
+        <ActionButton action={action}>{say("services.metadata.refresh")}</ActionButton>
       </Group>
       {problem ? (
         <ErrorAlert>{say("services.metadata.failed", { problem })}</ErrorAlert>
       ) : (
-        <ProblemNotice error={error} />
+        <ProblemNotice error={action.error} />
       )}
     </>
   );

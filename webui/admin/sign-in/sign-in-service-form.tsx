@@ -1,24 +1,16 @@
 // Form for a single sign-on service (CAS, OIDC or SAML): how to reach it, how its users map to Quoin's, and
 // the URLs to register with it.
-import {
-  Alert,
-  Button,
-  Group,
-  PasswordInput,
-  SegmentedControl,
-  Select,
-  Stack,
-  Switch,
-  Text,
-  TextInput,
-} from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Alert, Button, Group, SegmentedControl, Stack } from "@mantine/core";
 import { IconAddressBook } from "@tabler/icons-react";
 import { useState } from "react";
 import type { SignInServiceView } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { SelectField, SwitchField } from "../../shared/choices.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, PasswordField, SubmitButton, TextField } from "../../shared/form.tsx";
+import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
 import { ProblemOrConflict } from "../parts/conflict.tsx";
@@ -44,18 +36,16 @@ interface Props {
 
 export function SignInServiceForm({ service, done, added, anew }: Props) {
   const { say } = useWords();
-  const form = useForm<{ naming: NameAndTitle; draft: Draft }>({
-    initialValues: {
-      naming: { name: service?.name ?? "", title: service?.title ?? "" },
-      draft: toDraft(service),
-    },
+  const form = useFields<{ naming: NameAndTitle; draft: Draft }>({
+    naming: { name: service?.name ?? "", title: service?.title ?? "" },
+    draft: toDraft(service),
   });
   const { naming, draft } = form.values;
   const setNaming = (typed: NameAndTitle): void => form.setFieldValue("naming", typed);
   const put = (part: Partial<Draft>): void =>
     form.setFieldValue("draft", (previous) => ({ ...previous, ...part }));
   const [version] = useState(service?.version ?? 0);
-  const { mutate, error, isPending } = useApiAction(
+  const save = useApiAction(
     "PUT /api/v1/sign-in-services/{service}",
     (baseVersion: number) => ({
       params: { service: naming.name },
@@ -64,32 +54,23 @@ export function SignInServiceForm({ service, done, added, anew }: Props) {
     (saved) => (added ? added(saved) : done()),
   );
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate(version);
-      }}
-    >
-      <Stack>
-        <ServiceNameFields naming={naming} setNaming={setNaming} draft={draft} put={put} isNew={!service} />
-        <ConnectionFields draft={draft} put={put} service={service} />
-        {service && <RegistrationUrls service={service} />}
-        <UserMatchingFields draft={draft} put={put} />
-        {service && <AudienceSwitches draft={draft} put={put} />}
-        <ProblemOrConflict
-          error={error}
-          fields={[]}
-          keep={() => mutate(service?.version ?? 0)}
-          take={() => anew?.()}
-        />
-        <Group>
-          <Button type="submit" loading={isPending}>
-            {say(service ? "page.save" : "services.add")}
-          </Button>
-          {service && <ServiceActions service={service} done={done} />}
-        </Group>
-      </Stack>
-    </form>
+    <Form action={save} onSubmit={() => save.mutate(version)}>
+      <ServiceNameFields naming={naming} setNaming={setNaming} draft={draft} put={put} isNew={!service} />
+      <ConnectionFields draft={draft} put={put} service={service} />
+      {service && <RegistrationUrls service={service} />}
+      <UserMatchingFields draft={draft} put={put} />
+      {service && <AudienceSwitches draft={draft} put={put} />}
+      <ProblemOrConflict
+        error={save.error}
+        fields={[]}
+        keep={() => save.mutate(service?.version ?? 0)}
+        take={() => anew?.()}
+      />
+      <Group>
+        <SubmitButton>{say(service ? "page.save" : "services.add")}</SubmitButton>
+        {service && <ServiceActions service={service} done={done} />}
+      </Group>
+    </Form>
   );
 }
 
@@ -98,16 +79,16 @@ function AudienceSwitches({ draft, put }: PartProps) {
   const { say } = useWords();
   return (
     <>
-      <Switch
+      <SwitchField
         label={say("services.offered")}
-        checked={draft.offered}
-        onChange={(event) => put({ offered: event.currentTarget.checked })}
+        value={draft.offered}
+        change={(offered) => put({ offered })}
       />
-      <Switch
+      <SwitchField
         label={say("services.operators")}
         description={say("services.operators.hint")}
-        checked={draft.forOperators}
-        onChange={(event) => put({ forOperators: event.currentTarget.checked })}
+        value={draft.forOperators}
+        change={(forOperators) => put({ forOperators })}
       />
     </>
   );
@@ -126,11 +107,11 @@ function ServiceNameFields({ naming, setNaming, draft, put, isNew }: ServiceName
   const { say } = useWords();
   if (!isNew)
     return (
-      <TextInput
+      <TextField
         label={say("place.title")}
         description={say("services.name.hint")}
         value={naming.title}
-        onChange={(event) => setNaming({ ...naming, title: event.currentTarget.value })}
+        change={(title) => setNaming({ ...naming, title })}
         maxLength={64}
         autoComplete="off"
       />
@@ -172,19 +153,19 @@ function OidcClientFields({ draft, put, hasSecret }: PartProps & { readonly hasS
   const { say } = useWords();
   return (
     <>
-      <TextInput
+      <TextField
         label={say("services.client")}
         value={draft.client}
-        onChange={(event) => put({ client: event.currentTarget.value })}
+        change={(client) => put({ client })}
         maxLength={256}
         required
         {...plainTextProps}
       />
-      <PasswordInput
+      <PasswordField
         label={say("services.secret")}
         {...(hasSecret ? { description: say("services.secret.kept") } : {})}
         value={draft.secret}
-        onChange={(event) => put({ secret: event.currentTarget.value })}
+        change={(secret) => put({ secret })}
         maxLength={4000}
         autoComplete="new-password"
       />
@@ -224,47 +205,46 @@ function UserMatchingFields({ draft, put }: PartProps) {
   const { say } = useWords();
   return (
     <AdvancedSection>
-      <Select
+      <SelectField
         label={say("services.finds")}
         value={draft.finds}
-        onChange={(finds) => finds && put({ finds: finds as Draft["finds"] })}
-        allowDeselect={false}
+        change={(finds) => put({ finds: finds })}
         data={(["login", "email"] as const).map((value) => ({
           value,
           label: say(`services.finds.${value}`),
         }))}
       />
-      <TextInput
+      <TextField
         label={say("services.attribute")}
         description={say("services.attribute.hint")}
         value={draft.attribute}
-        onChange={(event) => put({ attribute: event.currentTarget.value })}
+        change={(attribute) => put({ attribute })}
         maxLength={256}
         spellCheck={false}
       />
       <DomainFields draft={draft} put={put} />
-      <Switch
+      <SwitchField
         label={say("services.adds")}
-        checked={draft.addsPeople}
-        onChange={(event) => put({ addsPeople: event.currentTarget.checked })}
+        value={draft.addsPeople}
+        change={(addsPeople) => put({ addsPeople })}
       />
       {(["groups", "department"] as const).map((field) => (
-        <TextInput
+        <TextField
           key={field}
           label={say(`services.${field}`)}
           description={say("services.brought.hint")}
           value={draft[`${field}Attribute`]}
-          onChange={(event) => put({ [`${field}Attribute`]: event.currentTarget.value })}
+          change={(text) => put({ [`${field}Attribute`]: text })}
           maxLength={256}
           spellCheck={false}
         />
       ))}
       {draft.kind === "saml" && draft.signsRequests !== undefined && (
-        <Switch
+        <SwitchField
           label={say("services.signs")}
           description={say("services.signs.hint")}
-          checked={draft.signsRequests}
-          onChange={(event) => put({ signsRequests: event.currentTarget.checked })}
+          value={draft.signsRequests}
+          change={(signsRequests) => put({ signsRequests })}
         />
       )}
     </AdvancedSection>
@@ -277,27 +257,23 @@ function DomainFields({ draft, put }: PartProps) {
   const isFenced = draft.fenced ?? draft.domain !== draft.savedDomain;
   return (
     <>
-      <TextInput
+      <TextField
         label={say("services.domain")}
         description={draft.finds === "login" && say("services.domain.hint")}
         value={draft.domain}
-        onChange={(event) => put({ domain: event.currentTarget.value })}
+        change={(domain) => put({ domain })}
         maxLength={253}
         spellCheck={false}
       />
       {draft.domain !== "" && (
-        <Switch
-          label={say("services.fenced")}
-          checked={isFenced}
-          onChange={(event) => put({ fenced: event.currentTarget.checked })}
-        />
+        <SwitchField label={say("services.fenced")} value={isFenced} change={(fenced) => put({ fenced })} />
       )}
       {draft.domain !== "" && isFenced && (
-        <TextInput
+        <TextField
           label={say("services.other-domains")}
           description={say("services.other-domains.hint")}
           value={draft.otherDomains}
-          onChange={(event) => put({ otherDomains: event.currentTarget.value })}
+          change={(otherDomains) => put({ otherDomains })}
           spellCheck={false}
         />
       )}
@@ -340,11 +316,7 @@ function ServiceActions({
         sentence={say("services.removed", { name: title })}
         done={done}
       />
-      {register && (
-        <Text size="sm" c="dimmed">
-          {say("services.try.hint")}
-        </Text>
-      )}
+      {register && <Hint>{say("services.try.hint")}</Hint>}
     </>
   );
 }

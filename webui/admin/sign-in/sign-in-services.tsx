@@ -1,10 +1,10 @@
 // Page of single sign-on services, through which users sign in with an account that they have elsewhere.
 import { Anchor, Button, Stack } from "@mantine/core";
-import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import type { SignInServiceView } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
+import { AddButton } from "../../shared/buttons.tsx";
 import { apiQuery } from "../../shared/queries.ts";
 import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
@@ -38,9 +38,7 @@ export function SignInServicesPage() {
             {say("menu.locks")}
           </Button>
         </Allowed>
-        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
-          {say("services.add")}
-        </Button>
+        <AddButton onClick={aside.add}>{say("services.add")}</AddButton>
       </PageHead>
       <TrialResult services={services ?? []} />
       <Stack>

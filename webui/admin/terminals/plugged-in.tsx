@@ -1,13 +1,15 @@
 // Lists plugged-in devices that no terminal uses, each with its probable kind. If only one terminal fits a
 // device, one click assigns the device to it; otherwise a form opens.
-import { Alert, Button, Group, Select, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconPlugConnected } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { PluggedInView } from "../../../daemon/features/terminals/routes/readers.ts";
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { SelectField } from "../../shared/choices.tsx";
+import { useFields } from "../../shared/fields.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -81,7 +83,7 @@ function DeviceOffer({ device: found, terminals, choose }: DeviceOfferProps) {
   const { say } = useWords();
   // If no driver recognises the device, the suggested driver is only a guess, so the administrator can pick
   // another.
-  const form = useForm({ initialValues: { selectedDriver: found.driver } });
+  const form = useFields({ selectedDriver: found.driver });
   const { selectedDriver } = form.values;
   const { could = [] } = found;
   const device = { ...found, ...could.find(({ driver }) => driver === selectedDriver) };
@@ -96,11 +98,10 @@ function DeviceOffer({ device: found, terminals, choose }: DeviceOfferProps) {
         <Text>{say(known ? `admin.plugged-in.${kind}` : `admin.plugged-in.seems.${kind}`, labelValues)}</Text>
         <Group gap="xs">
           {could.length > 1 && (
-            <Select
+            <SelectField
               aria-label={say("admin.plugged-in.is")}
               data={could.map((other) => ({ value: other.driver, label: say(`device.${other.kind}`) }))}
-              {...form.getInputProps("selectedDriver")}
-              allowDeselect={false}
+              {...form.bind("selectedDriver")}
               w={170}
             />
           )}
@@ -123,17 +124,17 @@ interface AssignDeviceButtonProps {
 function AssignDeviceButton({ device, terminal, done }: AssignDeviceButtonProps) {
   const { say } = useWords();
   const params = { terminal };
-  const { mutate, error, isPending } = useApiAction(
+  const action = useApiAction(
     "POST /api/v1/terminals/{terminal}/devices",
     () => ({ params, body: toDeviceSettings(device) }),
     () => done?.(),
   );
   return (
     <>
-      <Button variant={device.known ? "filled" : "default"} loading={isPending} onClick={() => mutate()}>
+      <ActionButton action={action} variant={device.known ? "filled" : "default"}>
         {say("admin.plugged-in.use.at", { terminal })}
-      </Button>
-      <ProblemNotice error={error} />
+      </ActionButton>
+      <ProblemNotice error={action.error} />
     </>
   );
 }

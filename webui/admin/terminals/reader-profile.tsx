@@ -1,7 +1,8 @@
 // Sets a card reader's profile: either a known one, or one learnt by holding a card to the reader twice.
-import { Button, Group, Radio, Select, Stack, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
-import { bindField } from "../parts/bind-field.ts";
+import { Button, Group, Radio, Select, Stack, Text } from "@mantine/core";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { TextField } from "../../shared/form.tsx";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { ReaderProfileView } from "../../../daemon/features/terminals/routes/readers.ts";
@@ -62,7 +63,7 @@ function ProfileLearning({
   readonly use: (profile: string) => void;
 }) {
   const { say } = useWords();
-  const form = useForm({ initialValues: { number: "" } });
+  const form = useFields({ number: "" });
   const { number } = form.values;
   const params = { terminal };
   const reading = useApiAction("POST /api/v1/terminals/{terminal}/forms", {
@@ -73,20 +74,16 @@ function ProfileLearning({
   return (
     <Stack gap="sm">
       <Text size="sm">{say("admin.reader.learn.hint")}</Text>
-      <TextInput
+      <TextField
         label={say("admin.reader.learn.number")}
         description={say("admin.reader.learn.number.hint")}
-        {...form.getInputProps("number")}
+        {...form.bind("number")}
         autoComplete="off"
       />
       <Group>
-        <Button
-          variant={found?.forms.length ? "default" : "filled"}
-          loading={reading.isPending}
-          onClick={() => reading.mutate()}
-        >
+        <ActionButton action={reading} variant={found?.forms.length ? "default" : "filled"}>
           {say("admin.reader.learn.start")}
-        </Button>
+        </ActionButton>
         {reading.isPending && <Text role="status">{say("admin.reader.learn.waiting")}</Text>}
       </Group>
       <ProblemNotice error={reading.error} />
@@ -108,10 +105,10 @@ function LearntProfileForm({
   readonly use: (profile: string) => void;
 }) {
   const { say } = useWords();
-  const form = useForm({ initialValues: { selectedIndex: "0", name: "" } });
+  const form = useFields({ selectedIndex: "0", name: "" });
   const { selectedIndex, name } = form.values;
   const cardForm = forms[Number(selectedIndex)]?.form ?? {};
-  const { mutate, error, isPending } = useApiAction(
+  const save = useApiAction(
     "PUT /api/v1/reader-profiles/{profile}",
     { params: { profile: name }, body: { form: cardForm } },
     () => use(name),
@@ -126,15 +123,15 @@ function LearntProfileForm({
         </Stack>
       </Radio.Group>
       <NameInput
-        {...bindField(form, "name")}
+        {...form.bind("name")}
         label={say("admin.reader.learn.name")}
         hint={say("admin.reader.learn.name.hint")}
       />
-      <ProblemNotice error={error} />
+      <ProblemNotice error={save.error} />
       <Group>
-        <Button loading={isPending} disabled={name === ""} onClick={() => mutate()}>
+        <ActionButton action={save} variant="filled" disabled={name === ""}>
           {say("admin.reader.learn.save")}
-        </Button>
+        </ActionButton>
       </Group>
     </>
   );

@@ -3,9 +3,10 @@
 import { Alert, Button, Group, Skeleton, Stack, Text, Title } from "@mantine/core";
 import { IconDeviceTablet } from "@tabler/icons-react";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 export function TerminalScreens({ terminal }: { readonly terminal: string }) {
@@ -21,9 +22,7 @@ export function TerminalScreens({ terminal }: { readonly terminal: string }) {
       <Title order={2} size="h4">
         {say("admin.screens")}
       </Title>
-      <Text c="dimmed" size="sm">
-        {say("admin.screens.hint")}
-      </Text>
+      <Hint>{say("admin.screens.hint")}</Hint>
       {!data && <Skeleton h={40} />}
       {data?.screens.length === 0 && <Text>{say("admin.screens.none")}</Text>}
       {data?.screens.map(({ id, createdAt }) => (
@@ -49,9 +48,9 @@ export function TerminalScreens({ terminal }: { readonly terminal: string }) {
       )}
       <ProblemNotice error={bind.error ?? unbind.error} />
       <Group>
-        <Button loading={bind.isPending} onClick={() => bind.mutate()}>
+        <ActionButton action={bind} variant="filled">
           {say("admin.screens.bind")}
-        </Button>
+        </ActionButton>
       </Group>
     </Stack>
   );

@@ -1,9 +1,11 @@
 // Lists a terminal's devices with their state and last activity. Card numbers are never shown.
-import { Button, Group, Stack, Text, TextInput, Title } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Button, Group, Stack, Text, Title } from "@mantine/core";
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
 import { useApiAction } from "../../shared/actions.ts";
-import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
+import { Hint, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords } from "../../shared/words.tsx";
 import { formatDeviceKind } from "../printers/printer-words.ts";
@@ -30,7 +32,7 @@ export function TerminalDevices({ terminal }: { readonly terminal: TerminalView 
               <Text fw={550}>{formatDeviceKind({ say }, kind)}</Text>
               <StatusBadge tone={tones[state]}>{say(`device.${state}`)}</StatusBadge>
             </Group>
-            <Text size="sm" c="dimmed" style={{ overflowWrap: "anywhere" }}>
+            <Hint style={{ overflowWrap: "anywhere" }}>
               {[
                 name,
                 changedAt === undefined
@@ -39,7 +41,7 @@ export function TerminalDevices({ terminal }: { readonly terminal: TerminalView 
               ]
                 .filter((part) => part !== undefined)
                 .join(" · ")}
-            </Text>
+            </Hint>
             {sentence !== undefined && <Text size="sm">{sentence}</Text>}
             <Text size="sm">
               {heardAt === undefined
@@ -72,16 +74,16 @@ const shortDeviceNameOf = (name: string): string => name.slice(name.indexOf("/")
 function RemoveDeviceButton({ terminal, device }: { readonly terminal: string; readonly device: string }) {
   const { say } = useWords();
   const params = { terminal, device };
-  const { mutate, error, isPending } = useApiAction("DELETE /api/v1/terminals/{terminal}/devices/{device}", {
+  const remove = useApiAction("DELETE /api/v1/terminals/{terminal}/devices/{device}", {
     params,
   });
   return (
     <>
-      <ProblemNotice error={error} />
+      <ProblemNotice error={remove.error} />
       <Group>
-        <Button variant="subtle" color="red" size="compact-sm" loading={isPending} onClick={() => mutate()}>
+        <ActionButton action={remove} variant="subtle" color="red" size="compact-sm">
           {say("admin.reader.remove")}
-        </Button>
+        </ActionButton>
       </Group>
     </>
   );
@@ -89,9 +91,9 @@ function RemoveDeviceButton({ terminal, device }: { readonly terminal: string; r
 
 function NetworkReaderForm({ terminal }: { readonly terminal: string }) {
   const { say } = useWords();
-  const form = useForm({ initialValues: { address: undefined as string | undefined } });
+  const form = useFields({ address: undefined as string | undefined });
   const { address } = form.values;
-  const { mutate, error, isPending } = useApiAction(
+  const action = useApiAction(
     "POST /api/v1/terminals/{terminal}/devices",
     (readerAddress: string) => ({ params: { terminal }, body: { address: readerAddress.trim() } }),
     () => form.setValues({ address: undefined }),
@@ -105,26 +107,20 @@ function NetworkReaderForm({ terminal }: { readonly terminal: string }) {
       </Group>
     );
   return (
-    <form onSubmit={form.onSubmit(() => mutate(address))}>
-      <Stack gap="xs">
-        <TextInput
-          label={say("admin.reader.address")}
-          description={say("admin.reader.address.hint")}
-          placeholder="10.0.0.9:4001"
-          {...form.getInputProps("address")}
-          autoComplete="off"
-          spellCheck={false}
-          required
-          withAsterisk={false}
-          data-autofocus
-        />
-        <ProblemNotice error={error} />
-        <Group>
-          <Button type="submit" loading={isPending}>
-            {say("admin.reader.network")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <Form action={action} onSubmit={() => action.mutate(address)} gap="xs">
+      <TextField
+        label={say("admin.reader.address")}
+        description={say("admin.reader.address.hint")}
+        placeholder="10.0.0.9:4001"
+        {...form.bind("address")}
+        value={address}
+        autoComplete="off"
+        spellCheck={false}
+        required
+        withAsterisk={false}
+        data-autofocus
+      />
+      <FormFoot label={say("admin.reader.network")} />
+    </Form>
   );
 }

@@ -1,7 +1,7 @@
 // Form for a terminal: its name and the printers that it serves.
-import { Button, Group, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
-import { bindField } from "../parts/bind-field.ts";
+import { Group, Text } from "@mantine/core";
+import { useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton } from "../../shared/form.tsx";
 import { useState } from "react";
 import type { PluggedInView } from "../../../daemon/features/terminals/routes/readers.ts";
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
@@ -27,12 +27,13 @@ interface Props {
 
 export function TerminalForm({ terminal, device, printer, done, anew }: Props) {
   const { say, printerName } = useWords();
-  const form = useForm({
-    initialValues: { name: terminal?.name ?? "", printers: terminal?.printers ?? (printer ? [printer] : []) },
+  const form = useFields({
+    name: terminal?.name ?? "",
+    printers: terminal?.printers ?? (printer ? [printer] : []),
   });
   const { name, printers } = form.values;
   const [version] = useState(terminal?.version ?? 0);
-  const { mutate, error, isPending } = useAction(
+  const action = useAction(
     async (baseVersion: number) => {
       const params = { terminal: name };
       await callApi("PUT /api/v1/terminals/{terminal}", { params, body: { printers, version: baseVersion } });
@@ -44,41 +45,34 @@ export function TerminalForm({ terminal, device, printer, done, anew }: Props) {
     () => done(name),
   );
   return (
-    <form onSubmit={form.onSubmit(() => mutate(version))}>
-      <Stack>
-        {terminal && device && <Text fw={550}>{name}</Text>}
-        {!terminal && <NameInput {...bindField(form, "name")} hint={say("admin.terminal.name.hint")} />}
-        <PrintersSelect
-          hint={say("admin.terminal.printers.hint")}
-          most={16}
-          printers={printers}
-          change={(value) => form.setValues({ printers: value })}
-        />
-        <ProblemOrConflict
-          error={error}
-          fields={[
-            {
-              label: say("admin.page.printers"),
-              mine: printers.map(printerName).join(", "),
-              theirs: terminal?.printers.map(printerName).join(", ") ?? "",
-            },
-          ]}
-          keep={() => terminal && mutate(terminal.version)}
-          take={() => anew?.()}
-        />
-        <Group>
-          <Button
-            type="submit"
-            variant={terminal && !device ? "default" : "filled"}
-            loading={isPending}
-            disabled={printers.length === 0}
-          >
-            {say(device ? "admin.plugged-in.use" : terminal ? "page.save" : "admin.terminals.add")}
-          </Button>
-          {terminal && !device && <RemoveTerminalButton terminal={terminal} done={() => done(name)} />}
-        </Group>
-      </Stack>
-    </form>
+    <Form action={action} isReady={printers.length > 0} onSubmit={() => action.mutate(version)}>
+      {terminal && device && <Text fw={550}>{name}</Text>}
+      {!terminal && <NameInput {...form.bind("name")} hint={say("admin.terminal.name.hint")} />}
+      <PrintersSelect
+        hint={say("admin.terminal.printers.hint")}
+        most={16}
+        printers={printers}
+        change={form.set("printers")}
+      />
+      <ProblemOrConflict
+        error={action.error}
+        fields={[
+          {
+            label: say("admin.page.printers"),
+            mine: printers.map(printerName).join(", "),
+            theirs: terminal?.printers.map(printerName).join(", ") ?? "",
+          },
+        ]}
+        keep={() => terminal && action.mutate(terminal.version)}
+        take={() => anew?.()}
+      />
+      <Group>
+        <SubmitButton variant={terminal && !device ? "default" : "filled"}>
+          {say(device ? "admin.plugged-in.use" : terminal ? "page.save" : "admin.terminals.add")}
+        </SubmitButton>
+        {terminal && !device && <RemoveTerminalButton terminal={terminal} done={() => done(name)} />}
+      </Group>
+    </Form>
   );
 }
 

@@ -1,11 +1,11 @@
 // Terminals page: lists the stations where users present their cards, with each one's printers and paired
 // screens.
-import { Anchor, Button } from "@mantine/core";
-import { IconPlus } from "@tabler/icons-react";
+import { Anchor } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
+import { AddButton } from "../../shared/buttons.tsx";
 import { RelativeTime } from "../../shared/relative-time.tsx";
 import { LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
@@ -32,9 +32,7 @@ export function TerminalsPage() {
   return (
     <>
       <PageHead title={say("admin.page.terminals")} hint={say("admin.terminals.hint")}>
-        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
-          {say("admin.terminals.add")}
-        </Button>
+        <AddButton onClick={aside.add}>{say("admin.terminals.add")}</AddButton>
       </PageHead>
       <UnassignedDevices terminals={terminals ?? []} />
       <DataTable

@@ -1,10 +1,11 @@
 // Page of the tills' cash counts, and of the closing of their accounts for each day, month and year. It also
 // offers a year's archive for download, which can be verified without Quoin.
+import { DownloadLink } from "../../shared/buttons.tsx";
+import { SelectField } from "../../shared/choices.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { LoadError } from "../../shared/states.tsx";
 import { TillList } from "./tills.tsx";
-import { Box, Button, Select } from "@mantine/core";
-import { IconDownload } from "@tabler/icons-react";
+import { Box } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { useSearchParams } from "wouter";
@@ -34,14 +35,9 @@ export function ClosingsPage() {
     <>
       <PageHead title={say("admin.page.closings")} hint={say("till.closings.hint")}>
         <Allowed to="ledger.verify">
-          <Button
-            component="a"
-            href={`/api/v1/ledger/archive?year=${year}`}
-            variant="default"
-            leftSection={<IconDownload size={18} aria-hidden />}
-          >
+          <DownloadLink href={`/api/v1/ledger/archive?year=${year}`}>
             {say("till.archive", { year: String(year) })}
-          </Button>
+          </DownloadLink>
         </Allowed>
       </PageHead>
       <DataTable
@@ -52,12 +48,11 @@ export function ClosingsPage() {
         empty={{ title: say("till.closings.none"), hint: say("till.closings.none.hint") }}
         tools={
           (tillList?.tills.length ?? 0) > 1 && (
-            <Select
+            <SelectField
               aria-label={say("till.choose")}
               data={(tillList?.tills ?? []).map(({ name, title }) => ({ value: name, label: title }))}
-              value={till ?? null}
-              allowDeselect={false}
-              onChange={(name) => name && setSearch({ till: name })}
+              value={till}
+              change={(name) => setSearch({ till: name })}
             />
           )
         }

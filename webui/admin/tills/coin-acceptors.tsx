@@ -2,12 +2,13 @@
 // the ledger, and any inserted money that nobody claimed. Staff who empty an acceptor enter the counted coins
 // in a form here.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
 import { useState } from "react";
 import type { TillView } from "../../../daemon/features/tills/routes.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside } from "../parts/drawer.tsx";
 import { Section } from "../parts/section.tsx";
@@ -41,7 +42,7 @@ export function CoinAcceptors({ tills }: { readonly tills: readonly TillView[] }
           )}
           {till.unclaimed.map(({ at, amount, coins }, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: two may be of one moment
-            <Text key={i} size="sm" c="dimmed">
+            <Hint key={i}>
               {[
                 moment(at),
                 coins === undefined
@@ -49,7 +50,7 @@ export function CoinAcceptors({ tills }: { readonly tills: readonly TillView[] }
                   : say("coins.unclaimed", { n: coins }),
                 ...(amount === undefined ? [] : [money(amount)]),
               ].join(" · ")}
-            </Text>
+            </Hint>
           ))}
         </Stack>
       ))}
@@ -69,53 +70,46 @@ export function CoinAcceptors({ tills }: { readonly tills: readonly TillView[] }
 /** Form for the amount counted in a coin acceptor. It hides the expected sum until the money is counted. */
 function CountForm({ till, close }: { readonly till: TillView; readonly close: () => void }) {
   const { say, money } = useWords();
-  const form = useForm({
-    initialValues: { cash: undefined as number | undefined, left: 0 as number | undefined },
-  });
+  const form = useFields({ cash: undefined as number | undefined, left: 0 as number | undefined });
   const { cash, left } = form.values;
   const [isConfirming, setConfirming] = useState(false);
-  const { mutate, error, isPending } = useApiAction(
+  const action = useApiAction(
     "POST /api/v1/tills/{till}/count",
     (body: { cash: number; left: number }) => ({ params: { till: till.name }, body }),
     close,
   );
   const difference = (cash ?? 0) - till.held.cash;
   return (
-    <form
-      onSubmit={form.onSubmit(() => {
+    <Form
+      action={action}
+      isReady={cash !== undefined}
+      onSubmit={() => {
         if (cash === undefined) return;
         if (difference !== 0 && !isConfirming) setConfirming(true);
-        else mutate({ cash, left: left ?? 0 });
-      })}
+        else action.mutate({ cash, left: left ?? 0 });
+      }}
     >
-      <Stack>
-        <MoneyInput
-          label={say("coins.counted")}
-          description={say("till.count.hint")}
-          onAmount={(amount) => {
-            form.setValues({ cash: amount });
-            setConfirming(false);
-          }}
-          data-autofocus
-        />
-        <MoneyInput
-          label={say("coins.left")}
-          description={say("coins.left.hint")}
-          first={0}
-          onAmount={(value) => form.setValues({ left: value })}
-        />
-        {isConfirming && (
-          <Alert color="yellow" role="alert">
-            {say(difference > 0 ? "till.too-much" : "till.missing", { amount: money(Math.abs(difference)) })}
-          </Alert>
-        )}
-        <ProblemNotice error={error} />
-        <Group>
-          <Button type="submit" loading={isPending} disabled={cash === undefined}>
-            {say(isConfirming ? "till.count.sure" : "coins.count.act")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+      <MoneyInput
+        label={say("coins.counted")}
+        description={say("till.count.hint")}
+        onAmount={(amount) => {
+          form.setValues({ cash: amount });
+          setConfirming(false);
+        }}
+        data-autofocus
+      />
+      <MoneyInput
+        label={say("coins.left")}
+        description={say("coins.left.hint")}
+        first={0}
+        onAmount={form.set("left")}
+      />
+      {isConfirming && (
+        <Alert color="yellow" role="alert">
+          {say(difference > 0 ? "till.too-much" : "till.missing", { amount: money(Math.abs(difference)) })}
+        </Alert>
+      )}
+      <FormFoot label={say(isConfirming ? "till.count.sure" : "coins.count.act")} />
+    </Form>
   );
 }

@@ -1,12 +1,12 @@
 // Forms that take money out of a till: a deposit with the accountant, and the count at the end of the day.
-import { Alert, Button, Group, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Alert, Text } from "@mantine/core";
 import { useState } from "react";
 import type { TillView } from "../../../daemon/features/tills/routes.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside } from "../parts/drawer.tsx";
 
@@ -35,33 +35,26 @@ export function DepositDrawer({ till, opened, close }: Props) {
 function DepositForm({ till, close }: Omit<Props, "opened">) {
   const { say } = useWords();
   const initialAmounts: Amounts = { cash: till.beyond, cheque: till.held.cheque, card: till.held.card };
-  const form = useForm({ initialValues: initialAmounts });
-  const { mutate, error, isPending } = useApiAction(
+  const form = useFields(initialAmounts);
+  const action = useApiAction(
     "POST /api/v1/tills/{till}/deposits",
     (body: Amounts) => ({ params: { till: till.name }, body: omitBlankAmounts(body) }),
     close,
   );
   return (
-    <form onSubmit={form.onSubmit((amounts) => mutate(amounts))}>
-      <Stack>
-        <Text>{say("till.empty.hint")}</Text>
-        {paymentForms.map((kind, i) => (
-          <MoneyInput
-            key={kind}
-            label={say(`till.form.${kind}`)}
-            first={initialAmounts[kind] ?? 0}
-            onAmount={(amount) => form.setFieldValue(kind, amount)}
-            {...(i === 0 ? { "data-autofocus": true } : {})}
-          />
-        ))}
-        <ProblemNotice error={error} />
-        <Group>
-          <Button type="submit" loading={isPending}>
-            {say("till.empty.act")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <Form action={action} onSubmit={form.onSubmit((amounts) => action.mutate(amounts))}>
+      <Text>{say("till.empty.hint")}</Text>
+      {paymentForms.map((kind, i) => (
+        <MoneyInput
+          key={kind}
+          label={say(`till.form.${kind}`)}
+          first={initialAmounts[kind] ?? 0}
+          onAmount={(amount) => form.setFieldValue(kind, amount)}
+          {...(i === 0 ? { "data-autofocus": true } : {})}
+        />
+      ))}
+      <FormFoot label={say("till.empty.act")} />
+    </Form>
   );
 }
 
@@ -79,10 +72,10 @@ export function TillCountDrawer({ till, opened, close }: Props) {
 function CountForm({ till }: Pick<Props, "till">) {
   const { say, money } = useWords();
   const float = till.open?.float ?? 0;
-  const form = useForm({ initialValues: { amounts: {} as Amounts, left: float as number | undefined } });
+  const form = useFields({ amounts: {} as Amounts, left: float as number | undefined });
   const { amounts, left } = form.values;
   const [isConfirming, setConfirming] = useState(false);
-  const { mutate, error, isPending } = useApiAction(
+  const action = useApiAction(
     "POST /api/v1/tills/{till}/count",
     (body: Amounts & { left?: number | undefined }) => ({
       params: { till: till.name },
@@ -93,43 +86,38 @@ function CountForm({ till }: Pick<Props, "till">) {
   const difference = counted - paymentForms.reduce((sum, kind) => sum + till.held[kind], 0);
   const resetConfirmation = (): void => setConfirming(false);
   return (
-    <form
-      onSubmit={form.onSubmit(() => {
+    <Form
+      action={action}
+      isReady={amounts.cash !== undefined}
+      onSubmit={() => {
         if (difference !== 0 && !isConfirming) setConfirming(true);
-        else mutate({ ...amounts, left });
-      })}
+        else action.mutate({ ...amounts, left });
+      }}
     >
-      <Stack>
-        {paymentForms.map((kind, i) => (
-          <MoneyInput
-            key={kind}
-            label={say(`till.form.${kind}`)}
-            description={kind === "cash" ? say("till.count.hint") : undefined}
-            onAmount={(amount) => {
-              form.setValues({ amounts: { ...amounts, [kind]: amount } });
-              resetConfirmation();
-            }}
-            {...(i === 0 ? { "data-autofocus": true } : {})}
-          />
-        ))}
+      {paymentForms.map((kind, i) => (
         <MoneyInput
-          label={say("till.left")}
-          description={say("till.left.hint")}
-          first={float}
-          onAmount={(value) => form.setValues({ left: value })}
+          key={kind}
+          label={say(`till.form.${kind}`)}
+          description={kind === "cash" ? say("till.count.hint") : undefined}
+          onAmount={(amount) => {
+            form.setValues({ amounts: { ...amounts, [kind]: amount } });
+            resetConfirmation();
+          }}
+          {...(i === 0 ? { "data-autofocus": true } : {})}
         />
-        {isConfirming && (
-          <Alert color="yellow" role="alert">
-            {say(difference > 0 ? "till.too-much" : "till.missing", { amount: money(Math.abs(difference)) })}
-          </Alert>
-        )}
-        <ProblemNotice error={error} />
-        <Group>
-          <Button type="submit" loading={isPending} disabled={amounts.cash === undefined}>
-            {say(isConfirming ? "till.count.sure" : "till.count.act")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+      ))}
+      <MoneyInput
+        label={say("till.left")}
+        description={say("till.left.hint")}
+        first={float}
+        onAmount={form.set("left")}
+      />
+      {isConfirming && (
+        <Alert color="yellow" role="alert">
+          {say(difference > 0 ? "till.too-much" : "till.missing", { amount: money(Math.abs(difference)) })}
+        </Alert>
+      )}
+      <FormFoot label={say(isConfirming ? "till.count.sure" : "till.count.act")} />
+    </Form>
   );
 }

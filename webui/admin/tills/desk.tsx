@@ -1,18 +1,20 @@
 // The cash desk page, built to serve waiting customers quickly: the cashier reads a card or types a name,
 // types the amount, and presses Enter.
-import { Alert, Anchor, Button, Group, Select, SimpleGrid, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Alert, Anchor, Button, SimpleGrid, Stack } from "@mantine/core";
 import { IconCashRegister, IconCoins } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useSearchParams } from "wouter";
 import type { TillView } from "../../../daemon/features/tills/routes.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { SelectField } from "../../shared/choices.tsx";
 import { EmptyState } from "../../shared/empty.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { apiQuery } from "../../shared/queries.ts";
 import { useSession } from "../../shared/session.tsx";
-import { LoadError, ProblemNotice } from "../../shared/states.tsx";
+import { Hint, LoadError } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
@@ -46,12 +48,11 @@ export function CashDeskPage() {
     <>
       <PageHead title={till ? say("till.named", { name: till.title }) : say("admin.page.cash-desk")}>
         {localTills.length > 1 && (
-          <Select
+          <SelectField
             aria-label={say("till.choose")}
             data={localTills.map(({ name, title }) => ({ value: name, label: title }))}
-            value={till?.name ?? null}
-            onChange={(name) => name && setSearch({ till: name })}
-            allowDeselect={false}
+            value={till?.name}
+            change={(name) => setSearch({ till: name })}
           />
         )}
         {till?.open && <ClosingButtons till={till} />}
@@ -80,9 +81,7 @@ function OpenTill({ till }: { readonly till: TillView }) {
         <TillPayment till={till} />
         <LastReceipts till={till} />
       </SimpleGrid>
-      <Text size="sm" c="dimmed">
-        {say("till.opened.by", { name: till.open?.name ?? "", at: moment(till.open?.at ?? 0) })}
-      </Text>
+      <Hint>{say("till.opened.by", { name: till.open?.name ?? "", at: moment(till.open?.at ?? 0) })}</Hint>
     </>
   );
 }
@@ -111,66 +110,56 @@ function ClosingButtons({ till }: { readonly till: TillView }) {
 function OpeningForm({ till }: { readonly till: TillView }) {
   const { say, money } = useWords();
   const previousCash = till.held.cash;
-  const form = useForm({
-    initialValues: {
-      float: previousCash as number | undefined,
-      typedAddition: undefined as number | undefined,
-    },
+  const form = useFields({
+    float: previousCash as number | undefined,
+    typedAddition: undefined as number | undefined,
   });
   const { float, typedAddition } = form.values;
   const exceedsPreviousCash = previousCash > 0 && (float ?? 0) > previousCash;
   const addition = exceedsPreviousCash ? typedAddition : undefined;
   const difference = previousCash === 0 || float === undefined ? 0 : float - previousCash - (addition ?? 0);
-  const { mutate, error, isPending } = useApiAction(
-    "POST /api/v1/tills/{till}/opening",
-    (amount: number) => ({
-      params: { till: till.name },
-      body: { float: amount, ...(addition ? { topped: addition } : {}) },
-    }),
-  );
+  const action = useApiAction("POST /api/v1/tills/{till}/opening", (amount: number) => ({
+    params: { till: till.name },
+    body: { float: amount, ...(addition ? { topped: addition } : {}) },
+  }));
   return (
     <Section title={say("till.open")}>
-      <form
-        onSubmit={form.onSubmit(() => {
-          if (float !== undefined && float >= 0) mutate(float);
-        })}
+      <Form
+        action={action}
+        isReady={float !== undefined && float >= 0}
+        onSubmit={() => float !== undefined && float >= 0 && action.mutate(float)}
+        gap="sm"
       >
-        <Stack gap="sm">
+        <MoneyInput
+          w={220}
+          size="md"
+          label={say("till.float")}
+          description={say("till.float.hint")}
+          first={till.held.cash}
+          onAmount={form.set("float")}
+          autoFocus
+        />
+        {exceedsPreviousCash && (
           <MoneyInput
             w={220}
-            size="md"
-            label={say("till.float")}
-            description={say("till.float.hint")}
-            first={till.held.cash}
-            onAmount={(value) => form.setValues({ float: value })}
-            autoFocus
+            label={say("till.topped")}
+            onAmount={form.set("typedAddition")}
+            {...(typedAddition ? { first: typedAddition } : {})}
           />
-          {exceedsPreviousCash && (
-            <MoneyInput
-              w={220}
-              label={say("till.topped")}
-              onAmount={(value) => form.setValues({ typedAddition: value })}
-              {...(typedAddition ? { first: typedAddition } : {})}
-            />
+        )}
+        <div role="status">
+          {difference !== 0 && (
+            <Alert color="yellow">
+              {say("till.float.differs", { left: money(previousCash), amount: money(difference) })}
+            </Alert>
           )}
-          <div role="status">
-            {difference !== 0 && (
-              <Alert color="yellow">
-                {say("till.float.differs", { left: money(previousCash), amount: money(difference) })}
-              </Alert>
-            )}
-          </div>
-          <ProblemNotice error={error} />
-          <Group>
-            <Button type="submit" size="md" loading={isPending} disabled={float === undefined || float < 0}>
-              {say("till.open.act")}
-            </Button>
-            <Anchor href="/help/cash-desk" target="_blank" size="sm">
-              {say("till.help")}
-            </Anchor>
-          </Group>
-        </Stack>
-      </form>
+        </div>
+        <FormFoot label={say("till.open.act")} size="md">
+          <Anchor href="/help/cash-desk" target="_blank" size="sm">
+            {say("till.help")}
+          </Anchor>
+        </FormFoot>
+      </Form>
     </Section>
   );
 }

@@ -1,25 +1,17 @@
 // Takes one payment: the card reader types the card number and Enter, then the cashier types the amount and
 // Enter. The form is then ready for the next person.
-import {
-  Alert,
-  Button,
-  Group,
-  SegmentedControl,
-  Stack,
-  Text,
-  TextInput,
-  UnstyledButton,
-} from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Alert, Button, Group, SegmentedControl, Stack, Text, UnstyledButton } from "@mantine/core";
 import { IconArrowLeft, IconCircleCheck, IconSearch } from "@tabler/icons-react";
 import { useState } from "react";
 import type { TillPersonView, TillView } from "../../../daemon/features/tills/routes.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useApi } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
 import { useIsServiceOn } from "../parts/services-on.ts";
@@ -77,7 +69,7 @@ function PersonSearch({
   readonly choose: (person: TillPersonView) => void;
 }) {
   const { say, money } = useWords();
-  const form = useForm({ initialValues: { typed: "" } });
+  const form = useFields({ typed: "" });
   const { typed } = form.values;
   const search = typed.trim();
   const request = { params: { till: till.name }, query: { search } };
@@ -97,33 +89,31 @@ function PersonSearch({
     else showNotFound();
   };
   return (
-    <form onSubmit={form.onSubmit(() => void chooseFirstMatch().catch(showNotFound))}>
-      <Stack gap="xs">
-        <TextInput
-          size="lg"
-          label={say("till.person")}
-          placeholder={say("till.person.hint")}
-          leftSection={<IconSearch size={20} aria-hidden />}
-          {...form.getInputProps("typed")}
-          autoComplete="off"
-          autoFocus
-        />
-        {people.map((person) => (
-          <UnstyledButton key={person.login} className={classes.person} onClick={() => choose(person)}>
-            <span className={classes.name}>
-              {person.name}
-              <Text component="span" c="dimmed" size="sm">
-                {[person.login === person.name ? undefined : person.login, person.department]
-                  .filter(Boolean)
-                  .join(" · ")}
-              </Text>
-            </span>
-            <span className="figures">{money(person.spendable)}</span>
-          </UnstyledButton>
-        ))}
-        <ProblemNotice error={error} />
-      </Stack>
-    </form>
+    <Form onSubmit={form.onSubmit(() => void chooseFirstMatch().catch(showNotFound))} gap="xs">
+      <TextField
+        size="lg"
+        label={say("till.person")}
+        placeholder={say("till.person.hint")}
+        leftSection={<IconSearch size={20} aria-hidden />}
+        {...form.bind("typed")}
+        autoComplete="off"
+        autoFocus
+      />
+      {people.map((person) => (
+        <UnstyledButton key={person.login} className={classes.person} onClick={() => choose(person)}>
+          <span className={classes.name}>
+            {person.name}
+            <Text component="span" c="dimmed" size="sm">
+              {[person.login === person.name ? undefined : person.login, person.department]
+                .filter(Boolean)
+                .join(" · ")}
+            </Text>
+          </span>
+          <span className="figures">{money(person.spendable)}</span>
+        </UnstyledButton>
+      ))}
+      <ProblemNotice error={error} />
+    </Form>
   );
 }
 
@@ -152,9 +142,7 @@ function CustomerPanel({ till, person, back, done }: CustomerPanelProps) {
             <Text fw={650} size="lg" truncate>
               {person.name}
             </Text>
-            <Text c="dimmed" size="sm">
-              {say("till.credit", { amount: money(person.spendable) })}
-            </Text>
+            <Hint>{say("till.credit", { amount: money(person.spendable) })}</Hint>
           </div>
           <Button
             variant="subtle"
@@ -189,13 +177,11 @@ function CustomerPanel({ till, person, back, done }: CustomerPanelProps) {
 
 function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
   const { say, money } = useWords();
-  const form = useForm({
-    initialValues: { amount: undefined as number | undefined, paidBy: "cash" as PaymentForm },
-  });
+  const form = useFields({ amount: undefined as number | undefined, paidBy: "cash" as PaymentForm });
   const { amount, paidBy } = form.values;
   // Each preset button increments `times`, which remounts the amount field with `first` as its value.
   const [preset, setPreset] = useState<{ readonly times: number; readonly first?: number }>({ times: 0 });
-  const { mutate, error, isPending, failureCount } = useApiAction(
+  const action = useApiAction(
     "POST /api/v1/tills/{till}/payments",
     (paidAmount: number) => ({
       params: { till: till.name },
@@ -214,57 +200,53 @@ function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
   );
   const ready = amount !== undefined && amount > 0;
   return (
-    <form
+    <Form
+      action={action}
+      isReady={ready && !action.isPending}
       onSubmit={form.onSubmit(() => {
-        if (ready) mutate(amount);
+        if (ready) action.mutate(amount);
       })}
+      gap="sm"
     >
-      <Stack gap="sm">
-        <Group gap="xs" align="end">
-          <MoneyInput
-            key={preset.times}
-            size="lg"
-            w={150}
-            label={say("admin.credit.amount")}
-            onAmount={(value) => form.setValues({ amount: value })}
-            disabled={isPending}
-            autoFocus
-            {...omitUndefined({ first: preset.first })}
-          />
-          {presetAmounts.map((each) => (
-            <Button
-              key={each}
-              variant="default"
-              size="md"
-              px="sm"
-              onClick={() => {
-                form.setValues({ amount: each });
-                setPreset({ times: preset.times + 1, first: each });
-              }}
-            >
-              {money(each)}
-            </Button>
-          ))}
-        </Group>
-        <SegmentedControl
-          fullWidth
-          aria-label={say("till.form")}
-          {...form.getInputProps("paidBy")}
-          data={paymentForms.map((value) => ({ value, label: say(`till.form.${value}`) }))}
-        />
-        <ProblemNotice error={failureCount > 0 && isPending ? undefined : error} />
-        {failureCount > 0 && isPending && (
-          <Text role="status">{`${say("page.lost")}. ${say("page.lost.hint")}`}</Text>
-        )}
-        <Button
-          type="submit"
+      <Group gap="xs" align="end">
+        <MoneyInput
+          key={preset.times}
           size="lg"
-          loading={isPending && failureCount === 0}
-          disabled={!ready || isPending}
-        >
-          {ready ? say("till.pay.act", { amount: money(amount) }) : say("till.pay")}
-        </Button>
-      </Stack>
-    </form>
+          w={150}
+          label={say("admin.credit.amount")}
+          onAmount={form.set("amount")}
+          disabled={action.isPending}
+          autoFocus
+          {...omitUndefined({ first: preset.first })}
+        />
+        {presetAmounts.map((each) => (
+          <Button
+            key={each}
+            variant="default"
+            size="md"
+            px="sm"
+            onClick={() => {
+              form.setValues({ amount: each });
+              setPreset({ times: preset.times + 1, first: each });
+            }}
+          >
+            {money(each)}
+          </Button>
+        ))}
+      </Group>
+      <SegmentedControl
+        fullWidth
+        aria-label={say("till.form")}
+        {...form.getInputProps("paidBy")}
+        data={paymentForms.map((value) => ({ value, label: say(`till.form.${value}`) }))}
+      />
+      <ProblemNotice error={action.failureCount > 0 && action.isPending ? undefined : action.error} />
+      {action.failureCount > 0 && action.isPending && (
+        <Text role="status">{`${say("page.lost")}. ${say("page.lost.hint")}`}</Text>
+      )}
+      <SubmitButton size="lg" loading={action.isPending && action.failureCount === 0}>
+        {ready ? say("till.pay.act", { amount: money(amount) }) : say("till.pay")}
+      </SubmitButton>
+    </Form>
   );
 }

@@ -1,12 +1,13 @@
 // Lists a till's latest receipts. Each can be printed or mailed. Until the till's cash is counted, a receipt
 // can also be reversed.
-import { ActionIcon, Alert, Button, Group, Stack, Text, TextInput, Title, Tooltip } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { ActionIcon, Alert, Button, Group, Stack, Text, Title, Tooltip } from "@mantine/core";
 import { IconArrowBackUp, IconMail, IconPrinter, IconReceipt } from "@tabler/icons-react";
 import { useState } from "react";
 import type { HandedReceiptView, TillReceiptView, TillView } from "../../../daemon/features/tills/routes.ts";
 import { formatPercent, formatTime } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -108,25 +109,23 @@ export function LastReceipts({ till }: { readonly till: TillView }) {
 /** Finds an older receipt by its number, such as for a cheque that bounces weeks later. */
 function ReceiptSearch({ seek }: { readonly seek: (receipt: string) => void }) {
   const { say } = useWords();
-  const form = useForm({ initialValues: { typed: "" } });
+  const form = useFields({ typed: "" });
   const { typed } = form.values;
   return (
-    <form onSubmit={form.onSubmit(() => seek(typed.trim()))}>
+    <Form onSubmit={() => seek(typed.trim())}>
       <Group align="end">
-        <TextInput
+        <TextField
           label={say("till.find")}
           value={typed}
           maxLength={100}
-          onChange={({ currentTarget: { value } }) => {
+          change={(value) => {
             form.setValues({ typed: value });
             if (value === "") seek("");
           }}
         />
-        <Button type="submit" variant="default">
-          {say("till.find.act")}
-        </Button>
+        <SubmitButton variant="default">{say("till.find.act")}</SubmitButton>
       </Group>
-    </form>
+    </Form>
   );
 }
 
@@ -183,25 +182,16 @@ function ReversalForm({
   readonly undo: (reason: string) => void;
 }) {
   const { say, money } = useWords();
-  const form = useForm({ initialValues: { reason: "" } });
+  const form = useFields({ reason: "" });
   const { reason } = form.values;
   return (
-    <form onSubmit={form.onSubmit(() => undo(reason.trim()))}>
-      <Stack>
-        <Text>{say("till.undo.counted", { name: receipt.name, amount: money(receipt.amount) })}</Text>
-        <TextInput
-          label={say("admin.credit.reason")}
-          {...form.getInputProps("reason")}
-          maxLength={200}
-          data-autofocus
-        />
-        <Group>
-          <Button type="submit" disabled={reason.trim() === ""}>
-            {say("till.undo")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <Form isReady={reason.trim() !== ""} onSubmit={() => undo(reason.trim())}>
+      <Text>{say("till.undo.counted", { name: receipt.name, amount: money(receipt.amount) })}</Text>
+      <TextField label={say("admin.credit.reason")} {...form.bind("reason")} maxLength={200} data-autofocus />
+      <Group>
+        <SubmitButton>{say("till.undo")}</SubmitButton>
+      </Group>
+    </Form>
   );
 }
 

@@ -1,12 +1,14 @@
 // Tills of all boxes, and the form that sets one up.
+import { ActionButton } from "../../shared/buttons.tsx";
+import { SwitchField } from "../../shared/choices.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { Button, Group, SimpleGrid, Stack, Switch, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Button, Group, SimpleGrid, Text } from "@mantine/core";
 import { useState } from "react";
 import type { TillView } from "../../../daemon/features/tills/routes.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside } from "../parts/drawer.tsx";
 import { Section } from "../parts/section.tsx";
@@ -69,8 +71,10 @@ const toTillName = (title: string): string =>
 
 function TillForm({ till, close }: { readonly till: TillView | undefined; readonly close: () => void }) {
   const { say } = useWords();
-  const form = useForm({
-    initialValues: { title: till?.title ?? "", cashLimit: till?.mostHeld, paysOut: till?.paysOut ?? false },
+  const form = useFields({
+    title: till?.title ?? "",
+    cashLimit: till?.mostHeld,
+    paysOut: till?.paysOut ?? false,
   });
   const { title, cashLimit, paysOut } = form.values;
   const name = till?.name ?? toTillName(title);
@@ -82,40 +86,30 @@ function TillForm({ till, close }: { readonly till: TillView | undefined; readon
   );
   const remove = useApiAction("DELETE /api/v1/tills/{till}", { params: { till: name } }, close);
   return (
-    <form onSubmit={form.onSubmit(() => save.mutate())}>
-      <Stack>
-        <TextInput
-          label={say("till.title")}
-          description={name === "" ? undefined : say("till.numbers", { receipt: `${name}-1` })}
-          {...form.getInputProps("title")}
-          maxLength={100}
-          data-autofocus
+    <Form action={save} isReady={name !== ""}>
+      <TextField
+        label={say("till.title")}
+        description={name === "" ? undefined : say("till.numbers", { receipt: `${name}-1` })}
+        {...form.bind("title")}
+        maxLength={100}
+        data-autofocus
+      />
+      <SimpleGrid cols={{ base: 1, sm: 2 }} style={{ alignItems: "end" }}>
+        <MoneyInput
+          label={say("till.most")}
+          description={say("till.most.hint")}
+          onAmount={form.set("cashLimit")}
+          {...(till && till.mostHeld > 0 ? { first: till.mostHeld } : {})}
         />
-        <SimpleGrid cols={{ base: 1, sm: 2 }} style={{ alignItems: "end" }}>
-          <MoneyInput
-            label={say("till.most")}
-            description={say("till.most.hint")}
-            onAmount={(value) => form.setValues({ cashLimit: value })}
-            {...(till && till.mostHeld > 0 ? { first: till.mostHeld } : {})}
-          />
-        </SimpleGrid>
-        <Switch
-          label={say("till.pays-out")}
-          description={say("till.pays-out.hint")}
-          {...form.getInputProps("paysOut", { type: "checkbox" })}
-        />
-        <ProblemNotice error={save.error ?? remove.error} />
-        <Group>
-          <Button type="submit" loading={save.isPending} disabled={name === ""}>
-            {say("page.save")}
-          </Button>
-          {till && !till.open && (
-            <Button variant="default" loading={remove.isPending} onClick={() => remove.mutate()}>
-              {say("till.remove")}
-            </Button>
-          )}
-        </Group>
-      </Stack>
-    </form>
+      </SimpleGrid>
+      <SwitchField
+        label={say("till.pays-out")}
+        description={say("till.pays-out.hint")}
+        {...form.bind("paysOut")}
+      />
+      <FormFoot label={say("page.save")} otherError={remove.error}>
+        {till && !till.open && <ActionButton action={remove}>{say("till.remove")}</ActionButton>}
+      </FormFoot>
+    </Form>
   );
 }

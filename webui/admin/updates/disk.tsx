@@ -1,8 +1,8 @@
 // Disk encryption of the appliance: the recovery key to write down, and where the disk key is stored.
-import { Button, Code, Stack, Text } from "@mantine/core";
+import { Code, Text } from "@mantine/core";
 import { useApiAction } from "../../shared/actions.ts";
+import { Form, FormFoot } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { Section } from "../parts/section.tsx";
@@ -19,24 +19,14 @@ export function RecoveryKey({
   readonly done?: () => void;
 }) {
   const { say } = useWords();
-  const { mutate, error, isPending } = useApiAction("DELETE /api/v1/box/disk/recovery-key", {}, done);
+  const remove = useApiAction("DELETE /api/v1/box/disk/recovery-key", {}, done);
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate();
-      }}
-    >
-      <Stack>
-        <Code block fz="lg" aria-label={say("disk.recovery")} style={{ whiteSpace: "pre-wrap" }}>
-          {text}
-        </Code>
-        <ProblemNotice error={error} />
-        <Button type="submit" w="fit-content" loading={isPending}>
-          {say("disk.recovery.noted")}
-        </Button>
-      </Stack>
-    </form>
+    <Form action={remove}>
+      <Code block fz="lg" aria-label={say("disk.recovery")} style={{ whiteSpace: "pre-wrap" }}>
+        {text}
+      </Code>
+      <FormFoot label={say("disk.recovery.noted")} w="fit-content" row={false} />
+    </Form>
   );
 }
 

@@ -1,14 +1,14 @@
 // Shows the appliance's software version and installs an update file.
-import { Button, FileInput, Group, Progress, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { FileInput, Progress, Text } from "@mantine/core";
 import { IconFileImport } from "@tabler/icons-react";
 import { useState } from "react";
 import type { UpdateView } from "../../../daemon/features/updates/routes/updates.ts";
 import { useAction } from "../../shared/actions.ts";
 import { apiUrl } from "../../shared/api.ts";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { sendFile } from "../../shared/send-file.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { Section } from "../parts/section.tsx";
@@ -47,47 +47,36 @@ const isInstalling = (update: UpdateView | undefined): boolean =>
 
 function UpdateUploadForm() {
   const { say } = useWords();
-  const form = useForm({ initialValues: { file: null as File | null } });
+  const form = useFields({ file: null as File | null });
   const { file } = form.values;
   const [percent, setPercent] = useState(0);
-  const { mutate, data, error, isPending } = useAction(
+  const action = useAction(
     (chosen: File) =>
       sendFile(new XMLHttpRequest(), apiUrl("POST /api/v1/update"), chosen, setPercent) as Promise<{
         readonly version: string;
       }>,
   );
-  if (data) return <Text role="status">{say("update.taken", { version: data.version })}</Text>;
+  if (action.data) return <Text role="status">{say("update.taken", { version: action.data.version })}</Text>;
   return (
-    <form
-      onSubmit={form.onSubmit(() => {
-        if (file) mutate(file);
-      })}
-    >
-      <Stack gap="sm">
-        <FileInput
-          clearable
-          label={say("update.file")}
-          description={say("update.file.hint")}
-          placeholder={say("update.file.choose")}
-          leftSection={<IconFileImport size={18} aria-hidden />}
-          clearButtonProps={{ "aria-label": say("page.close") }}
-          styles={{ placeholder: { color: "var(--mantine-color-dimmed)" } }}
-          {...form.getInputProps("file")}
-          disabled={isPending}
-        />
-        {isPending && (
-          <div role="status">
-            <Progress value={percent} aria-label={say("update.file")} mb={4} />
-            <Text size="sm">{say("update.sending", { percent })}</Text>
-          </div>
-        )}
-        <ProblemNotice error={error} />
-        <Group>
-          <Button type="submit" variant="default" loading={isPending} disabled={file === null}>
-            {say("update.install")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <Form action={action} isReady={file !== null} onSubmit={() => file && action.mutate(file)} gap="sm">
+      <FileInput
+        clearable
+        label={say("update.file")}
+        description={say("update.file.hint")}
+        placeholder={say("update.file.choose")}
+        leftSection={<IconFileImport size={18} aria-hidden />}
+        clearButtonProps={{ "aria-label": say("page.close") }}
+        styles={{ placeholder: { color: "var(--mantine-color-dimmed)" } }}
+        {...form.getInputProps("file")}
+        disabled={action.isPending}
+      />
+      {action.isPending && (
+        <div role="status">
+          <Progress value={percent} aria-label={say("update.file")} mb={4} />
+          <Text size="sm">{say("update.sending", { percent })}</Text>
+        </div>
+      )}
+      <FormFoot label={say("update.install")} variant="default" />
+    </Form>
   );
 }

@@ -1,9 +1,9 @@
 // Imports vouchers from another program. The administrator checks the columns and totals in a preview before
 // any voucher becomes valid.
-import { Alert, Button, Group, Select, Stack, Table } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Alert, Button, Group, Stack, Table } from "@mantine/core";
 import type { Answer } from "../../shared/api.ts";
-import { bindField } from "../parts/bind-field.ts";
+import { SelectField } from "../../shared/choices.tsx";
+import { useFields } from "../../shared/fields.ts";
 import { useState } from "react";
 import type { VoucherFieldName, VoucherListPreview } from "../../../daemon/features/vouchers/routes.ts";
 import { useAction } from "../../shared/actions.ts";
@@ -40,7 +40,7 @@ const uploadWithChoices = (url: string, { file, columns, dates, creditAs }: List
 export function VoucherImport() {
   const { say } = useWords();
   const [upload, setUpload] = useState<Upload>();
-  const form = useForm({ initialValues: { creditAs: undefined as CreditOrigin | undefined } });
+  const form = useFields({ creditAs: undefined as CreditOrigin | undefined });
   const { creditAs } = form.values;
   const previewMutation = useAction(
     async (choices: ListChoices) =>
@@ -85,7 +85,7 @@ export function VoucherImport() {
         label={say("voucher.origin")}
         texts="voucher.origin"
         origins={listedCreditOrigins}
-        {...bindField(form, "creditAs")}
+        {...form.bind("creditAs")}
       />
       <ProblemNotice error={previewMutation.error ?? importMutation.error} />
       <Group>
@@ -104,12 +104,11 @@ export function VoucherImport() {
 function DateOrder({ value, change }: { readonly value: string; readonly change: (order: string) => void }) {
   const { say } = useWords();
   return (
-    <Select
+    <SelectField
       label={say("import.voucher.dates")}
       value={value}
       data={dateOrders.map((order) => ({ value: order, label: say(`import.voucher.dates.${order}`) }))}
-      onChange={(order) => change(order ?? "list")}
-      allowDeselect={false}
+      change={change}
     />
   );
 }

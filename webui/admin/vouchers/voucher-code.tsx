@@ -1,9 +1,8 @@
 // Redeems a voucher that a user brings to the desk.
-import { Button, Stack, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
 import type { TillPersonView } from "../../../daemon/features/tills/routes.ts";
 import { useApiAction } from "../../shared/actions.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 interface Props {
@@ -13,9 +12,9 @@ interface Props {
 
 export function VoucherCodeForm({ person, done }: Props) {
   const { say, money } = useWords();
-  const form = useForm({ initialValues: { code: "" } });
+  const form = useFields({ code: "" });
   const { code } = form.values;
-  const { mutate, error, isPending } = useApiAction(
+  const action = useApiAction(
     "POST /api/v1/users/{login}/vouchers",
     (typed: string) => ({ params: { login: person.login }, body: { code: typed } }),
     ({ amount, balance }) =>
@@ -24,22 +23,17 @@ export function VoucherCodeForm({ person, done }: Props) {
       ),
   );
   return (
-    <form onSubmit={form.onSubmit(() => mutate(code))}>
-      <Stack gap="sm">
-        <TextInput
-          size="lg"
-          label={say("voucher.code")}
-          placeholder="ABCD-EFGH-JKLM"
-          {...form.getInputProps("code")}
-          autoComplete="off"
-          maxLength={64}
-          autoFocus
-        />
-        <ProblemNotice error={error} />
-        <Button type="submit" size="lg" loading={isPending} disabled={code.trim().length < 4}>
-          {say("voucher.use")}
-        </Button>
-      </Stack>
-    </form>
+    <Form action={action} isReady={code.trim().length >= 4} onSubmit={() => action.mutate(code)} gap="sm">
+      <TextField
+        size="lg"
+        label={say("voucher.code")}
+        placeholder="ABCD-EFGH-JKLM"
+        {...form.bind("code")}
+        autoComplete="off"
+        maxLength={64}
+        autoFocus
+      />
+      <FormFoot label={say("voucher.use")} size="lg" row={false} />
+    </Form>
   );
 }

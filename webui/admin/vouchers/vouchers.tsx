@@ -1,9 +1,9 @@
 // Vouchers page: creates batches, downloads their printable sheets, and imports vouchers from another
 // program.
-import { Alert, Button, Group, NumberInput, Stack, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Alert, Button, Group, NumberInput, Stack } from "@mantine/core";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { bindField } from "../parts/bind-field.ts";
 import { IconDownload, IconUpload } from "@tabler/icons-react";
 import { useMemo, useState } from "react";
 import type { VoucherBatchView } from "../../../daemon/features/vouchers/routes.ts";
@@ -78,14 +78,12 @@ function MadeBatch({ batch }: { readonly batch: VoucherBatchView }) {
 
 function BatchForm() {
   const { say } = useWords();
-  const form = useForm({
-    initialValues: {
-      title: "",
-      amount: undefined as number | undefined,
-      count: 20 as number | string,
-      endsAt: undefined as number | undefined,
-      creditAs: undefined as NewCreditOrigin | undefined,
-    },
+  const form = useFields({
+    title: "",
+    amount: undefined as number | undefined,
+    count: 20 as number | string,
+    endsAt: undefined as number | undefined,
+    creditAs: undefined as NewCreditOrigin | undefined,
   });
   const { title, amount, count, endsAt, creditAs } = form.values;
   const create = useApiAction("POST /api/v1/vouchers", {
@@ -98,42 +96,31 @@ function BatchForm() {
   });
   if (create.data) return <MadeBatch batch={create.data.batch} />;
   return (
-    <form onSubmit={form.onSubmit(() => create.mutate())}>
-      <Stack>
-        <TextInput
-          label={say("voucher.purpose")}
-          description={say("voucher.purpose.hint")}
-          {...form.getInputProps("title")}
-          maxLength={200}
-          data-autofocus
-        />
-        <MoneyInput label={say("voucher.value")} onAmount={(value) => form.setValues({ amount: value })} />
-        <NumberInput
-          label={say("voucher.count")}
-          {...form.getInputProps("count")}
-          min={1}
-          max={5_000}
-          allowDecimal={false}
-        />
-        <ExpiryInput label={say("voucher.until")} change={(value) => form.setValues({ endsAt: value })} />
-        <CreditOriginInput
-          label={say("voucher.origin")}
-          texts="voucher.origin"
-          origins={newCreditOrigins}
-          {...bindField(form, "creditAs")}
-        />
-        <ProblemNotice error={create.error} />
-        <Group>
-          <Button
-            type="submit"
-            loading={create.isPending}
-            disabled={title.trim() === "" || (amount ?? 0) <= 0 || !creditAs}
-          >
-            {say("voucher.add")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <Form action={create} isReady={title.trim() !== "" && (amount ?? 0) > 0 && creditAs !== undefined}>
+      <TextField
+        label={say("voucher.purpose")}
+        description={say("voucher.purpose.hint")}
+        {...form.bind("title")}
+        maxLength={200}
+        data-autofocus
+      />
+      <MoneyInput label={say("voucher.value")} onAmount={form.set("amount")} />
+      <NumberInput
+        label={say("voucher.count")}
+        {...form.getInputProps("count")}
+        min={1}
+        max={5_000}
+        allowDecimal={false}
+      />
+      <ExpiryInput label={say("voucher.until")} change={form.set("endsAt")} />
+      <CreditOriginInput
+        label={say("voucher.origin")}
+        texts="voucher.origin"
+        origins={newCreditOrigins}
+        {...form.bind("creditAs")}
+      />
+      <FormFoot label={say("voucher.add")} />
+    </Form>
   );
 }
 

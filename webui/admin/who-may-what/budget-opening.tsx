@@ -9,6 +9,7 @@ import type {
 import { foldForSearch } from "../../../daemon/words/index.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { BudgetBalance } from "../../shared/budget-balance.tsx";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -21,7 +22,7 @@ type Owner = Pick<BudgetView, "kind" | "name">;
 export function OpenBudgetButton({ kind, name }: Owner) {
   const { say } = useWords();
   const [, navigate] = useLocation();
-  const { mutate, error, isPending } = useApiAction(
+  const save = useApiAction(
     "PATCH /api/v1/budgets/{kind}/{name}",
     { params: { kind, name }, body: { pays: true, version: 0 } },
     ({ purse }) => navigate(budgetUrl(purse)),
@@ -30,11 +31,9 @@ export function OpenBudgetButton({ kind, name }: Owner) {
     <>
       <Text size="sm">{say("budget.open.effect")}</Text>
       <Group>
-        <Button variant="default" loading={isPending} onClick={() => mutate()}>
-          {say("budget.open.go")}
-        </Button>
+        <ActionButton action={save}>{say("budget.open.go")}</ActionButton>
       </Group>
-      <ProblemNotice error={error} />
+      <ProblemNotice error={save.error} />
     </>
   );
 }

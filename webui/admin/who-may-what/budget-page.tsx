@@ -1,6 +1,5 @@
 // Page of one budget: its balance, then its movements and members beside its terms.
-import { Button, Group, Menu, Skeleton, Stack, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Button, Menu, Skeleton, Stack, Text } from "@mantine/core";
 import { IconArrowBackUp, IconCoins, IconPrinter } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 import { useLocation, useParams } from "wouter";
@@ -9,6 +8,8 @@ import { formatDay } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { isRunningOut } from "../../shared/budget-balance.tsx";
 import { BudgetMembers, BudgetSpenders, useBudgetUse } from "../../shared/budget-use.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
@@ -187,10 +188,10 @@ function AllocationForm({
 }: Props & { readonly act: Allocation; readonly close: () => void }) {
   const { say, money } = useWords();
   const { kind, name, title, balance: before } = budget;
-  const form = useForm({ initialValues: { amount: 0, reason: "" } });
+  const form = useFields({ amount: 0, reason: "" });
   const { amount, reason } = form.values;
   const signed = act === "allocate" ? amount : -amount;
-  const { mutate, error, isPending } = useApiAction(
+  const action = useApiAction(
     "POST /api/v1/budgets/{kind}/{name}/allocations",
     (body: typeof form.values) => ({ params: { kind, name }, body }),
     {
@@ -203,30 +204,24 @@ function AllocationForm({
   );
   const isReady = amount > 0 && reason.trim() !== "" && (act === "allocate" || amount <= before);
   return (
-    <form
-      onSubmit={form.onSubmit(() =>
-        isReady && !isPending ? mutate({ amount: signed, reason: reason.trim() }) : undefined,
-      )}
+    <Form
+      action={action}
+      isReady={isReady}
+      onSubmit={() => action.mutate({ amount: signed, reason: reason.trim() })}
+      gap="sm"
     >
-      <Stack gap="sm">
-        <MoneyInput
-          label={say("budget.amount")}
-          onAmount={(typed = 0) => form.setFieldValue("amount", typed)}
-          data-autofocus
-        />
-        <TextInput label={say("budget.reason")} {...form.getInputProps("reason")} maxLength={200} />
-        {amount > 0 && (
-          <Text className="figures">
-            {say("person.credit.effect", { before: money(before), after: money(before + signed) })}
-          </Text>
-        )}
-        <ProblemNotice error={error} />
-        <Group>
-          <Button type="submit" loading={isPending} disabled={!isReady}>
-            {say(`budget.${act}`)}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+      <MoneyInput
+        label={say("budget.amount")}
+        onAmount={(typed = 0) => form.setFieldValue("amount", typed)}
+        data-autofocus
+      />
+      <TextField label={say("budget.reason")} {...form.bind("reason")} maxLength={200} />
+      {amount > 0 && (
+        <Text className="figures">
+          {say("person.credit.effect", { before: money(before), after: money(before + signed) })}
+        </Text>
+      )}
+      <FormFoot label={say(`budget.${act}`)} />
+    </Form>
   );
 }

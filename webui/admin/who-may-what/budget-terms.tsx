@@ -1,10 +1,12 @@
 // The terms of a budget, each edited separately: who is in charge, when it pays, its refill, its warning and
 // its code.
-import { NativeSelect, Switch, Text, TextInput } from "@mantine/core";
-import type { BudgetView } from "../../../daemon/features/who-may-what/routes/budgets.ts";
+import { NativeSelect, Switch, Text } from "@mantine/core";
+import type { BudgetView } from "../../../daemon/features/limits/routes/budgets.ts";
 import { callApi } from "../../shared/api.ts";
+import { TextField } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
@@ -89,12 +91,7 @@ export function BudgetTerms({ budget }: Props) {
           {...saving<string>("code")}
         >
           {(code, change) => (
-            <TextInput
-              aria-label={say("budget.terms.code")}
-              value={code}
-              onChange={(event) => change(event.currentTarget.value)}
-              maxLength={64}
-            />
+            <TextField aria-label={say("budget.terms.code")} value={code} change={change} maxLength={64} />
           )}
         </ValueFact>
       </Facts>
@@ -120,9 +117,7 @@ function HeadFact({ budget: { kind, name, manager = "", managerName = "", versio
             chosen={login || undefined}
             choose={(chosen = "") => change(chosen)}
           />
-          <Text size="sm" c="dimmed">
-            {say("budget.manager.hint")}
-          </Text>
+          <Hint>{say("budget.manager.hint")}</Hint>
         </>
       )}
     </ValueFact>

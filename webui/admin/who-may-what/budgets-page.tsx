@@ -1,12 +1,12 @@
 // The console's list of budgets. It also offers to convert quotas of money into budgets.
-import { Button, Group, Select, Stack, Text } from "@mantine/core";
-import { IconPlus } from "@tabler/icons-react";
+import { Button, Group, Select, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Link, Redirect } from "wouter";
 import type { BudgetView } from "../../../daemon/features/who-may-what/routes/budgets.ts";
 import { isRunningOut } from "../../shared/budget-balance.tsx";
-import { LoadError, StatusBadge } from "../../shared/states.tsx";
+import { AddButton } from "../../shared/buttons.tsx";
+import { Hint, LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable, RowLink } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
@@ -37,9 +37,7 @@ export function BudgetsPage() {
           </Button>
         </Allowed>
         <Allowed to="prices.change">
-          <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
-            {say("budget.open")}
-          </Button>
+          <AddButton onClick={aside.add}>{say("budget.open")}</AddButton>
         </Allowed>
       </PageHead>
       <Stack>
@@ -54,9 +52,7 @@ export function BudgetsPage() {
         {data && data.convertible.length > 0 && (
           <Allowed to="prices.change">
             <Section title={say("budget.convert.title")}>
-              <Text size="sm" c="dimmed">
-                {say("budget.convert.hint")}
-              </Text>
+              <Hint>{say("budget.convert.hint")}</Hint>
               {data.convertible.slice(0, maxOffers).map((quota) => (
                 <ConvertOffer key={`${quota.kind} ${quota.name}`} quota={quota} />
               ))}

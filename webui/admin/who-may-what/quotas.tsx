@@ -1,24 +1,16 @@
 // Shows how much is left of the quota of a user, group, department or activity, with the form that sets it.
-import {
-  Button,
-  Group,
-  NumberInput,
-  Radio,
-  Select,
-  SimpleGrid,
-  Skeleton,
-  Stack,
-  Switch,
-  Text,
-} from "@mantine/core";
-import { type UseFormReturnType, useForm } from "@mantine/form";
+import { Button, Group, NumberInput, Radio, SimpleGrid, Skeleton, Stack } from "@mantine/core";
 import type { QuotaView } from "../../../daemon/features/limits/routes/quotas.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { SelectField, SwitchField } from "../../shared/choices.tsx";
+import { type Fields, useFields } from "../../shared/fields.ts";
+import { Form, FormFoot } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useApi } from "../../shared/queries.ts";
 import { QuotaBar } from "../../shared/quota-bar.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { EditableFact, Facts } from "../parts/facts.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
@@ -37,13 +29,7 @@ export function QuotaSection({ kind, name }: QuotaOwnerProps) {
   const ownQuota = quotas?.quotas.find((quota) => quota.kind === kind && quota.name === name);
   return (
     <Section id="quota" title={say("quota.title")}>
-      {kind === "group" ? (
-        <Text size="sm" c="dimmed">
-          {say("quota.group.hint")}
-        </Text>
-      ) : (
-        <QuotaUsage kind={kind} name={name} />
-      )}
+      {kind === "group" ? <Hint>{say("quota.group.hint")}</Hint> : <QuotaUsage kind={kind} name={name} />}
       {mayChange && !quotas && <Skeleton h={120} />}
       {quotas && (
         <Facts>
@@ -71,14 +57,9 @@ function QuotaUsage({ kind, name }: QuotaOwnerProps) {
   const mayChange = usePermissions()("prices.change");
   const params = { kind, name };
   const lines = useQuotaLines(params);
-  const { mutate, error, isPending } = useApiAction("POST /api/v1/quotas/{kind}/{name}/reset", { params });
+  const action = useApiAction("POST /api/v1/quotas/{kind}/{name}/reset", { params });
   if (!lines) return <Skeleton h={48} />;
-  if (lines.length === 0)
-    return (
-      <Text size="sm" c="dimmed">
-        {say("quota.none")}
-      </Text>
-    );
+  if (lines.length === 0) return <Hint>{say("quota.none")}</Hint>;
   return (
     <Stack gap="xs">
       {lines.map((line) => (
@@ -86,12 +67,12 @@ function QuotaUsage({ kind, name }: QuotaOwnerProps) {
       ))}
       {mayChange && lines.some((line) => line.kind === kind && line.used > 0) && (
         <Group>
-          <Button size="xs" variant="default" loading={isPending} onClick={() => mutate()}>
+          <ActionButton action={action} size="xs">
             {say("quota.reset")}
-          </Button>
+          </ActionButton>
         </Group>
       )}
-      <ProblemNotice error={error} />
+      <ProblemNotice error={action.error} />
     </Stack>
   );
 }
@@ -113,20 +94,18 @@ interface QuotaFormProps extends QuotaOwnerProps {
 
 function QuotaForm({ kind, name, quota, close }: QuotaFormProps) {
   const { say } = useWords();
-  const form = useForm<QuotaValues>({
-    initialValues: {
-      pages: quota?.pages,
-      color: quota?.color,
-      amount: quota?.amount,
-      span: quota?.span ?? "month",
-      sheets: quota?.sheets ?? false,
-      pays: quota?.beyond ?? "cap",
-      appliesNow: false,
-    },
+  const form = useFields<QuotaValues>({
+    pages: quota?.pages,
+    color: quota?.color,
+    amount: quota?.amount,
+    span: quota?.span ?? "month",
+    sheets: quota?.sheets ?? false,
+    pays: quota?.beyond ?? "cap",
+    appliesNow: false,
   });
   const { pages, color, amount, span, sheets, pays, appliesNow } = form.values;
   const params = { kind, name };
-  const { mutate, error, isPending } = useApiAction(
+  const save = useApiAction(
     "PUT /api/v1/quotas/{kind}/{name}",
     {
       params,
@@ -144,59 +123,42 @@ function QuotaForm({ kind, name, quota, close }: QuotaFormProps) {
   const remove = useApiAction("DELETE /api/v1/quotas/{kind}/{name}", { params }, close);
   const isEmpty = pages === undefined && color === undefined && amount === undefined;
   return (
-    <form onSubmit={form.onSubmit(() => (isEmpty ? undefined : mutate()))}>
-      <Stack gap="sm">
-        <QuotaLimitFields form={form} />
-        <WhoPaysChoice value={pays} change={(value) => form.setValues({ pays: value })} />
-        <Switch label={say("quota.sheets")} {...form.getInputProps("sheets", { type: "checkbox" })} />
+    <Form action={save} isReady={!isEmpty} gap="sm">
+      <QuotaLimitFields form={form} />
+      <WhoPaysChoice {...form.bind("pays")} />
+      <SwitchField label={say("quota.sheets")} {...form.bind("sheets")} />
+      {quota && <SwitchField label={say("quota.now")} {...form.bind("appliesNow")} />}
+      <FormFoot label={say("quota.set")} variant="default" otherError={remove.error}>
+        <Button variant="subtle" onClick={close}>
+          {say("page.cancel")}
+        </Button>
         {quota && (
-          <Switch label={say("quota.now")} {...form.getInputProps("appliesNow", { type: "checkbox" })} />
+          <ActionButton action={remove} variant="subtle" color="red">
+            {say("quota.remove")}
+          </ActionButton>
         )}
-        <ProblemNotice error={error ?? remove.error} />
-        <Group>
-          <Button type="submit" variant="default" loading={isPending} disabled={isEmpty}>
-            {say("quota.set")}
-          </Button>
-          <Button variant="subtle" onClick={close}>
-            {say("page.cancel")}
-          </Button>
-          {quota && (
-            <Button variant="subtle" color="red" loading={remove.isPending} onClick={() => remove.mutate()}>
-              {say("quota.remove")}
-            </Button>
-          )}
-        </Group>
-      </Stack>
-    </form>
+      </FormFoot>
+    </Form>
   );
 }
 
 /** Fields for the limits of a quota and the period that they apply to. */
-function QuotaLimitFields({ form }: { readonly form: UseFormReturnType<QuotaValues> }) {
+function QuotaLimitFields({ form }: { readonly form: Fields<QuotaValues> }) {
   const { say } = useWords();
-  const { pages, color, amount } = form.values;
+  const { amount } = form.values;
   return (
     <SimpleGrid type="container" cols={{ base: 1, "340px": 2 }} spacing="sm">
-      <CountInput
-        label={say("quota.pages")}
-        value={pages}
-        change={(value) => form.setValues({ pages: value })}
-      />
-      <CountInput
-        label={say("quota.color")}
-        value={color}
-        change={(value) => form.setValues({ color: value })}
-      />
+      <CountInput label={say("quota.pages")} {...form.bind("pages")} />
+      <CountInput label={say("quota.color")} {...form.bind("color")} />
       <MoneyInput
         label={say("quota.amount")}
         {...omitUndefined({ first: amount })}
-        onAmount={(value) => form.setValues({ amount: value })}
+        onAmount={form.set("amount")}
       />
-      <Select
+      <SelectField
         label={say("quota.span")}
-        allowDeselect={false}
         data={quotaSpans.map((value) => ({ value, label: say(`quota.span.${value}`) }))}
-        {...form.getInputProps("span")}
+        {...form.bind("span")}
       />
     </SimpleGrid>
   );

@@ -1,14 +1,14 @@
 // Page of access rights, shown as a matrix with a row for each user group and a column for each printer
 // function. The matrix applies to all printers, to a printer group, or to one printer.
-import { Button, Group, Select, Skeleton, Table, Text, TextInput, UnstyledButton } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Group, Select, Skeleton, Table, Text, UnstyledButton } from "@mantine/core";
+import { useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { bindField } from "../parts/bind-field.ts";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
 import { foldForSearch } from "../../../daemon/words/index.ts";
-import { LoadError, ProblemNotice } from "../../shared/states.tsx";
+import { Hint, LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { printersQuery } from "../parts/queries.ts";
@@ -116,14 +116,14 @@ export function RightsTable(scope: PrinterSelection) {
   return (
     <>
       {rows.length > searchThreshold && (
-        <TextInput
+        <TextField
           type="search"
           mb="md"
           maw={420}
           aria-label={say("table.filter")}
           placeholder={say("table.filter")}
           value={filter}
-          onChange={(event) => setFilter(event.currentTarget.value)}
+          change={setFilter}
         />
       )}
       <Table.ScrollContainer minWidth={820}>
@@ -165,9 +165,7 @@ export function RightsTable(scope: PrinterSelection) {
         <Text size="sm">{say("table.capped", { n: maxRows, total: found.length })}</Text>
       )}
       <RightLegend />
-      <Text size="sm" c="dimmed">
-        {say("right.ifax.hint")}
-      </Text>
+      <Hint>{say("right.ifax.hint")}</Hint>
       <ProblemNotice error={act.error} />
       <AddGroupForm
         isAdding={act.isPending}
@@ -239,17 +237,17 @@ function AddGroupForm({
   readonly add: (group: string, done: () => void) => void;
 }) {
   const { say } = useWords();
-  const form = useForm({ initialValues: { group: "" } });
+  const form = useFields({ group: "" });
   const { group } = form.values;
   return (
-    <form onSubmit={form.onSubmit(() => add(group.trim(), form.reset))}>
+    <Form isReady={group.trim() !== ""} onSubmit={() => add(group.trim(), form.reset)}>
       <Group align="flex-end" mt="md">
-        <GroupInput label={say("right.add.group")} {...bindField(form, "group")} />
-        <Button type="submit" variant="default" disabled={group.trim() === ""} loading={isAdding}>
+        <GroupInput label={say("right.add.group")} {...form.bind("group")} />
+        <SubmitButton variant="default" loading={isAdding}>
           {say("right.add")}
-        </Button>
+        </SubmitButton>
       </Group>
-    </form>
+    </Form>
   );
 }
 

@@ -1,5 +1,5 @@
 // Fields for whom a print rule asks for approval.
-import { Select } from "@mantine/core";
+import { SelectField } from "../../shared/choices.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
 import { GroupInput } from "../parts/unit-input.tsx";
@@ -18,13 +18,12 @@ export function ApproverFields({ approver, change }: Props) {
   const { say } = useWords();
   return (
     <>
-      <Select
+      <SelectField
         label={say("rule.approver")}
         description={say("rule.approver.hint")}
         value={approver.kind}
-        allowDeselect={false}
         data={kinds.map((kind) => ({ value: kind, label: say(`rule.approver.${kind}`) }))}
-        onChange={(chosen) => {
+        change={(chosen) => {
           const kind = kinds.find((each) => each === chosen) ?? approver.kind;
           change(kind === "person" || kind === "group" ? { kind, name: "" } : { kind });
         }}

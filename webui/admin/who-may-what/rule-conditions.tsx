@@ -1,7 +1,8 @@
 // Fields for a print rule's conditions: who prints, what, where and when. A job must match all that are
 // filled in.
-import { MultiSelect, NumberInput, Select, SimpleGrid, TagsInput, TextInput } from "@mantine/core";
+import { MultiSelect, NumberInput, Select, SimpleGrid, TagsInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
+import { TextField } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useWords } from "../../shared/words.tsx";
@@ -64,13 +65,11 @@ export function RuleConditions({ when, change }: ConditionsProps) {
       {renderCount("colorPagesOver", say("rule.color-pages-over"))}
       {renderYesNo("color", say("rule.color"), say("rule.if.color"), say("rule.if.black"))}
       {renderYesNo("twoSided", say("rule.sides"), say("rule.if.two-sided"), say("rule.if.one-sided"))}
-      <TextInput
+      <TextField
         label={say("rule.title-like")}
         description={say("rule.title-like.hint")}
         value={when.title ?? ""}
-        onChange={(event) =>
-          setCondition("title", event.currentTarget.value === "" ? undefined : event.currentTarget.value)
-        }
+        change={(text) => setCondition("title", text === "" ? undefined : text)}
         maxLength={198}
       />
       <MoneyInput
@@ -181,11 +180,11 @@ function HoursFields({
 }: Pick<ConditionsProps, "when"> & { readonly put: (hours: RuleHours | undefined) => void }) {
   const { say } = useWords();
   const renderTime = (field: "from" | "to", label: string) => (
-    <TextInput
+    <TextField
       type="time"
       label={label}
       value={hours?.[field] ?? ""}
-      onChange={({ currentTarget: { value } }) =>
+      change={(value) =>
         put(value === "" ? undefined : { from: "08:00", to: "18:00", ...hours, [field]: value })
       }
     />

@@ -1,11 +1,12 @@
 // Form for one print rule: its conditions and its action.
-import { Button, Checkbox, Group, NumberInput, Select, Stack, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
-import { bindField } from "../parts/bind-field.ts";
+import { Group, NumberInput, Select, Text } from "@mantine/core";
+import { CheckboxField, SelectField } from "../../shared/choices.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { useQuery } from "@tanstack/react-query";
 import { newIdempotencyKey } from "../../shared/api.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { printersQuery } from "../parts/queries.ts";
 import { type Approver, ApproverFields } from "./rule-approver.tsx";
@@ -39,15 +40,13 @@ interface Props {
 export function RuleForm({ rule, isSaving, error, save }: Props) {
   const words = useWords();
   const { say } = words;
-  const form = useForm({
-    initialValues: {
-      title: rule?.title ?? "",
-      when: (rule?.when ?? {}) as Rule["when"],
-      kind: (rule?.action.do ?? "two-sided") as ActionKind,
-      value: actionValueOf(rule?.action),
-      approver: (rule?.action.do === "approve" ? rule.action.approver : { kind: "class-head" }) as Approver,
-      isDiagonal: rule?.action.do === "watermark" && rule.action.diagonal === true,
-    },
+  const form = useFields({
+    title: rule?.title ?? "",
+    when: (rule?.when ?? {}) as Rule["when"],
+    kind: (rule?.action.do ?? "two-sided") as ActionKind,
+    value: actionValueOf(rule?.action),
+    approver: (rule?.action.do === "approve" ? rule.action.approver : { kind: "class-head" }) as Approver,
+    isDiagonal: rule?.action.do === "watermark" && rule.action.diagonal === true,
   });
   const { title, when, kind, value, approver, isDiagonal } = form.values;
   const action = buildAction(kind, value.trim(), approver, isDiagonal);
@@ -60,50 +59,36 @@ export function RuleForm({ rule, isSaving, error, save }: Props) {
     ...(rule?.off ? { off: true } : {}),
   };
   return (
-    <form
-      onSubmit={form.onSubmit(() => {
-        if (draft) save(draft);
-      })}
-    >
-      <Stack>
-        <TextInput label={say("rule.title")} {...form.getInputProps("title")} maxLength={200} />
-        <RuleConditions when={when} change={(next) => form.setValues({ when: next })} />
-        <Select
-          label={say("rule.then")}
-          value={kind}
-          allowDeselect={false}
-          data={actions.map((each) => ({ value: each, label: say(`rule.do.${each}`) }))}
-          onChange={(chosen) => {
-            form.setValues({ kind: actions.find((each) => each === chosen) ?? kind, value: "" });
-          }}
-        />
-        <ActionValueInput act={kind} {...bindField(form, "value")} />
-        {kind === "watermark" && (
-          <Checkbox
-            label={say("rule.watermark.diagonal")}
-            {...form.getInputProps("isDiagonal", { type: "checkbox" })}
-          />
-        )}
-        {kind === "approve" && (
-          <ApproverFields approver={approver} change={(next) => form.setValues({ approver: next })} />
-        )}
-        {draft && (
-          <Text role="status">
-            {say("rule.sentence", {
-              when: describeConditions(words, draft),
-              act: describeRuleAction(words, draft),
-            })}
-          </Text>
-        )}
-        {draft && <RuleTrial rule={draft} />}
-        <ProblemNotice error={error} />
-        <Group>
-          <Button type="submit" loading={isSaving} disabled={!draft}>
-            {say(rule ? "page.save" : "rule.add")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+    <Form isReady={draft !== undefined} onSubmit={() => draft && save(draft)}>
+      <TextField label={say("rule.title")} {...form.bind("title")} maxLength={200} />
+      <RuleConditions when={when} change={form.set("when")} />
+      <SelectField
+        label={say("rule.then")}
+        value={kind}
+        data={actions.map((each) => ({ value: each, label: say(`rule.do.${each}`) }))}
+        change={(chosen) => {
+          form.setValues({ kind: actions.find((each) => each === chosen) ?? kind, value: "" });
+        }}
+      />
+      <ActionValueInput act={kind} {...form.bind("value")} />
+      {kind === "watermark" && (
+        <CheckboxField label={say("rule.watermark.diagonal")} {...form.bind("isDiagonal")} />
+      )}
+      {kind === "approve" && <ApproverFields approver={approver} change={form.set("approver")} />}
+      {draft && (
+        <Text role="status">
+          {say("rule.sentence", {
+            when: describeConditions(words, draft),
+            act: describeRuleAction(words, draft),
+          })}
+        </Text>
+      )}
+      {draft && <RuleTrial rule={draft} />}
+      <ProblemNotice error={error} />
+      <Group>
+        <SubmitButton loading={isSaving}>{say(rule ? "page.save" : "rule.add")}</SubmitButton>
+      </Group>
+    </Form>
   );
 }
 
@@ -184,34 +169,21 @@ function ActionValueInput({
     );
   if (act === "mail")
     return (
-      <TextInput
-        type="email"
-        label={say("rule.mail.to")}
-        value={value}
-        onChange={(event) => change(event.currentTarget.value)}
-        maxLength={254}
-      />
+      <TextField type="email" label={say("rule.mail.to")} value={value} change={change} maxLength={254} />
     );
   if (act === "watermark")
     return (
       <>
-        <Text size="sm" c="dimmed">
-          {say("rule.watermark.hint")}
-        </Text>
-        <TextInput
-          label={say("rule.watermark.message")}
-          value={value}
-          onChange={(event) => change(event.currentTarget.value)}
-          maxLength={80}
-        />
+        <Hint>{say("rule.watermark.hint")}</Hint>
+        <TextField label={say("rule.watermark.message")} value={value} change={change} maxLength={80} />
       </>
     );
   if (act !== "activity" && act !== "refuse" && act !== "ask") return null;
   return (
-    <TextInput
+    <TextField
       label={say(act === "activity" ? "rule.activity" : "rule.message")}
       value={value}
-      onChange={(event) => change(event.currentTarget.value)}
+      change={change}
       maxLength={200}
     />
   );

@@ -1,6 +1,7 @@
 // Tests a rule against recent jobs before it is enabled.
-import { Button, Group, List, Stack, Text } from "@mantine/core";
+import { Group, List, Stack, Text } from "@mantine/core";
 import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import type { Rule } from "./rule-words.ts";
@@ -9,17 +10,14 @@ const maxShown = 5;
 
 export function RuleTrial({ rule }: { readonly rule: Rule }) {
   const { say, when, money } = useWords();
-  const { mutate, data, error, isPending } = useApiAction(
-    "POST /api/v1/rules/trial",
-    { body: { rule } },
-    { refetch: false },
-  );
+  const action = useApiAction("POST /api/v1/rules/trial", { body: { rule } }, { refetch: false });
+  const { data } = action;
   return (
     <Stack gap={4}>
       <Group>
-        <Button variant="default" size="xs" loading={isPending} onClick={() => mutate()}>
+        <ActionButton action={action} size="xs">
           {say("rule.try")}
-        </Button>
+        </ActionButton>
       </Group>
       {data && (
         <Text size="sm" role="status">
@@ -38,7 +36,7 @@ export function RuleTrial({ rule }: { readonly rule: Rule }) {
           ))}
         </List>
       )}
-      <ProblemNotice error={error} />
+      <ProblemNotice error={action.error} />
     </Stack>
   );
 }

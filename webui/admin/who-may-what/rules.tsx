@@ -1,25 +1,17 @@
 // Print rules page: lists the rules as sentences, which can be enabled, disabled and reordered, and restores
 // earlier versions.
-import {
-  ActionIcon,
-  Anchor,
-  Button,
-  Card,
-  Group,
-  Skeleton,
-  Stack,
-  Switch,
-  Text,
-  TextInput,
-} from "@mantine/core";
-import { IconArrowDown, IconArrowUp, IconPlus, IconTrash } from "@tabler/icons-react";
+import { ActionIcon, Anchor, Button, Card, Group, Skeleton, Stack, Text } from "@mantine/core";
+import { IconArrowDown, IconArrowUp, IconTrash } from "@tabler/icons-react";
 import { useState } from "react";
 import { Link } from "wouter";
 import type { RulesView } from "../../../daemon/features/who-may-what/routes/rules.ts";
 import { foldForSearch } from "../../../daemon/words/index.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { AddButton } from "../../shared/buttons.tsx";
+import { SwitchField } from "../../shared/choices.tsx";
+import { TextField } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { LoadError, ProblemNotice } from "../../shared/states.tsx";
+import { Hint, LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
@@ -60,21 +52,19 @@ export function RulesPage() {
   return (
     <>
       <PageHead title={say("admin.page.rules")} hint={say("rule.hint")}>
-        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
-          {say("rule.add")}
-        </Button>
+        <AddButton onClick={aside.add}>{say("rule.add")}</AddButton>
       </PageHead>
       {!data && <Skeleton h={160} />}
       {data && rules.length === 0 && <Text c="dimmed">{say("rule.none")}</Text>}
       {(rules.length > searchThreshold || filter !== "") && (
-        <TextInput
+        <TextField
           type="search"
           mb="md"
           maw={420}
           aria-label={say("table.filter")}
           placeholder={say("table.filter")}
           value={filter}
-          onChange={(event) => setFilter(event.currentTarget.value)}
+          change={setFilter}
         />
       )}
       {rules.length > 0 && found.length === 0 && <Text size="sm">{say("table.none")}</Text>}
@@ -149,18 +139,18 @@ function RuleCard({ rule, href, change, up, down }: CardProps) {
           <Anchor component={Link} href={href} c="inherit" fw={550}>
             {name}
           </Anchor>
-          <Text size="sm" c="dimmed" style={{ overflowWrap: "anywhere" }}>
+          <Hint style={{ overflowWrap: "anywhere" }}>
             {say("rule.sentence", {
               when: describeConditions(words, rule),
               act: describeRuleAction(words, rule),
             })}
-          </Text>
+          </Hint>
         </div>
         <Group gap={4} wrap="nowrap">
-          <Switch
+          <SwitchField
             aria-label={say("rule.on", { name })}
-            checked={!off}
-            onChange={(event) => change(event.currentTarget.checked ? enabledRule : { ...rule, off: true })}
+            value={!off}
+            change={(isOn) => change(isOn ? enabledRule : { ...rule, off: true })}
           />
           <ActionIcon
             variant="subtle"

@@ -3,6 +3,7 @@ import { Code, Stack, Text, Title } from "@mantine/core";
 import type { ReactNode } from "react";
 import type { ApiDocument, Content } from "../../../../daemon/http/openapi-document.ts";
 import { CopyField } from "../../../shared/copy-field.tsx";
+import { Hint } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
 import classes from "./api.module.css";
 import { buildCurlExample } from "./example.ts";
@@ -102,9 +103,7 @@ function Refusals({ call }: { readonly call: Call }) {
           </li>
         ))}
       </ul>
-      <Text size="sm" c="dimmed">
-        {say("api.refused.more")}
-      </Text>
+      <Hint>{say("api.refused.more")}</Hint>
     </Part>
   );
 }

@@ -2,6 +2,7 @@
 import { Badge, Text } from "@mantine/core";
 import type { ReactNode } from "react";
 import type { ApiDocument, Parameter, Schema } from "../../../../daemon/http/openapi-document.ts";
+import { Hint } from "../../../shared/states.tsx";
 import { useWords, type Words } from "../../../shared/words.tsx";
 import classes from "./api.module.css";
 import { formatRange, resolveSchema } from "./openapi.ts";
@@ -43,9 +44,7 @@ export function SchemaFields({
         {alternatives.map((alternative, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a choice has no names, and stays as it is
           <li key={index}>
-            <Text size="sm" c="dimmed">
-              {say("api.choice", { n: index + 1 })}
-            </Text>
+            <Hint>{say("api.choice", { n: index + 1 })}</Hint>
             <SchemaFields document={document} schema={alternative} within={enclosing} isAnswer={isAnswer} />
           </li>
         ))}
@@ -117,11 +116,7 @@ function Field({
           </Badge>
         )}
       </div>
-      {note !== undefined && (
-        <Text size="sm" c="dimmed">
-          {note}
-        </Text>
-      )}
+      {note !== undefined && <Hint>{note}</Hint>}
       <SchemaFields {...props} />
     </li>
   );

@@ -1,12 +1,13 @@
 // API reference page: lists all calls by subject, with a search; each call expands in place.
-import { Accordion, Anchor, Group, Skeleton, Stack, Text, TextInput } from "@mantine/core";
+import { Accordion, Anchor, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { IconSearch } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ApiDocument } from "../../../../daemon/http/openapi-document.ts";
 import type { Language } from "../../../../daemon/words/index.ts";
 import { apiHeaders, readApiResponse, UnreachableError } from "../../../shared/api.ts";
 import { EmptyState } from "../../../shared/empty.tsx";
-import { LoadError } from "../../../shared/states.tsx";
+import { TextField } from "../../../shared/form.tsx";
+import { Hint, LoadError } from "../../../shared/states.tsx";
 import { useTableView } from "../../../shared/table-view.ts";
 import { useWords } from "../../../shared/words.tsx";
 import { useAside } from "../../parts/drawer.tsx";
@@ -53,7 +54,7 @@ export function ApiPage() {
       </PageHead>
       <Stack>
         <Group gap="sm">
-          <TextInput
+          <TextField
             type="search"
             flex="1 1 280px"
             maw={420}
@@ -61,11 +62,11 @@ export function ApiPage() {
             aria-label={say("api.find")}
             placeholder={say("api.find")}
             value={filter}
-            onChange={(event) => setFilter(event.currentTarget.value)}
+            change={setFilter}
           />
-          <Text size="sm" c="dimmed" role="status">
+          <Hint role="status">
             {found && say("api.calls", { n: found.reduce((sum, { calls }) => sum + calls.length, 0) })}
-          </Text>
+          </Hint>
         </Group>
         {filter === "" && <TokenHelp />}
         {!found && <Skeleton h={640} />}

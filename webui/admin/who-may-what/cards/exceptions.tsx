@@ -1,12 +1,13 @@
 // The people whose own quota or payer replaces those of their groups, each in sentences that are changed in place.
-import { Button, Skeleton, Text, TextInput } from "@mantine/core";
+import { Skeleton, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
-import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useId, useState } from "react";
 import { Link } from "wouter";
 import type { ExceptionsView } from "../../../../daemon/features/who-may-what/routes/overview.ts";
 import { callApi } from "../../../shared/api.ts";
+import { AddButton } from "../../../shared/buttons.tsx";
+import { TextField } from "../../../shared/form.tsx";
 import { derivedKey, useApi } from "../../../shared/queries.ts";
 import { LoadError } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
@@ -41,15 +42,14 @@ export function ExceptionsPage() {
     <>
       <PageHead title={say("admin.page.exceptions")} hint={say("may.exception.hint")}>
         <Allowed to="prices.change">
-          <Button
-            leftSection={<IconPlus size={18} aria-hidden />}
+          <AddButton
             onClick={() => {
               setAdding(true);
               setAdded(undefined);
             }}
           >
             {say("may.exception.add")}
-          </Button>
+          </AddButton>
         </Allowed>
       </PageHead>
       {data ? (
@@ -58,13 +58,13 @@ export function ExceptionsPage() {
             {isAdding && <PersonSelect label={say("may.trial.person")} chosen={added} choose={setAdded} />}
             {added !== undefined && <ChosenPerson login={added} budgets={data.budgets} />}
             {(typed !== "" || search !== "" || data.total > 12) && (
-              <TextInput
+              <TextField
                 type="search"
                 aria-label={say("may.exception.search")}
                 placeholder={say("may.exception.search")}
                 maxLength={100}
                 value={typed}
-                onChange={(event) => setTyped(event.currentTarget.value)}
+                change={setTyped}
               />
             )}
             {data.people.map(

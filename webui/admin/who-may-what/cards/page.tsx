@@ -1,16 +1,16 @@
 // The page "Who may do what": a card for each group, and the trial of a document beside them.
-import { Autocomplete, Button, Checkbox, Group, Skeleton, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Autocomplete, Button, Checkbox, Group, Skeleton, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconPlus } from "@tabler/icons-react";
 import { type ReactNode, useMemo, useState } from "react";
 import type { OverviewView } from "../../../../daemon/features/who-may-what/routes/overview.ts";
 import { callApi } from "../../../shared/api.ts";
+import { useFields } from "../../../shared/fields.ts";
+import { TextField } from "../../../shared/form.tsx";
 import { LongSelect } from "../../../shared/long-select.tsx";
 import { useApi } from "../../../shared/queries.ts";
 import { LoadError } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
-import { bindField } from "../../parts/bind-field.ts";
 import { useClassChoices } from "../../parts/class-groups.ts";
 import { PageHead } from "../../parts/page-head.tsx";
 import { Allowed, usePermissions } from "../../parts/permissions.tsx";
@@ -112,13 +112,13 @@ function CardList({ call, filter: { search, warned: onlyWarned, limit }, change 
     <div className={classes.cards}>
       {groupCount > searchThreshold && (
         <Group gap="sm">
-          <TextInput
+          <TextField
             type="search"
             flex="1 1 200px"
             aria-label={say("may.search")}
             placeholder={say("may.search")}
             value={search}
-            onChange={(event) => change({ search: event.currentTarget.value })}
+            change={(search) => change({ search })}
             maxLength={100}
           />
           {(onlyWarned || warned > 0) && (
@@ -145,7 +145,7 @@ function CardList({ call, filter: { search, warned: onlyWarned, limit }, change 
 function AddGroupForm({ added }: { readonly added: (group: string) => void }) {
   const { say } = useWords();
   const groups = useOverview().groups.filter(({ name }) => name !== everybody);
-  const form = useForm({ initialValues: { name: "", parent: "" } });
+  const form = useFields({ name: "", parent: "" });
   const { name, parent } = form.values;
   const { choices, departmentOf } = useClassChoices(true);
   const save = async (): Promise<void> => {
@@ -179,7 +179,7 @@ function AddGroupForm({ added }: { readonly added: (group: string) => void }) {
       <LongSelect
         isOptional
         label={say("may.group.parent")}
-        {...bindField(form, "parent")}
+        {...form.bind("parent")}
         data={[
           { value: "", label: say("may.group.no-parent") },
           ...groups.map((card) => ({ value: card.name, label: card.title })),

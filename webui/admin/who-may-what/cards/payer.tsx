@@ -1,8 +1,9 @@
 // The sentences about who pays for a group, and the forms behind their words.
-import { Anchor, Checkbox, Stack, Switch } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Anchor, Checkbox, Stack } from "@mantine/core";
 import { Link } from "wouter";
 import { callApi } from "../../../shared/api.ts";
+import { SwitchField } from "../../../shared/choices.tsx";
+import { useFields } from "../../../shared/fields.ts";
 import { LongSelect } from "../../../shared/long-select.tsx";
 import { useWords, type Words } from "../../../shared/words.tsx";
 import { unitUrl } from "../../parts/unit-kinds.ts";
@@ -113,7 +114,7 @@ export function PayerForm({
   const words = useWords();
   const payer = useAsOpened(card.payer);
   const first = wantsBudget ? (budgets[0]?.purse ?? "establishment") : (payer?.pays ?? "credit");
-  const form = useForm({ initialValues: { pays: first, allowsCredit: payer?.allowsCredit ?? true } });
+  const form = useFields({ pays: first, allowsCredit: payer?.allowsCredit ?? true });
   const { pays, allowsCredit } = form.values;
   const params = { kind: card.kind ?? "group", name: payer?.name ?? card.name } as const;
   const body = { pays, allowsCredit: allowsCredit || pays === "credit", version: payer?.version ?? 0 };
@@ -139,9 +140,9 @@ export function PayerForm({
         </Anchor>
       )}
       {pays !== "credit" && (
-        <Switch
+        <SwitchField
           label={words.say(card.kind ? "may.exception.allows-credit" : "may.payer.allows-credit")}
-          {...form.getInputProps("allowsCredit", { type: "checkbox" })}
+          {...form.bind("allowsCredit")}
         />
       )}
     </WordForm>
@@ -151,9 +152,7 @@ export function PayerForm({
 export function EmptyBudgetForm({ card }: CardProps) {
   const { say } = useWords();
   const budgets = useAsOpened(listBudgetsOf(useOverview(), card));
-  const form = useForm({
-    initialValues: { goingOn: budgets.flatMap(({ purse, unlimited }) => (unlimited ? [purse] : [])) },
-  });
+  const form = useFields({ goingOn: budgets.flatMap(({ purse, unlimited }) => (unlimited ? [purse] : [])) });
   const { goingOn } = form.values;
   const save = async (): Promise<void> => {
     for (const { kind, name, purse, unlimited, version } of budgets)

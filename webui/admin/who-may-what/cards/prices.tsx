@@ -1,10 +1,10 @@
 // The sentences about prices: those of everybody, and a group's share of them.
 import { NativeSelect, NumberInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
 import type { ReactNode } from "react";
 import { priceTitle } from "../../../../daemon/words/price-names.ts";
 import { foldForSearch } from "../../../../daemon/words/index.ts";
 import { callApi } from "../../../shared/api.ts";
+import { useFields } from "../../../shared/fields.ts";
 import { MoneyInput } from "../../../shared/money-input.tsx";
 import { useWords } from "../../../shared/words.tsx";
 import { type CardProps, type Price, useOverview } from "./overview.ts";
@@ -33,17 +33,13 @@ type Side = "mono" | "color";
 function PriceWordForm({ price, side }: { readonly price: Price; readonly side: Side }) {
   const { say } = useWords();
   const { name, version } = useAsOpened(price);
-  const form = useForm({ initialValues: { amount: price[side] as number | undefined } });
+  const form = useFields({ amount: price[side] as number | undefined });
   const { amount } = form.values;
   const save = (): Promise<unknown> =>
     callApi("PUT /api/v1/prices/{price}", { params: { price: name }, body: { [side]: amount, version } });
   return (
     <WordForm save={amount === undefined ? undefined : save}>
-      <MoneyInput
-        label={say(`may.price.${side}`)}
-        first={price[side]}
-        onAmount={(value) => form.setValues({ amount: value })}
-      />
+      <MoneyInput label={say(`may.price.${side}`)} first={price[side]} onAmount={form.set("amount")} />
     </WordForm>
   );
 }
@@ -72,8 +68,9 @@ export function ShareWordForm({ card, price }: CardProps & { readonly price?: st
   const prices = useAsOpened(useOverview().prices);
   const firstName = price ?? card.shares[0]?.price ?? prices[0]?.name ?? "";
   const findShare = (priceName: string) => card.shares.find((share) => share.price === priceName)?.permille;
-  const form = useForm({
-    initialValues: { name: firstName, percent: ((findShare(firstName) ?? 1000) / 10) as number | string },
+  const form = useFields({
+    name: firstName,
+    percent: ((findShare(firstName) ?? 1000) / 10) as number | string,
   });
   const { name, percent } = form.values;
   const stored = findShare(name);

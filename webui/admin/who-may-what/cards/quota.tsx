@@ -1,7 +1,7 @@
 // The sentences about a group's quota, and the form behind their words.
-import { NativeSelect, SimpleGrid, Switch } from "@mantine/core";
-import { useForm } from "@mantine/form";
-import { bindField } from "../../parts/bind-field.ts";
+import { NativeSelect, SimpleGrid } from "@mantine/core";
+import { SwitchField } from "../../../shared/choices.tsx";
+import { useFields } from "../../../shared/fields.ts";
 import type { ReactNode } from "react";
 import type { QuotaView } from "../../../../daemon/features/who-may-what/routes/quotas.ts";
 import { callApi } from "../../../shared/api.ts";
@@ -70,14 +70,12 @@ export function QuotaWordForm({ card, part, offers }: FormProps) {
   const { say } = useWords();
   const quota = useAsOpened(card.quota);
   const shows = (each: Part): boolean => part === undefined || part === each;
-  const form = useForm({
-    initialValues: {
-      limits: { pages: quota?.pages, color: quota?.color, amount: quota?.amount },
-      sheets: quota?.sheets ?? false,
-      span: quota?.span ?? "month",
-      pays: (quota?.beyond ?? (offers ? "credit" : "cap")) as WhoPays,
-      now: shows("limits"),
-    },
+  const form = useFields({
+    limits: { pages: quota?.pages, color: quota?.color, amount: quota?.amount },
+    sheets: quota?.sheets ?? false,
+    span: quota?.span ?? "month",
+    pays: (quota?.beyond ?? (offers ? "credit" : "cap")) as WhoPays,
+    now: shows("limits"),
   });
   const { limits, sheets, span, pays, now } = form.values;
   const params = { kind: card.kind ?? "group", name: quota?.name ?? card.name } as const;
@@ -110,8 +108,8 @@ export function QuotaWordForm({ card, part, offers }: FormProps) {
             {...omitUndefined({ first: quota?.amount })}
             onAmount={(amount) => form.setFieldValue("limits.amount", amount)}
           />
-          <Switch label={say("quota.sheets")} {...form.getInputProps("sheets", { type: "checkbox" })} />
-          {quota && <Switch label={say("quota.now")} {...form.getInputProps("now", { type: "checkbox" })} />}
+          <SwitchField label={say("quota.sheets")} {...form.bind("sheets")} />
+          {quota && <SwitchField label={say("quota.now")} {...form.bind("now")} />}
         </>
       )}
       {shows("span") && (
@@ -121,7 +119,7 @@ export function QuotaWordForm({ card, part, offers }: FormProps) {
           data={quotaSpans.map((value) => ({ value, label: say(`quota.span.${value}`) }))}
         />
       )}
-      {shows("offer") && <WhoPaysChoice {...bindField(form, "pays")} />}
+      {shows("offer") && <WhoPaysChoice {...form.bind("pays")} />}
     </WordForm>
   );
 }

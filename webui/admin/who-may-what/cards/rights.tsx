@@ -1,8 +1,8 @@
 // The sentences about a group's rights, and the form behind their words.
 import { NativeSelect, Radio, Stack } from "@mantine/core";
-import { useForm } from "@mantine/form";
 import type { ReactNode } from "react";
 import { callApi } from "../../../shared/api.ts";
+import { useFields } from "../../../shared/fields.ts";
 import { LongSelect } from "../../../shared/long-select.tsx";
 import { useWords } from "../../../shared/words.tsx";
 import {
@@ -124,9 +124,7 @@ interface FormProps extends CardProps {
 export function RightWordForm({ card, ...first }: FormProps) {
   const { say } = useWords();
   const { printers } = useOverview();
-  const form = useForm({
-    initialValues: { name: first.name ?? "print-color", mark: first.mark, place: first.place ?? {} },
-  });
+  const form = useFields({ name: first.name ?? "print-color", mark: first.mark, place: first.place ?? {} });
   const { name, mark, place } = form.values;
   const rights = useAsOpened(card.rights);
   const stored = rights && tickAt(rights, name, place);

@@ -1,5 +1,5 @@
 // A sentence whose words are buttons, each of which opens a small form beside it.
-import { Button, Group, Popover, Stack, Text } from "@mantine/core";
+import { Button, Popover, Text } from "@mantine/core";
 import {
   createContext,
   Fragment,
@@ -14,7 +14,7 @@ import {
 import type { Key, Values } from "../../../../daemon/words/index.ts";
 import { fill } from "../../../../daemon/words/say.ts";
 import { useAction } from "../../../shared/actions.ts";
-import { ProblemNotice } from "../../../shared/states.tsx";
+import { Form, FormFoot } from "../../../shared/form.tsx";
 import { useWords } from "../../../shared/words.tsx";
 import { usePermissions } from "../../parts/permissions.tsx";
 import classes from "./cards.module.css";
@@ -155,32 +155,27 @@ interface WordFormProps {
 export function WordForm({ save, remove, children }: WordFormProps) {
   const { say } = useWords();
   const close = useClose();
-  const { mutate, error, isPending } = useAction((run: () => Promise<unknown>) => run(), close);
+  const action = useAction((run: () => Promise<unknown>) => run(), close);
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (save && !isPending) mutate(save);
-      }}
-    >
-      <Stack gap="sm">
-        {children}
-        <ProblemNotice error={error} />
-        <Group gap="xs">
-          <Button type="submit" size="xs" loading={isPending} disabled={!save}>
-            {say("page.save")}
+    <Form action={action} isReady={save !== undefined} onSubmit={() => save && action.mutate(save)} gap="sm">
+      {children}
+      <FormFoot label={say("page.save")} size="xs" row={{ gap: "xs" }}>
+        <Button size="xs" variant="default" onClick={close}>
+          {say("may.cancel")}
+        </Button>
+        {remove && (
+          <Button
+            size="xs"
+            variant="default"
+            ml="auto"
+            disabled={action.isPending}
+            onClick={() => action.mutate(remove)}
+          >
+            {say("may.remove")}
           </Button>
-          <Button size="xs" variant="default" onClick={close}>
-            {say("may.cancel")}
-          </Button>
-          {remove && (
-            <Button size="xs" variant="default" ml="auto" disabled={isPending} onClick={() => mutate(remove)}>
-              {say("may.remove")}
-            </Button>
-          )}
-        </Group>
-      </Stack>
-    </form>
+        )}
+      </FormFoot>
+    </Form>
   );
 }
 

@@ -1,11 +1,12 @@
 // "Try with…": what the terminal would answer to a person with a document at a printer, step by step.
-import { Anchor, Checkbox, Group, NativeSelect, NumberInput, SimpleGrid, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { Anchor, Group, NativeSelect, NumberInput, SimpleGrid, Text } from "@mantine/core";
 import { IconBan, IconCheck, IconQuestionMark, IconX } from "@tabler/icons-react";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useId } from "react";
 import type { TrialView } from "../../../../daemon/features/who-may-what/routes/trial.ts";
 import { callApi } from "../../../shared/api.ts";
+import { CheckboxField } from "../../../shared/choices.tsx";
+import { useFields } from "../../../shared/fields.ts";
 import { LongSelect } from "../../../shared/long-select.tsx";
 import { derivedKey } from "../../../shared/queries.ts";
 import { LoadError } from "../../../shared/states.tsx";
@@ -25,15 +26,13 @@ export function Trial({ show }: Props) {
   const { say } = useWords();
   const heading = useId();
   const { printers } = useOverview();
-  const form = useForm({
-    initialValues: {
-      login: undefined as string | undefined,
-      chosen: undefined as string | undefined,
-      typedPages: 4 as number | string,
-      size: "a4" as (typeof sizes)[number],
-      isColor: true,
-      isTwoSided: false,
-    },
+  const form = useFields({
+    login: undefined as string | undefined,
+    chosen: undefined as string | undefined,
+    typedPages: 4 as number | string,
+    size: "a4" as (typeof sizes)[number],
+    isColor: true,
+    isTwoSided: false,
   });
   const { login, chosen, typedPages, size, isColor, isTwoSided } = form.values;
   const printer = (printers.find(({ name }) => name === chosen) ?? printers[0])?.name;
@@ -49,11 +48,7 @@ export function Trial({ show }: Props) {
   return (
     <section className={classes.trial} aria-labelledby={heading}>
       <h2 id={heading}>{say("may.trial")}</h2>
-      <PersonSelect
-        label={say("may.trial.person")}
-        chosen={login}
-        choose={(value) => form.setValues({ login: value })}
-      />
+      <PersonSelect label={say("may.trial.person")} chosen={login} choose={form.set("login")} />
       <SimpleGrid cols={2} spacing="xs">
         <NumberInput
           label={say("may.trial.pages")}
@@ -70,15 +65,12 @@ export function Trial({ show }: Props) {
         />
       </SimpleGrid>
       <Group gap="md">
-        <Checkbox label={say("may.trial.color")} {...form.getInputProps("isColor", { type: "checkbox" })} />
-        <Checkbox
-          label={say("may.trial.two-sided")}
-          {...form.getInputProps("isTwoSided", { type: "checkbox" })}
-        />
+        <CheckboxField label={say("may.trial.color")} {...form.bind("isColor")} />
+        <CheckboxField label={say("may.trial.two-sided")} {...form.bind("isTwoSided")} />
       </Group>
       <LongSelect
         label={say("right.printer")}
-        change={(chosen) => form.setFieldValue("chosen", chosen)}
+        change={form.set("chosen")}
         value={printer ?? ""}
         data={printers.map(({ name, title }) => ({ value: name, label: title }))}
       />

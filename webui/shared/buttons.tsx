@@ -1,0 +1,25 @@
+// Buttons that recur on many pages.
+import { Button, type ButtonProps } from "@mantine/core";
+import { IconDownload, IconPlus } from "@tabler/icons-react";
+
+interface ActionButtonProps extends ButtonProps {
+  readonly action: { readonly mutate: () => void; readonly isPending: boolean };
+}
+
+/** Runs an action, and spins until it ends. */
+export function ActionButton({ action, ...props }: ActionButtonProps) {
+  return <Button variant="default" loading={action.isPending} onClick={() => action.mutate()} {...props} />;
+}
+
+export function AddButton(props: ButtonProps & { readonly onClick: () => void }) {
+  return <Button leftSection={<IconPlus size={18} aria-hidden />} {...props} />;
+}
+
+/** A link to a file, which looks like a button. */
+export function DownloadLink(
+  props: ButtonProps & { readonly href: string; readonly download?: string | boolean },
+) {
+  return (
+    <Button component="a" variant="default" leftSection={<IconDownload size={18} aria-hidden />} {...props} />
+  );
+}

@@ -1,0 +1,39 @@
+// Fields that choose: on or off, or one of several values.
+import {
+  Checkbox,
+  type CheckboxProps,
+  Select,
+  type SelectProps,
+  Switch,
+  type SwitchProps,
+} from "@mantine/core";
+import type { Bound } from "./form.tsx";
+
+export function SwitchField({ value, change, ...props }: Omit<SwitchProps, "value"> & Bound<boolean>) {
+  return <Switch {...props} checked={value} onChange={(event) => change(event.currentTarget.checked)} />;
+}
+
+export function CheckboxField({ value, change, ...props }: Omit<CheckboxProps, "value"> & Bound<boolean>) {
+  return <Checkbox {...props} checked={value} onChange={(event) => change(event.currentTarget.checked)} />;
+}
+
+interface SelectFieldProps<Value extends string> extends Omit<SelectProps, "value"> {
+  readonly value: Value | null | undefined;
+  readonly change: (value: Value) => void;
+}
+
+/** A drop-down whose choice cannot be taken back. */
+export function SelectField<Value extends string>({
+  value = null,
+  change,
+  ...props
+}: SelectFieldProps<Value>) {
+  return (
+    <Select
+      {...props}
+      value={value}
+      allowDeselect={false}
+      onChange={(chosen) => chosen !== null && change(chosen as Value)}
+    />
+  );
+}
