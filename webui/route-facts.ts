@@ -1,6 +1,7 @@
 // Vite plugin that fills `shared/route-table.ts` from the API's contract. A page thus knows the limits of its
 // routes without loading their schemas.
 import type { Plugin } from "vite";
+import { z } from "zod";
 import { contract } from "../daemon/contract.ts";
 import type { Route } from "../daemon/http/route.ts";
 import { readAppSources } from "./catalogue-parts.ts";
@@ -32,8 +33,11 @@ export function buildRouteTable(source: string): Record<string, RouteFacts> {
 
 function describeRoute({ subject, repeat, params, query, body }: Route): RouteFacts {
   const fields: Record<string, FieldLimits> = {};
-  for (const part of [params, query, body])
-    if (part) collectLimits(part.toJSONSchema({ io: "input", unrepresentable: "any" }) as Schema, "", fields);
+  for (const part of [params, query, body]) {
+    // Without its metadata a named schema is written in place, not as a reference.
+    const schema = part?.toJSONSchema({ io: "input", unrepresentable: "any", metadata: z.registry() });
+    if (schema) collectLimits(schema as Schema, "", fields);
+  }
   return { subject, repeat, fields };
 }
 
@@ -41,15 +45,20 @@ function describeRoute({ subject, repeat, params, query, body }: Route): RouteFa
 interface Schema extends FieldLimits {
   readonly properties?: Readonly<Record<string, Schema>>;
   readonly additionalProperties?: Schema | false;
+  readonly pattern?: string;
+  readonly const?: unknown;
   readonly items?: Schema;
   readonly anyOf?: readonly Schema[];
   readonly oneOf?: readonly Schema[];
 }
 
-/** The items of a list have the list's path. Where the variants of a union differ, the wider limit counts. */
+/**
+ * The items of a list have the list's path. Where the variants of a union differ, the wider limit counts; a
+ * path such as `action(watermark).message` names one variant.
+ */
 function collectLimits(schema: Schema, path: string, fields: Record<string, FieldLimits>): void {
   for (const limit of ["minLength", "maxLength", "maximum", "maxItems"] as const) {
-    const figure = schema[limit];
+    const figure = schema[limit] ?? lengthsOf(schema.pattern)[limit];
     if (figure === undefined || figure === Number.MAX_SAFE_INTEGER) continue;
     const widen = limit === "minLength" ? Math.min : Math.max;
     fields[path] = { ...fields[path], [limit]: widen(figure, fields[path]?.[limit] ?? figure) };
@@ -59,4 +68,16 @@ function collectLimits(schema: Schema, path: string, fields: Record<string, Fiel
     collectLimits(field, path === "" ? name : `${path}.${name}`, fields);
   for (const inner of [additionalProperties, items, ...anyOf, ...oneOf])
     if (inner) collectLimits(inner, path, fields);
+  for (const variant of oneOf) {
+    const tag = Object.values(variant.properties ?? {})[0]?.const;
+    if (tag !== undefined) collectLimits(variant, `${path}(${tag})`, fields);
+  }
+}
+
+/** Reads the lengths of a pattern that repeats one class of characters, after a first character or not. */
+function lengthsOf(pattern = ""): FieldLimits {
+  const [, first, least, most] =
+    /^\^(\[[^\]]+\])?(?:\[[^\]]+\]|\\[dw])\{(\d+),(\d+)\}\$$/.exec(pattern) ?? [];
+  const extra = first === undefined ? 0 : 1;
+  return most === undefined ? {} : { minLength: Number(least) + extra, maxLength: Number(most) + extra };
 }

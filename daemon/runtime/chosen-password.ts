@@ -1,5 +1,6 @@
 // Hashes a password that somebody chose, unless guessers would try it first. Stored passwords are never judged.
 import { readFile } from "node:fs/promises";
+import { minPasswordLength } from "../domain/access/password-length.ts";
 import { type Refusal, refuse } from "../domain/refusal.ts";
 import type { Secrets } from "./secrets.ts";
 
@@ -8,8 +9,6 @@ interface PasswordOwner {
   readonly name: string;
 }
 
-/** The shortest password that routes accept. Fewer digits and signs than this, beside a name, protect nothing. */
-const minPasswordLength = 8;
 /** Words that people at a French or English site think of first, and that the list has only in part. */
 const obviousWords = [
   "quoin",
@@ -66,6 +65,7 @@ export async function isEasyToGuess(typed: string, owner: PasswordOwner): Promis
   const password = fold(typed);
   const rest = removeObviousWords(password, owner);
   if (isCommon(password)) return true;
+  // Fewer digits and signs than the shortest password, beside a name, protect nothing.
   return rest !== password && (isCommon(rest) || (rest.length < minPasswordLength && !/\p{L}/u.test(rest)));
 }
 

@@ -1,6 +1,7 @@
 // Sends every touch to the box as a press of a keypad key, in order. The box decides what each key means.
 import { createContext, useContext, useEffect, useState } from "react";
 import { callApi } from "../shared/api.ts";
+import { maxLengthOf } from "../shared/limits.ts";
 import { omitUndefined } from "../shared/omit-undefined.ts";
 
 export type Press = (keys: string) => void;
@@ -14,7 +15,7 @@ export const usePress = (): Press => useContext(PressContext);
 export const HasKeypadContext = createContext(false);
 
 /** The API's limit on key presses per request. */
-const maxKeys = 64;
+const maxKeys = maxLengthOf("POST /api/v1/kiosk/keys", "keys");
 
 /**
  * Creates the function that sends keypad presses to the box. It sends one request at a time to keep the

@@ -3,6 +3,7 @@ import { useEffect, useRef } from "react";
 import { useAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
 import { useFields } from "../shared/fields.ts";
+import { maxLengthOf } from "../shared/limits.ts";
 import { TextEntry } from "./text-entry.tsx";
 import { useWording } from "./wording.ts";
 
@@ -33,8 +34,20 @@ export default function LoginScreen({ afterCard, done }: LoginScreenProps) {
       fields={[
         ...(afterCard
           ? []
-          : [{ name: "login", label: say("kiosk.login.name"), hidden: false, most: 64 } as const]),
-        { name: "secret", label: say("kiosk.login.secret"), hidden: true, most: 128 },
+          : [
+              {
+                name: "login",
+                label: say("kiosk.login.name"),
+                hidden: false,
+                most: maxLengthOf("POST /api/v1/kiosk/sign-in", "login"),
+              } as const,
+            ]),
+        {
+          name: "secret",
+          label: say("kiosk.login.secret"),
+          hidden: true,
+          most: maxLengthOf("POST /api/v1/kiosk/unlock", "secret"),
+        },
       ]}
       form={form}
       sure={say("kiosk.login.in")}

@@ -5,6 +5,7 @@ import { IconArrowLeft, IconDots, IconPrinter, IconSearch } from "@tabler/icons-
 import { useState } from "react";
 import { useApiAction } from "../shared/actions.ts";
 import { useFields } from "../shared/fields.ts";
+import { maxLengthOf } from "../shared/limits.ts";
 import { ButtonBar, Heading, KeyBadge, KeyButton, keepFocusProps, ScreenBody } from "./controls.tsx";
 import { usePress } from "./keys.ts";
 import css from "./kiosk.module.css";
@@ -75,7 +76,14 @@ function ActivityPicker({
     return (
       <TextEntry
         title={question}
-        fields={[{ name: "search", label: searchLabel, hidden: false, most: 100 }]}
+        fields={[
+          {
+            name: "search",
+            label: searchLabel,
+            hidden: false,
+            most: maxLengthOf("POST /api/v1/kiosk/activity", "search"),
+          },
+        ]}
         form={form}
         sure={searchLabel}
         busy={isPending}

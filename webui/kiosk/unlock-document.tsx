@@ -3,6 +3,7 @@ import { Loader } from "@mantine/core";
 import { IconArrowLeft, IconLockOpen } from "@tabler/icons-react";
 import { useApiAction } from "../shared/actions.ts";
 import { useFields } from "../shared/fields.ts";
+import { maxLengthOf } from "../shared/limits.ts";
 import { ButtonBar, Heading, KeyButton, ProblemBody, ScreenBody } from "./controls.tsx";
 import { useJobWording } from "./job-wording.ts";
 import { usePress } from "./keys.ts";
@@ -39,7 +40,14 @@ export default function SecretScreen({ screen }: { readonly screen: ScreenOf<"se
   return (
     <TextEntry
       title={title(screen.title)}
-      fields={[{ name: "secret", label: say(`lock.${screen.lock}`), hidden: true, most: 128 }]}
+      fields={[
+        {
+          name: "secret",
+          label: say(`lock.${screen.lock}`),
+          hidden: true,
+          most: maxLengthOf("POST /api/v1/kiosk/unlock", "secret"),
+        },
+      ]}
       form={form}
       sure={say("lock.open")}
       busy={false}

@@ -6,6 +6,7 @@ import type { PrintToApprove } from "../../daemon/features/who-may-what/routes/p
 import { purseLabel } from "../../daemon/words/purses.ts";
 import { useApiAction } from "../shared/actions.ts";
 import { TextField } from "../shared/form.tsx";
+import { maxLengthOf } from "../shared/limits.ts";
 import { sanitizeName } from "../shared/names.ts";
 import { useApi } from "../shared/queries.ts";
 import { Hint, ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
@@ -97,7 +98,12 @@ function RequestCard({ request }: { readonly request: PrintToApprove }) {
           )}
           <Hint>{`${request.printer} · ${when(request.askedAt)}`}</Hint>
         </div>
-        <TextField label={say("print-approval.word")} value={typed} change={setTyped} maxLength={200} />
+        <TextField
+          label={say("print-approval.word")}
+          value={typed}
+          change={setTyped}
+          maxLength={maxLengthOf("POST /api/v1/me/approvals/{job}", "reason")}
+        />
         <ProblemNotice error={error} />
         <Group grow>
           {renderAnswer(false)}

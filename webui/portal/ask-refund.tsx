@@ -91,12 +91,7 @@ function RefundRequestForm({ job, printed }: { readonly job: string; readonly pr
         </Group>
       </Input.Wrapper>
       <Group align="flex-end" gap="xs">
-        <TextField
-          flex="1 1 160px"
-          label={say("pay.refund.why.other")}
-          maxLength={200}
-          {...form.bind("reason")}
-        />
+        <TextField flex="1 1 160px" label={say("pay.refund.why.other")} {...form.bind("reason")} />
         <SubmitButton variant="default">{say("pay.refund.send")}</SubmitButton>
       </Group>
       <ProblemNotice error={action.error} />

@@ -7,6 +7,7 @@ import { useAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
 import { useFields } from "../shared/fields.ts";
 import { Form, SubmitButton, TextField } from "../shared/form.tsx";
+import { maxLengthOf, minLengthOf } from "../shared/limits.ts";
 import { useApi } from "../shared/queries.ts";
 import { Hint, ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
@@ -53,7 +54,7 @@ export function MyCards() {
       ))}
       <Form
         action={action}
-        isReady={number.trim().length >= 4}
+        isReady={number.trim().length >= minLengthOf("POST /api/v1/me/cards", "number")}
         onSubmit={() => action.mutate({ add: number.trim() })}
       >
         <Group align="flex-end">
@@ -62,7 +63,7 @@ export function MyCards() {
             label={say("portal.card.add")}
             placeholder={say("portal.card.number")}
             {...form.bind("number")}
-            maxLength={64}
+            maxLength={maxLengthOf("POST /api/v1/me/cards", "number")}
             autoComplete="off"
             autoCapitalize="characters"
             spellCheck={false}

@@ -8,6 +8,7 @@ import { useApiAction } from "../shared/actions.ts";
 import { ActionButton } from "../shared/buttons.tsx";
 import { useFields } from "../shared/fields.ts";
 import { Form, PasswordField, SubmitButton } from "../shared/form.tsx";
+import { maxLengthOf, minLengthOf } from "../shared/limits.ts";
 import { setAnswer } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
@@ -73,7 +74,7 @@ function PinForm({ me }: { readonly me: MeView }) {
     },
   );
   return (
-    <Form action={save} isReady={pin.length >= 4} gap="xs">
+    <Form action={save} isReady={pin.length >= minLengthOf("PUT /api/v1/me/pin", "pin")} gap="xs">
       <Group align="flex-end">
         <PasswordField
           flex={1}
@@ -84,7 +85,7 @@ function PinForm({ me }: { readonly me: MeView }) {
           change={(text) => form.setFieldValue("pin", text.replaceAll(/\D/g, ""))}
           inputMode="numeric"
           autoComplete="off"
-          maxLength={16}
+          maxLength={maxLengthOf("PUT /api/v1/me/pin", "pin")}
         />
         <SubmitButton variant="default">{say("portal.mine.set")}</SubmitButton>
       </Group>

@@ -16,6 +16,7 @@ import { SelectField } from "../shared/choices.tsx";
 import { downloadCsv } from "../shared/download.ts";
 import { EmptyState } from "../shared/empty.tsx";
 import { TextField } from "../shared/form.tsx";
+import { maxLengthOf } from "../shared/limits.ts";
 import { PriceLines } from "../shared/price-lines.tsx";
 import { derivedKey } from "../shared/queries.ts";
 import { Hint, ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
@@ -62,7 +63,10 @@ function JobHistory() {
   const words = useWords();
   const { say } = words;
   const [typed, setTyped] = useState("");
-  const [search] = useDebouncedValue(typed.trim().slice(0, 100), debounceMs);
+  const [search] = useDebouncedValue(
+    typed.trim().slice(0, maxLengthOf("GET /api/v1/me/history", "search")),
+    debounceMs,
+  );
   const [outcome, setOutcome] = useState<"all" | "printed" | "not">("all");
   const filter = {
     ...(search === "" ? {} : { search }),

@@ -4,6 +4,7 @@ import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { useApiAction } from "../shared/actions.ts";
 import { useFields } from "../shared/fields.ts";
 import { Form, SubmitButton, TextField } from "../shared/form.tsx";
+import { maxLengthOf } from "../shared/limits.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
@@ -42,7 +43,7 @@ export function JobFields({ job }: { readonly job: MyJobView }) {
             size="md"
             label={title}
             required={required}
-            maxLength={100}
+            maxLength={maxLengthOf("PATCH /api/v1/me/jobs/{job}", "fields")}
             value={textOf(name)}
             change={(text) => setField(name, text)}
           />

@@ -4,6 +4,7 @@ import { useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { useApiAction } from "../shared/actions.ts";
 import { SwitchField } from "../shared/choices.tsx";
+import { maximumOf } from "../shared/limits.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { JobFields } from "./job-fields.tsx";
@@ -38,7 +39,7 @@ export function JobOptions({ job }: { readonly job: MyJobView }) {
           label={say("portal.copies")}
           value={typed ?? job.copies ?? 1}
           min={1}
-          max={999}
+          max={maximumOf("PATCH /api/v1/me/jobs/{job}", "copies")}
           allowDecimal={false}
           hideControls
           clampBehavior="strict"

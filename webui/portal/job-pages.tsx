@@ -3,6 +3,7 @@ import { Button, Text } from "@mantine/core";
 import { useDebouncedCallback } from "@mantine/hooks";
 import { useState } from "react";
 import { TextField } from "../shared/form.tsx";
+import { maxLengthOf } from "../shared/limits.ts";
 import { Hint } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
@@ -36,7 +37,7 @@ export function JobSearch({ list, pages: { setSearch, query } }: Props) {
       <TextField
         type="search"
         size="md"
-        maxLength={64}
+        maxLength={maxLengthOf("GET /api/v1/me/jobs", "search")}
         aria-label={say("table.filter")}
         placeholder={say("table.filter")}
         value={typed}

@@ -9,6 +9,7 @@ import { useApiAction } from "../shared/actions.ts";
 import { isWhollyOffered } from "../../daemon/words/offered-pages.ts";
 import { useFields } from "../shared/fields.ts";
 import { Form, SubmitButton, TextField } from "../shared/form.tsx";
+import { maximumOf, maxLengthOf } from "../shared/limits.ts";
 import { OfferNotice } from "../shared/offer-notice.tsx";
 import { apiQuery, useApi } from "../shared/queries.ts";
 import { PayAnywayButton } from "./pay-anyway.tsx";
@@ -72,7 +73,7 @@ function OrderForm({ job, papers, bindings, cancel }: OrderFormProps) {
           label={say("portal.copies")}
           {...form.getInputProps("copies")}
           min={1}
-          max={9_999}
+          max={maximumOf("POST /api/v1/me/orders", "copies")}
           allowDecimal={false}
         />
         <TextField type="date" label={say("orders.due")} {...form.bind("due")} />
@@ -95,7 +96,7 @@ function OrderForm({ job, papers, bindings, cancel }: OrderFormProps) {
         size="md"
         label={say("orders.note")}
         {...form.getInputProps("note")}
-        maxLength={1_000}
+        maxLength={maxLengthOf("POST /api/v1/me/orders", "note")}
         autosize
       />
       {refusal ? <ErrorAlert>{refusal}</ErrorAlert> : <ProblemNotice error={action.error} />}

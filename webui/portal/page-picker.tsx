@@ -5,6 +5,7 @@ import { useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { apiUrl } from "../shared/api.ts";
 import { TextField } from "../shared/form.tsx";
+import { maxLengthOf } from "../shared/limits.ts";
 import { useWords } from "../shared/words.tsx";
 import classes from "./page-picker.module.css";
 import { formatPageRanges, parsePageRanges } from "./page-ranges.ts";
@@ -57,7 +58,7 @@ export function PagePicker({ job, set }: { readonly job: MyJobView; readonly set
         label={say("portal.which-pages", { n: total })}
         placeholder={say("ticket.pages.all")}
         value={typed}
-        maxLength={400}
+        maxLength={maxLengthOf("PATCH /api/v1/me/jobs/{job}", "pages")}
         change={setTyped}
         onBlur={saveTyped}
         onKeyDown={(event) => event.key === "Enter" && saveTyped()}

@@ -3,6 +3,7 @@ import { Group, Text } from "@mantine/core";
 import { useApiAction } from "../shared/actions.ts";
 import { useFields } from "../shared/fields.ts";
 import { Form, PasswordField, SubmitButton } from "../shared/form.tsx";
+import { newPasswordProps } from "../shared/limits.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
@@ -32,8 +33,7 @@ export function PasswordForm() {
         <PasswordField
           label={say("portal.mine.password.new")}
           {...form.bind("password")}
-          autoComplete="new-password"
-          minLength={8}
+          {...newPasswordProps}
           required
           withAsterisk={false}
         />

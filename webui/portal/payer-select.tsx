@@ -5,6 +5,7 @@ import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import type { PursesView } from "../../daemon/features/who-may-what/routes/payers.ts";
 import { payerLabel } from "../../daemon/words/purses.ts";
 import { useApiAction } from "../shared/actions.ts";
+import { toSearch } from "../shared/limits.ts";
 import { LongSelect } from "../shared/long-select.tsx";
 import { useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
@@ -24,7 +25,7 @@ interface Props {
 
 export function PayerSelect({ purses: listed, value, choose, hasMore, isBusy = false }: Props) {
   const [typed, setTyped] = useState("");
-  const search = typed.trim().slice(0, 64);
+  const search = toSearch(typed);
   const { data: found } = useApi("GET /api/v1/me/purses", {
     query: { search },
     isAbortable: true,

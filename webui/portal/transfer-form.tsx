@@ -43,7 +43,6 @@ export function TransferForm() {
           label={say("pay.give.to")}
           description={say("pay.give.hint")}
           isVerbatim
-          maxLength={64}
           {...form.bind("to")}
         />
         <Group gap="xs" grow>

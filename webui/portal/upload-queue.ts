@@ -3,6 +3,7 @@
 import type { QueryClient } from "@tanstack/react-query";
 import { useSyncExternalStore } from "react";
 import { apiUrl, Problem } from "../shared/api.ts";
+import { maxLengthOf } from "../shared/limits.ts";
 import { sanitizeName, truncateText } from "../shared/names.ts";
 import { refetchAfterChange } from "../shared/queries.ts";
 import { sendFile } from "../shared/send-file.ts";
@@ -25,7 +26,7 @@ export interface Upload {
 }
 
 /** The API's limit on a title's length. */
-const maxTitleLength = 200;
+const maxTitleLength = maxLengthOf("POST /api/v1/me/documents", "title");
 /** Limit on files per batch, so that a folder dropped by mistake does not create a thousand jobs. */
 const maxFilesPerBatch = 50;
 

@@ -2,6 +2,7 @@
 import { useApiAction } from "../shared/actions.ts";
 import { useFields } from "../shared/fields.ts";
 import { Form, SubmitButton, TextField } from "../shared/form.tsx";
+import { minLengthOf } from "../shared/limits.ts";
 import { ProblemNotice, SuccessAlert } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
@@ -17,10 +18,9 @@ export function VoucherForm() {
   return (
     <Form
       action={action}
-      isReady={form.values.code.trim().length >= 4}
+      isReady={form.values.code.trim().length >= minLengthOf("POST /api/v1/me/vouchers", "code")}
       onSubmit={form.onSubmit(({ code }) => action.mutate(code))}
-      style={{ display: "grid", gap: 12 }}
-      gap={0}
+      gap="sm"
     >
       <TextField
         size="md"
@@ -28,7 +28,6 @@ export function VoucherForm() {
         placeholder="ABCD-EFGH-JKLM"
         autoComplete="off"
         autoCapitalize="characters"
-        maxLength={64}
         {...form.bind("code")}
       />
       <ProblemNotice error={action.error} />

@@ -10,6 +10,7 @@ import { formatRecent } from "../../daemon/words/recent.ts";
 import { useAction } from "./actions.ts";
 import { callApi } from "./api.ts";
 import { Form, SubmitButton, TextField } from "./form.tsx";
+import { maxLengthOf } from "./limits.ts";
 import { useApi } from "./queries.ts";
 import { Hint, ProblemNotice } from "./states.tsx";
 import { useWords, useZone } from "./words.tsx";
@@ -143,7 +144,7 @@ export function BudgetMembers({
           type="search"
           aria-label={say("budget.members.search")}
           placeholder={say("budget.members.search")}
-          maxLength={100}
+          maxLength={maxLengthOf("GET /api/v1/me/budgets/{kind}/{name}/use", "search")}
           value={search}
           change={setSearch}
         />

@@ -5,6 +5,7 @@ import type { SessionView } from "../../daemon/features/sign-in/routes/session.t
 import { useApiAction } from "./actions.ts";
 import { EntryCard } from "./entry-card.tsx";
 import { Form, FormFoot, PasswordField } from "./form.tsx";
+import { newPasswordProps } from "./limits.ts";
 import { useWords } from "./words.tsx";
 
 interface Props {
@@ -23,7 +24,7 @@ export function ChoosePasswordPage({ session: { name, login }, signOut }: Props)
   const field = {
     autoComplete: "new-password",
     size: "md",
-    maxLength: 256,
+    maxLength: newPasswordProps.maxLength,
     required: true,
     withAsterisk: false,
   };
@@ -48,7 +49,7 @@ export function ChoosePasswordPage({ session: { name, login }, signOut }: Props)
           description={say("welcome.password.hint")}
           value={password}
           change={setPassword}
-          minLength={8}
+          minLength={newPasswordProps.minLength}
         />
         <PasswordField
           {...field}

@@ -5,6 +5,7 @@ import type { DelegationsView } from "../../daemon/features/jobs/routes/delegati
 import { formatDay } from "../../daemon/words/format.ts";
 import { useAction } from "./actions.ts";
 import { Form, SubmitButton, TextField } from "./form.tsx";
+import { maxLengthOf } from "./limits.ts";
 import { Hint, ProblemNotice } from "./states.tsx";
 import { useWords, useZone } from "./words.tsx";
 
@@ -51,7 +52,7 @@ export function Delegations({ delegations, give, end }: Props) {
             label={say("delegation.login")}
             value={to}
             change={setTo}
-            maxLength={200}
+            maxLength={maxLengthOf("PUT /api/v1/me/delegations/{to}", "to")}
             isVerbatim
           />
           <TextField type="date" label={say("delegation.until")} value={until} change={setUntil} />

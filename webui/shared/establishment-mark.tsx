@@ -1,6 +1,6 @@
 // Shows the establishment's logo and name, or Quoin's if the administrator has set none.
 import { useQuery } from "@tanstack/react-query";
-import type { EstablishmentView } from "../../daemon/features/system/routes/establishment.ts";
+import type { EstablishmentView } from "../../daemon/features/settings/routes/establishment.ts";
 import classes from "./establishment-mark.module.css";
 import { Logo } from "./logo.tsx";
 import { apiQuery } from "./queries.ts";

@@ -8,6 +8,7 @@ import { useAction, useApiAction } from "./actions.ts";
 import { callApi } from "./api.ts";
 import { ActionButton } from "./buttons.tsx";
 import { Form, SubmitButton, TextField } from "./form.tsx";
+import { maxLengthOf } from "./limits.ts";
 import { PasskeyProblem, passkeysQuery } from "./passkey-button.tsx";
 import { Hint, ProblemNotice } from "./states.tsx";
 import { createPasskey } from "./webauthn.ts";
@@ -73,7 +74,7 @@ function NameForm({ initial, action, save }: NameFormProps) {
           value={name}
           change={setName}
           flex="1 1 180px"
-          maxLength={60}
+          maxLength={maxLengthOf("POST /api/v1/me/passkeys", "name")}
           pattern=".*\S.*"
           required
           withAsterisk={false}

@@ -5,6 +5,7 @@ import { useState } from "react";
 import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
 import { useApiAction } from "./actions.ts";
 import { Form, FormFoot, PasswordField, TextField } from "./form.tsx";
+import { maxLengthOf, newPasswordProps } from "./limits.ts";
 import { useApi } from "./queries.ts";
 import { useWords } from "./words.tsx";
 
@@ -83,7 +84,7 @@ function DetailsForm({
         label={say("register.name")}
         {...bindField("name")}
         autoComplete="name"
-        maxLength={200}
+        maxLength={maxLengthOf("POST /api/v1/registration", "name")}
         data-autofocus
       />
       <TextInput
@@ -94,7 +95,7 @@ function DetailsForm({
           : {})}
         {...bindField("email")}
         autoComplete="email"
-        maxLength={254}
+        maxLength={maxLengthOf("POST /api/v1/registration", "email")}
       />
       <TextInput
         label={say("sign-in.login")}
@@ -103,7 +104,7 @@ function DetailsForm({
         autoComplete="username"
         autoCapitalize="none"
         spellCheck={false}
-        maxLength={64}
+        maxLength={maxLengthOf("POST /api/v1/registration", "login")}
       />
       <FormFoot label={say("register.send")} size="md" row={false} />
     </Form>
@@ -135,7 +136,7 @@ function ConfirmationForm({
         inputMode="numeric"
         autoComplete="one-time-code"
         size="md"
-        maxLength={16}
+        maxLength={maxLengthOf("POST /api/v1/registration/confirmation", "code")}
         required
         withAsterisk={false}
         data-autofocus
@@ -147,10 +148,8 @@ function ConfirmationForm({
         description={say("register.password.hint")}
         value={password}
         change={setPassword}
-        autoComplete="new-password"
         size="md"
-        minLength={8}
-        maxLength={256}
+        {...newPasswordProps}
         required
         withAsterisk={false}
       />

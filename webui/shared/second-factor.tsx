@@ -6,6 +6,7 @@ import { type ReactNode, useState } from "react";
 import { useApiAction } from "./actions.ts";
 import { CopyField } from "./copy-field.tsx";
 import { Form, FormFoot, SubmitButton, TextField } from "./form.tsx";
+import { maxLengthOf } from "./limits.ts";
 import { Passkeys } from "./passkeys.tsx";
 import Code from "./qr-code.tsx";
 import { refetchRoute, useApi } from "./queries.ts";
@@ -96,7 +97,7 @@ const CodeInput = ({ label, value, change }: CodeInputProps) => (
     change={change}
     autoComplete="one-time-code"
     isVerbatim
-    maxLength={40}
+    maxLength={maxLengthOf("PUT /api/v1/me/second-factor", "code")}
     required
     withAsterisk={false}
   />

@@ -6,6 +6,7 @@ import type { SessionView } from "../../daemon/features/sign-in/routes/session.t
 import { useAction } from "./actions.ts";
 import { callApi, Problem } from "./api.ts";
 import { Form, FormFoot, TextField } from "./form.tsx";
+import { maxLengthOf } from "./limits.ts";
 import { PasskeyButton } from "./passkey-button.tsx";
 import { consumeSignInResult, restoreReturnUrl } from "./sign-in-return.ts";
 import { ErrorAlert, ProblemNotice } from "./states.tsx";
@@ -100,7 +101,7 @@ export function CodeStep({ asked, send, entered }: CodeProps) {
         autoComplete="one-time-code"
         isVerbatim
         size="md"
-        maxLength={40}
+        maxLength={maxLengthOf("POST /api/v1/session", "code")}
         required
         withAsterisk={false}
         autoFocus={passkey === undefined}

@@ -1,6 +1,7 @@
 // Schemas that several routes share. Their length limits bound what one request can store, and the domain
 // validates the rest.
 import { z } from "zod";
+import { minPasswordLength } from "../../domain/access/password-length.ts";
 import { defined } from "../../domain/defined.ts";
 import { maxOwnGroups } from "../../domain/people/group-nesting.ts";
 import {
@@ -28,6 +29,8 @@ export const maxTextLength = 200;
 export const maxSettingsBodyBytes = 1_000_000;
 
 export const text = z.string().trim().min(1).max(maxTextLength);
+
+export const newPassword = z.string().min(minPasswordLength).max(256);
 
 /**
  * A file's passphrase. It must be long, because anyone who has the file can try passphrases without limit.

@@ -1,4 +1,5 @@
 // English texts for the parts that all web pages share, the sign-in form and the portal.
+import { minPasswordLength } from "../../domain/access/password-length.ts";
 
 export const pages = {
   "page.language": "Language",
@@ -29,7 +30,7 @@ export const pages = {
   "setup.code": "Code of this box",
   "setup.code.where": "On the box's label or screen, or where you started it.",
   "setup.name": "Your name",
-  "setup.password": "Password, 8 characters or more",
+  "setup.password": `Password, ${minPasswordLength} characters or more`,
   "setup.begin": "Begin",
   "setup.console": "This box has no administrator yet. Open {page} and type this code: {code}",
 
@@ -119,7 +120,7 @@ export const pages = {
   "portal.mine.cards": { one: "{n} card", other: "{n} cards" },
   "portal.mine.password": "Password",
   "portal.mine.password.before": "Current password",
-  "portal.mine.password.new": "New password, 8 characters or more",
+  "portal.mine.password.new": `New password, ${minPasswordLength} characters or more`,
   "portal.mine.password.done": "Password changed. Your other browsers are signed out.",
   "portal.mine.browsers": "Where you are signed in",
   "portal.mine.browsers.this": "this browser",

@@ -1,4 +1,5 @@
 // French texts for the parts that all web pages share, the sign-in form and the portal.
+import { minPasswordLength } from "../../domain/access/password-length.ts";
 import type { pages as english } from "../en/pages.ts";
 import type { Translation } from "../shape.ts";
 
@@ -31,7 +32,7 @@ export const pages: Translation<typeof english> = {
   "setup.code": "Code du boîtier",
   "setup.code.where": "Sur l'étiquette ou l'écran du boîtier, ou là où vous l'avez démarré.",
   "setup.name": "Votre nom",
-  "setup.password": "Mot de passe, 8 caractères au moins",
+  "setup.password": `Mot de passe, ${minPasswordLength} caractères au moins`,
   "setup.begin": "Commencer",
   "setup.console": "Ce boîtier n'a pas encore d'administrateur. Ouvrez {page} et tapez ce code : {code}",
 
@@ -121,7 +122,7 @@ export const pages: Translation<typeof english> = {
   "portal.mine.cards": { one: "{n} carte", other: "{n} cartes" },
   "portal.mine.password": "Mot de passe",
   "portal.mine.password.before": "Mot de passe actuel",
-  "portal.mine.password.new": "Nouveau mot de passe, 8 caractères au moins",
+  "portal.mine.password.new": `Nouveau mot de passe, ${minPasswordLength} caractères au moins`,
   "portal.mine.password.done": "Mot de passe changé. Vos autres navigateurs sont déconnectés.",
   "portal.mine.browsers": "Où vous êtes connecté",
   "portal.mine.browsers.this": "ce navigateur",

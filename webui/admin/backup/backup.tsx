@@ -9,6 +9,7 @@ import { apiUrl } from "../../shared/api.ts";
 import { downloadBlob, fetchFile } from "../../shared/download.ts";
 import { useFields } from "../../shared/fields.ts";
 import { Form, PasswordField, SubmitButton } from "../../shared/form.tsx";
+import { minLengthOf } from "../../shared/limits.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
@@ -94,7 +95,7 @@ function BackupForm() {
 }
 
 /** Shortest passphrase, as the box requires it (`daemon/http/schemas/shapes.ts`). */
-const minPassphraseLength = 12;
+const minPassphraseLength = minLengthOf("POST /api/v1/backup", "passphrase");
 
 /** Downloads a backup. If the box drops the connection part-way, this throws and no file is saved. */
 async function downloadBackup(name: string, passphrase: string): Promise<{ file: string; bytes: number }> {

@@ -8,6 +8,7 @@ import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { type Fields, useFields } from "../../shared/fields.ts";
 import { Form, PasswordField, SubmitButton, TextField } from "../../shared/form.tsx";
+import { maximumOf } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
 import { Hint, LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -166,7 +167,7 @@ function Schedule({ form }: { readonly form: Fields<ScheduleValues> }) {
         label={say("backup.nightly.keep")}
         {...form.getInputProps("keep")}
         min={1}
-        max={366}
+        max={maximumOf("PUT /api/v1/nightly-backup", "keep")}
         required
       />
     </SimpleGrid>

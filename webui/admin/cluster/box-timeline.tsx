@@ -1,6 +1,6 @@
 // Timeline of the events and changes of one box, newest first.
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
-import type { StatusView } from "../../../daemon/features/system/routes/status.ts";
+import type { StatusView } from "../../../daemon/features/diagnosis/routes/status.ts";
 import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";

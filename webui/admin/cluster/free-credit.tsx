@@ -34,7 +34,7 @@ export function FreeCreditForm({ box, back }: BoxActionProps & { readonly box: C
       doing={mutation}
       ready={reason.trim() !== ""}
     >
-      <TextField label={say("boxes.remove.reason")} {...form.bind("reason")} maxLength={200} />
+      <TextField label={say("boxes.remove.reason")} {...form.bind("reason")} />
     </BoxActionForm>
   );
 }

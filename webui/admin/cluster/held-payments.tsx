@@ -98,7 +98,6 @@ function DismissalForm({
         label={say("boxes.remove.reason")}
         description={say("held.dismiss.what")}
         {...form.bind("reason")}
-        maxLength={200}
         autoFocus
       />
       <FormFoot label={say("held.dismiss")} row={{ gap: "xs" }}>

@@ -26,7 +26,7 @@ import {
 import { useQuery } from "@tanstack/react-query";
 import { useRef } from "react";
 import { Redirect, useParams } from "wouter";
-import type { StatusView } from "../../../daemon/features/system/routes/status.ts";
+import type { StatusView } from "../../../daemon/features/diagnosis/routes/status.ts";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { statusQuery } from "../parts/queries.ts";

@@ -100,7 +100,7 @@ export function ResumeForm({ box, back }: OwnBoxActionProps) {
       ready={reason.trim() !== "" && matchesBoxName(typed, box)}
       final
     >
-      <TextField label={say("boxes.remove.reason")} {...form.bind("reason")} maxLength={200} />
+      <TextField label={say("boxes.remove.reason")} {...form.bind("reason")} />
       <BoxNameConfirmation box={box} typed={typed} type={form.set("typed")} />
     </BoxActionForm>
   );

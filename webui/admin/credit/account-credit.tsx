@@ -60,7 +60,8 @@ function useCreditChange(user: UserView, kind: CreditAct["kind"], done: () => vo
         const facts = { name: user.name, amount: money(amount), balance: money(balance) };
         const sentence = say(`admin.credit.${kind}.done`, facts);
         const isAlone = "alone" in result && result.alone;
-        return isAlone ? `${sentence} ${say("cluster.paid-in-alone")}` : sentence;
+        const note = "deferred" in result ? "cluster.paid-in-deferred" : "cluster.paid-in-alone";
+        return isAlone ? `${sentence} ${say(note)}` : sentence;
       },
       retries: true,
     },

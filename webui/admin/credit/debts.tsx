@@ -6,6 +6,7 @@ import { useApiAction } from "../../shared/actions.ts";
 import { SwitchField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
 import { ErrorAlert, LoadError, ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
@@ -87,7 +88,12 @@ function SettlementForm({
     <>
       {people.length > 0 && (
         <Group align="flex-end">
-          <TextField flex="1 1 220px" label={say("debts.reason")} {...form.bind("reason")} maxLength={200} />
+          <TextField
+            flex="1 1 220px"
+            label={say("debts.reason")}
+            {...form.bind("reason")}
+            maxLength={maxLengthOf("POST /api/v1/debts/settlements", "reason")}
+          />
           <Button
             className="figures"
             disabled={disabled}

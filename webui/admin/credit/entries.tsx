@@ -9,6 +9,7 @@ import { readAmount } from "../../../daemon/words/format.ts";
 import { purseLabel } from "../../../daemon/words/purses.ts";
 import { callApi } from "../../shared/api.ts";
 import { TextField } from "../../shared/form.tsx";
+import { toSearch } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { derivedKey } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
@@ -38,7 +39,7 @@ export function LedgerSearch({ children }: { readonly children: ReactNode }) {
   const { say } = words;
   const [params, setParams] = useSearchParams();
   const { filter } = useTableView();
-  const [search] = useDebouncedValue(filter.trim().slice(0, 64), 200);
+  const [search] = useDebouncedValue(toSearch(filter), 200);
   const zone = useZone();
   const entryFilter = useMemo(() => parseFilter(params, search, zone), [params, search, zone]);
   const fetchPage = (before: number | undefined, limit: number) =>

@@ -41,12 +41,7 @@ export function PayOutsPage() {
             onSubmit={() => pay.mutate(selectedPeople.map(({ id, amount }) => ({ id, amount })))}
           >
             <Group align="flex-end">
-              <TextField
-                flex="1 1 220px"
-                label={say("payouts.reference")}
-                {...form.bind("reference")}
-                maxLength={200}
-              />
+              <TextField flex="1 1 220px" label={say("payouts.reference")} {...form.bind("reference")} />
               <SubmitButton className="figures">{say("payouts.act", { amount: money(total) })}</SubmitButton>
             </Group>
           </Form>

@@ -1,5 +1,5 @@
 // Shows in plain words whether the box is working, with its detailed status figures.
-import type { StatusView } from "../../../daemon/features/system/routes/status.ts";
+import type { StatusView } from "../../../daemon/features/diagnosis/routes/status.ts";
 import { formatBytes } from "../../../daemon/words/format.ts";
 import { Hint, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";

@@ -1,7 +1,7 @@
 // Saves all matching log lines as a CSV or text file.
 import { Button, Group } from "@mantine/core";
 import { IconFileText, IconTableDown } from "@tabler/icons-react";
-import type { LogLine } from "../../../daemon/features/system/routes/log.ts";
+import type { LogLine } from "../../../daemon/features/diagnosis/routes/log.ts";
 import { useAction } from "../../shared/actions.ts";
 import { apiHeaders, apiUrl, readApiResponse, UnreachableError } from "../../shared/api.ts";
 import { toCsv } from "../../shared/csv.ts";

@@ -10,6 +10,7 @@ import { apiUrl, callApi } from "../../shared/api.ts";
 import { DownloadLink } from "../../shared/buttons.tsx";
 import { EmptyState } from "../../shared/empty.tsx";
 import { TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { derivedKey } from "../../shared/queries.ts";
 import { Hint, LoadError, StatusBadge } from "../../shared/states.tsx";
 import { parseLocalTime } from "../../shared/time-zone.ts";
@@ -165,7 +166,7 @@ function LogFilters({
         w={120}
         label={say("log.part")}
         placeholder="books"
-        maxLength={40}
+        maxLength={maxLengthOf("GET /api/v1/log", "part")}
         value={chosen.part}
         change={(text) => choose({ part: text.trim() })}
       />
@@ -174,7 +175,7 @@ function LogFilters({
         type="search"
         label={say("log.text")}
         leftSection={<IconSearch size={18} aria-hidden />}
-        maxLength={100}
+        maxLength={maxLengthOf("GET /api/v1/log", "text")}
         value={chosen.q}
         change={(q) => choose({ q })}
       />

@@ -9,6 +9,7 @@ import { googleDirectoryScopes } from "../../../daemon/words/cloud-permissions.t
 import { useApiAction } from "../../shared/actions.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { PasswordField, TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -91,7 +92,7 @@ export function CloudFields({ source, domains, ...props }: Props) {
           description={say("source.group-names.hint")}
           value={cloud.groupNames ?? ""}
           change={(groupNames) => change({ ...cloud, groupNames })}
-          maxLength={1000}
+          maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "cloud.groupNames")}
         />
         {domains}
       </AdvancedSection>
@@ -118,7 +119,7 @@ function EntraCredentials({
       label={label}
       value={cloud[field]}
       change={(text) => change({ ...cloud, [field]: text })}
-      maxLength={100}
+      maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "cloud.clientId")}
       {...plainTextProps}
       required
       withAsterisk={false}
@@ -190,7 +191,7 @@ function GoogleCredentials({
         description={say("source.cloud.administrator.hint")}
         value={cloud.administrator}
         change={(administrator) => change({ ...cloud, administrator })}
-        maxLength={254}
+        maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "cloud.administrator")}
         {...plainTextProps}
         required
         withAsterisk={false}

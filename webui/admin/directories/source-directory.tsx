@@ -9,6 +9,7 @@ import { useApiAction } from "../../shared/actions.ts";
 import type { Answer } from "../../shared/api.ts";
 import { SelectField, SwitchField } from "../../shared/choices.tsx";
 import { PasswordField, TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ErrorAlert, Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -149,7 +150,7 @@ function ConnectionFields({
           !address.includes("://") &&
           change({ ...directory, address: `ldaps://${address.trim()}` })
         }
-        maxLength={300}
+        maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "directory.address")}
         {...plainTextProps}
         required
         withAsterisk={false}
@@ -169,7 +170,7 @@ function ConnectionFields({
           label={say("source.account")}
           value={account}
           change={(account) => change({ ...directory, account })}
-          maxLength={1000}
+          maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "directory.account")}
           {...plainTextProps}
         />
         <PasswordField
@@ -185,7 +186,7 @@ function ConnectionFields({
         description={say("source.base.hint")}
         value={base}
         change={(base) => change({ ...directory, base })}
-        maxLength={1000}
+        maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "directory.base")}
         {...plainTextProps}
         required
         withAsterisk={false}
@@ -328,7 +329,7 @@ function AttributeMapping({ directory, change, attributes }: AttributeMappingPro
         label={say("source.filter")}
         value={directory.filter ?? preset?.filter ?? ""}
         change={(text) => setField("filter", text)}
-        maxLength={4000}
+        maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "directory.filter")}
         {...plainTextProps}
       />
       <FieldMapping
@@ -343,14 +344,14 @@ function AttributeMapping({ directory, change, attributes }: AttributeMappingPro
         description={say("source.group-names.hint")}
         value={directory.groupNames ?? ""}
         change={(text) => setField("groupNames", text)}
-        maxLength={1000}
+        maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "directory.groupNames")}
       />
       <TextField
         label={say("source.group-base")}
         description={say("source.group-base.hint")}
         value={directory.groupBase ?? ""}
         change={(text) => setField("groupBase", text)}
-        maxLength={1000}
+        maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "directory.groupBase")}
         {...plainTextProps}
       />
       <Textarea

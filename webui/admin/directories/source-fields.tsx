@@ -1,6 +1,7 @@
 // Fields that the forms of several kinds of source share.
 import { SwitchField } from "../../shared/choices.tsx";
 import { TextField } from "../../shared/form.tsx";
+import { maxItemsOf, maxLengthOf } from "../../shared/limits.ts";
 import { useWords } from "../../shared/words.tsx";
 
 export function DomainsField({
@@ -17,7 +18,10 @@ export function DomainsField({
       description={say("source.domains.hint")}
       value={value}
       change={change}
-      maxLength={1000}
+      maxLength={
+        maxLengthOf("PUT /api/v1/sources/{source}", "domains") *
+        maxItemsOf("PUT /api/v1/sources/{source}", "domains")
+      }
     />
   );
 }
@@ -31,7 +35,13 @@ export function TitleField({
 }) {
   const { say } = useWords();
   return (
-    <TextField label={say("place.title")} value={value} change={change} maxLength={64} autoComplete="off" />
+    <TextField
+      label={say("place.title")}
+      value={value}
+      change={change}
+      maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "title")}
+      autoComplete="off"
+    />
   );
 }
 

@@ -8,6 +8,7 @@ import { useState } from "react";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ProblemOrConflict } from "../parts/conflict.tsx";
@@ -295,7 +296,7 @@ function ListForm({ source, done }: Props) {
         description={say("source.file.hint")}
         {...form.bind("file")}
         placeholder={name === "" ? "" : `${name}.csv`}
-        maxLength={120}
+        maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "list.file")}
       />
       <FormFoot label={say("page.save")} variant="default" row={{ justify: "space-between" }}>
         {source && <RemoveSourceButton source={source} done={done} />}

@@ -8,6 +8,7 @@ import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
@@ -73,7 +74,7 @@ export function ScimFields({ source, scim, change, children }: Props) {
           description={say("source.group-names.hint")}
           value={scim.groupNames ?? ""}
           change={(groupNames) => change({ ...scim, groupNames })}
-          maxLength={1000}
+          maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "scim.groupNames")}
         />
         {children}
       </AdvancedSection>

@@ -3,6 +3,7 @@ import { Button, FileButton, Group, Input, Text } from "@mantine/core";
 import { useState } from "react";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
 import { TextField } from "../../shared/form.tsx";
+import { maxItemsOf, maxLengthOf } from "../../shared/limits.ts";
 import { useWords } from "../../shared/words.tsx";
 
 type Directory = NonNullable<SourceView["directory"]>;
@@ -32,7 +33,10 @@ export function FallbacksField({ directory, change }: Props) {
       description={say("source.fallbacks.hint")}
       value={text}
       change={type}
-      maxLength={1200}
+      maxLength={
+        maxLengthOf("PUT /api/v1/sources/{source}", "directory.fallbacks.address") *
+        maxItemsOf("PUT /api/v1/sources/{source}", "directory.fallbacks")
+      }
       isVerbatim
     />
   );

@@ -4,6 +4,7 @@ import { useDebouncedValue } from "@mantine/hooks";
 import { queryOptions, useQuery } from "@tanstack/react-query";
 import { foldForSearch, watermarkNumberPattern } from "../../../daemon/words/index.ts";
 import { findBestHeadings, type SearchIndexEntry, toSearchWords } from "../../help/find.ts";
+import { toSearch } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { consolePages, mayOpenPage } from "../pages.tsx";
@@ -67,14 +68,14 @@ export function useSearchResults(typed: string): SearchResults {
 function usePersonAct(text: string): SearchResults & { readonly isChosen: boolean } {
   const { say, language } = useWords();
   const { act, who = "", isChosen = false } = findPersonQuestion(text, language, usePermissions()) ?? {};
-  const [search] = useDebouncedValue(who.slice(0, 64), 120);
+  const [search] = useDebouncedValue(toSearch(who), 120);
   const { data } = useApi("GET /api/v1/users", {
     query: { search, limit: maxResults },
     isAbortable: true,
     enabled: search !== "",
   });
   // Offer nobody until the answer for this very name has come, so that Enter cannot open the wrong record.
-  const users = who !== "" && search === who.slice(0, 64) ? data?.users : undefined;
+  const users = who !== "" && search === toSearch(who) ? data?.users : undefined;
   if (!act || !users?.length)
     return { groups: [], isChosen, says: users ? say("admin.find.nobody", { who }) : say("find.who") };
   const found = users.map(({ login, name }) => ({
@@ -134,7 +135,7 @@ function useRecordResults(text: string): readonly ResultGroup[] {
   const { say, language } = words;
   const may = usePermissions();
   const verbs = useVerbs();
-  const [search] = useDebouncedValue(text.slice(0, 64), 120);
+  const [search] = useDebouncedValue(toSearch(text), 120);
   const { users, printers, queues, terminals, settings, headings } = useLists(search);
   const matchesText = (...texts: (string | undefined)[]): boolean =>
     texts.some((item) => foldForSearch(item ?? "").includes(foldForSearch(text)));
@@ -193,7 +194,7 @@ function useRecordResults(text: string): readonly ResultGroup[] {
       found:
         text === ""
           ? pages.map(({ at, title }) => ({ at, name: say(title) }))
-          : findPlaces(text.slice(0, 64), language, {
+          : findPlaces(toSearch(text), language, {
               pages,
               may,
               settings: searchWords.length > 0 ? settings : [],

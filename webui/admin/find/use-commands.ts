@@ -4,6 +4,7 @@ import type { JobPlace, JobView } from "../../../daemon/features/jobs/routes/job
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { foldForSearch } from "../../../daemon/words/index.ts";
 import { Problem } from "../../shared/api.ts";
+import { toSearch } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { formatJobNumber, jobStateLabelOf } from "../jobs/job-words.ts";
@@ -69,10 +70,7 @@ export function useCommandMatches(typed: string): CommandMatches | undefined {
   const describePrinterState = usePrinterStateLabel();
   const verbs = useVerbs();
   const parsed = parseCommand(verbs, typed);
-  const [userSearch] = useDebouncedValue(
-    parsed && "who" in parsed ? parsed.who.slice(0, 64) : "",
-    debounceMs,
-  );
+  const [userSearch] = useDebouncedValue(parsed && "who" in parsed ? toSearch(parsed.who) : "", debounceMs);
   const [number] = useDebouncedValue(parsed && "number" in parsed ? parsed.number : "", debounceMs);
   const people = useApi("GET /api/v1/users", {
     query: { search: userSearch, limit: maxUsers },
@@ -96,8 +94,7 @@ export function useCommandMatches(typed: string): CommandMatches | undefined {
   if ("who" in parsed) {
     // Offer nothing until the results for this exact name arrive, so that a stale result cannot select the
     // wrong user.
-    if (userSearch !== parsed.who.slice(0, 64) || people.isPlaceholderData || !people.data)
-      return { deeds: [] };
+    if (userSearch !== toSearch(parsed.who) || people.isPlaceholderData || !people.data) return { deeds: [] };
     const found = people.data.users.toSorted(
       (a, b) => Number(b.login === foldForSearch(userSearch)) - Number(a.login === foldForSearch(userSearch)),
     );

@@ -2,12 +2,13 @@
 import { SimpleGrid, Text } from "@mantine/core";
 import { IconCircleCheck } from "@tabler/icons-react";
 import { useEffect, useRef, useState } from "react";
-import { useAction } from "../../../shared/actions.ts";
-import { callApi, newIdempotencyKey } from "../../../shared/api.ts";
-import { useFields } from "../../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../../shared/form.tsx";
-import { MoneyInput } from "../../../shared/money-input.tsx";
-import { useWords } from "../../../shared/words.tsx";
+import { useAction } from "../../shared/actions.ts";
+import { callApi, newIdempotencyKey } from "../../shared/api.ts";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
+import { MoneyInput } from "../../shared/money-input.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import {
   bookFirstCredit,
   CreditOriginInput,
@@ -44,7 +45,7 @@ export function OnePersonForm({
         <TextField
           label={say("first-run.person.name")}
           {...form.bind("name")}
-          maxLength={200}
+          maxLength={maxLengthOf("POST /api/v1/users", "name")}
           autoComplete="off"
           required
           withAsterisk={false}
@@ -64,7 +65,7 @@ export function OnePersonForm({
         description={say("first-run.person.login.hint")}
         value={login}
         change={form.set("login")}
-        maxLength={64}
+        maxLength={maxLengthOf("POST /api/v1/users", "login")}
         isVerbatim
         required
         withAsterisk={false}
@@ -97,7 +98,7 @@ function CardInput({ reader, card, change }: CardProps) {
         description={say(reader === undefined ? "first-run.person.card.type" : "first-run.person.card.hint")}
         value={card}
         change={change}
-        maxLength={64}
+        maxLength={maxLengthOf("POST /api/v1/users/{login}/cards", "number")}
         isVerbatim
         rightSection={
           isScanned ? <IconCircleCheck color="var(--mantine-color-green-text)" aria-hidden /> : undefined
@@ -149,7 +150,7 @@ const suggestLogin = (name: string): string =>
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, ".")
     .replace(/^\.+|\.+$/g, "")
-    .slice(0, 64);
+    .slice(0, maxLengthOf("POST /api/v1/users", "login"));
 
 /** Long-polls the terminal's reader for cards while the page is open. */
 function useCardReader(terminal: string | undefined, onCard: (number: string) => void): void {

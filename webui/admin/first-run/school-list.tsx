@@ -1,17 +1,17 @@
 // Shows a chosen list in the setup wizard, asks whether it holds pupils or staff, and creates accounts and slips.
 import { Button, Stack, Text } from "@mantine/core";
 import { useEffect, useRef } from "react";
-import type { ImportPreview } from "../../../../daemon/features/directories/routes/imports.ts";
-import type { SlipResult } from "../../../../daemon/features/people/routes/slips.ts";
-import { useAction } from "../../../shared/actions.ts";
-import { type Fields, useFields } from "../../../shared/fields.ts";
-import { Hint, ProblemNotice } from "../../../shared/states.tsx";
-import { useWords } from "../../../shared/words.tsx";
-import { ChosenList } from "../../directories/chosen-list.tsx";
-import { type ImportResult, ListReview, useListImport } from "../../directories/list-import.tsx";
-import { ListedSlips } from "../../directories/listed-slips.tsx";
-import { RefusedRows } from "../../parts/list-preview.tsx";
-import { giveSlips } from "../../parts/slips-form.tsx";
+import type { ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
+import type { SlipResult } from "../../../daemon/features/people/routes/slips.ts";
+import { useAction } from "../../shared/actions.ts";
+import { type Fields, useFields } from "../../shared/fields.ts";
+import { Hint, ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { ChosenList } from "../lists/chosen-list.tsx";
+import { type ImportResult, ListReview, useListImport } from "../lists/list-import.tsx";
+import { ListedSlips } from "../lists/listed-slips.tsx";
+import { RefusedRows } from "../parts/list-preview.tsx";
+import { giveSlips } from "../parts/slips-form.tsx";
 import { guessListKind } from "./list-kind.ts";
 import { listWithoutBudget, openBudgets, type School, saveNoColorClasses } from "./school.ts";
 import { BudgetInput, defaultBudget, NoColorClasses } from "./school-fields.tsx";

@@ -1,11 +1,11 @@
 // Reads and saves who pays at a school. Everything is an ordinary price, quota, payer, right or budget, which the
 // console's other pages show and change. Each request can be repeated after a failure.
 import { queryOptions } from "@tanstack/react-query";
-import { defaultPriceName } from "../../../../daemon/words/price-names.ts";
-import { foldForSearch } from "../../../../daemon/words/index.ts";
-import { callApi } from "../../../shared/api.ts";
-import { derivedKey } from "../../../shared/queries.ts";
-import { saveUnit } from "../../parts/unit-kinds.ts";
+import { defaultPriceName } from "../../../daemon/words/price-names.ts";
+import { foldForSearch } from "../../../daemon/words/index.ts";
+import { callApi } from "../../shared/api.ts";
+import { derivedKey } from "../../shared/queries.ts";
+import { saveUnit } from "../parts/unit-kinds.ts";
 
 const isSameName = (a: string, b: string): boolean => foldForSearch(a) === foldForSearch(b);
 

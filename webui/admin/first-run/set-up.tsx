@@ -4,16 +4,17 @@ import { Group, PasswordInput, TextInput } from "@mantine/core";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { useLocation } from "wouter";
-import { callApi, setCsrfToken } from "../../../shared/api.ts";
-import { useFields } from "../../../shared/fields.ts";
-import { Form, FormFoot } from "../../../shared/form.tsx";
-import { LanguageChoice } from "../../../shared/language-choice.tsx";
-import { apiQuery, refetchRoute } from "../../../shared/queries.ts";
-import { sessionQuery } from "../../../shared/session.tsx";
-import { PageSpinner, UnreachableNotice } from "../../../shared/states.tsx";
-import { useWords } from "../../../shared/words.tsx";
-import { RecoveryKey } from "../disk.tsx";
-import { PageHead } from "../../parts/page-head.tsx";
+import { callApi, setCsrfToken } from "../../shared/api.ts";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot } from "../../shared/form.tsx";
+import { LanguageChoice } from "../../shared/language-choice.tsx";
+import { apiQuery, refetchRoute } from "../../shared/queries.ts";
+import { sessionQuery } from "../../shared/session.tsx";
+import { PageSpinner, UnreachableNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { newPasswordProps } from "../../shared/limits.ts";
+import { PageHead } from "../parts/page-head.tsx";
+import { RecoveryKey } from "../updates/disk.tsx";
 import classes from "./step.module.css";
 import { HelpLink } from "../../shared/help.tsx";
 import { Mark } from "../../shared/establishment-mark.tsx";
@@ -111,12 +112,7 @@ function FirstAdminForm({ done }: { readonly done: (recoveryKey: string | undefi
         spellCheck={false}
         {...bindField("login")}
       />
-      <PasswordInput
-        label={say("setup.password")}
-        autoComplete="new-password"
-        minLength={8}
-        {...bindField("password")}
-      />
+      <PasswordInput label={say("setup.password")} {...newPasswordProps} {...bindField("password")} />
       <FormFoot label={say("setup.begin")} w="fit-content" row={false} />
     </Form>
   );

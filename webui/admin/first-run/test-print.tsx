@@ -3,10 +3,10 @@
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle, IconCircleCheck } from "@tabler/icons-react";
 import { useEffect, useState } from "react";
-import { useApiAction } from "../../../shared/actions.ts";
-import { useApi } from "../../../shared/queries.ts";
-import { ProblemNotice } from "../../../shared/states.tsx";
-import { useWords } from "../../../shared/words.tsx";
+import { useApiAction } from "../../shared/actions.ts";
+import { useApi } from "../../shared/queries.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
 
 const pollMs = 500;
 

@@ -1,14 +1,14 @@
 // Setup wizard step that says who pays for pupils and for staff, and what a page costs.
 import { Button, NativeSelect, NumberInput, SimpleGrid, Skeleton, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useAction } from "../../../shared/actions.ts";
-import { CheckboxField } from "../../../shared/choices.tsx";
-import { type Fields, useFields } from "../../../shared/fields.ts";
-import { Form } from "../../../shared/form.tsx";
-import { MoneyInput } from "../../../shared/money-input.tsx";
-import { Hint, ProblemNotice } from "../../../shared/states.tsx";
-import { useWords } from "../../../shared/words.tsx";
-import { quotaSpans } from "../../limits/quotas.tsx";
+import { useAction } from "../../shared/actions.ts";
+import { CheckboxField } from "../../shared/choices.tsx";
+import { type Fields, useFields } from "../../shared/fields.ts";
+import { Form } from "../../shared/form.tsx";
+import { MoneyInput } from "../../shared/money-input.tsx";
+import { Hint, ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { quotaSpans } from "../who-may-what/quotas.tsx";
 import {
   listWithoutBudget,
   openBudgets,

@@ -1,7 +1,7 @@
 // Queries of the home page. The menu also uses the query for tasks, to show their number.
 import { useQuery } from "@tanstack/react-query";
 import type { MonthView } from "../../../daemon/features/reports/routes/overview.ts";
-import type { InboxView } from "../../../daemon/features/system/routes/inbox.ts";
+import type { InboxView } from "../../../daemon/features/home/routes.ts";
 import { apiQuery, useApi } from "../../shared/queries.ts";
 import { usePermissions } from "../parts/permissions.tsx";
 import { slowPollMs } from "../parts/queries.ts";

@@ -4,6 +4,7 @@ import { isNotEmpty } from "@mantine/form";
 import { useAction } from "../../shared/actions.ts";
 import { useFields } from "../../shared/fields.ts";
 import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
@@ -26,7 +27,13 @@ export function ReasonForm({ label, submit, send, done }: Props) {
   const action = useAction(send, { toast: () => done });
   return (
     <Form action={action} onSubmit={form.onSubmit(({ reason }) => action.mutate(reason))} gap={0}>
-      <TextField label={label} maxLength={200} autoComplete="off" autoFocus {...form.bind("reason")} />
+      <TextField
+        label={label}
+        maxLength={maxLengthOf("PUT /api/v1/refund-requests/{reservation}", "reason")}
+        autoComplete="off"
+        autoFocus
+        {...form.bind("reason")}
+      />
       <Group my="xs">
         <SubmitButton variant="default" size="xs">
           {submit}

@@ -8,6 +8,7 @@ import { ActionButton } from "../../shared/buttons.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useApi } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
@@ -128,7 +129,7 @@ function NewKeyForm() {
           label={say("key.name")}
           description={say("key.name.hint")}
           {...form.bind("name")}
-          maxLength={63}
+          maxLength={maxLengthOf("POST /api/v1/api-keys", "name")}
         />
         <MultiSelect
           label={say("key.scopes")}

@@ -7,6 +7,7 @@ import { ActionButton } from "../../shared/buttons.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
 import { Hint, LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
@@ -50,7 +51,7 @@ function NewWebhookForm() {
         description={say("hook.url.hint")}
         placeholder="https://intranet.school.example/events"
         {...form.bind("url")}
-        maxLength={500}
+        maxLength={maxLengthOf("POST /api/v1/webhooks", "url")}
       />
       <Checkbox.Group label={say("hook.topics")} {...form.getInputProps("selectedTopics")}>
         <Group mt="xs">

@@ -9,6 +9,7 @@ import { useApiAction } from "../../shared/actions.ts";
 import { type Body, callApi, newIdempotencyKey, Problem } from "../../shared/api.ts";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { undoWithinS } from "../../shared/toast.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -180,7 +181,7 @@ function buildReassignmentUndo(
 interface JobActControls {
   readonly act: {
     mutate: (action: NamedJobAct) => void;
-    readonly error: unknown;
+    readonly error: Error | null;
     readonly isPending: boolean;
     readonly data?: BulkResultView | undefined;
   };
@@ -219,7 +220,11 @@ function BulkAssignForm({ act }: JobActControls) {
       onSubmit={() => ready && act.mutate({ act: "assign", login, reason, ownerName })}
     >
       <PersonSelect label={say("admin.job.assign.to")} chosen={login} choose={form.set("login")} />
-      <TextField label={say("admin.job.assign.reason")} {...form.bind("reason")} maxLength={200} />
+      <TextField
+        label={say("admin.job.assign.reason")}
+        {...form.bind("reason")}
+        maxLength={maxLengthOf("POST /api/v1/jobs/acts", "what.reason")}
+      />
       <FormFoot label={say("admin.job.assign")} row={false} />
     </Form>
   );

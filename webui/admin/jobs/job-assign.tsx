@@ -7,6 +7,7 @@ import { useAction, useToast } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -46,7 +47,11 @@ export function AssignJobForm({ job }: { readonly job: JobView }) {
     <Form action={action} isReady={ready} onSubmit={() => ready && action.mutate(login)} gap="xs">
       <PersonSelect label={say("admin.job.assign.to")} chosen={login} choose={form.set("login")} />
       {login !== undefined && <NewOwnerCredit login={login} price={job.price} />}
-      <TextField label={say("admin.job.assign.reason")} {...form.bind("reason")} maxLength={200} />
+      <TextField
+        label={say("admin.job.assign.reason")}
+        {...form.bind("reason")}
+        maxLength={maxLengthOf("POST /api/v1/jobs/{job}/assignment", "reason")}
+      />
       <FormFoot label={say("admin.job.assign")} variant="default" w="fit-content" row={false} />
     </Form>
   );

@@ -4,6 +4,7 @@ import { Text } from "@mantine/core";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { useFields } from "../../shared/fields.ts";
 import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { formatJobTitle } from "./job-words.ts";
@@ -34,7 +35,7 @@ export function DeleteJobsForm({ jobs, remove, isPending, error, focus = false }
         label={say("acts.jobs.delete.reason")}
         description={say("acts.jobs.delete.hint")}
         {...form.bind("reason")}
-        maxLength={200}
+        maxLength={maxLengthOf("POST /api/v1/jobs/acts", "what.reason")}
         data-autofocus={focus || undefined}
       />
       <ProblemNotice error={error} />

@@ -6,13 +6,14 @@ import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { TextField } from "../../shared/form.tsx";
+import { maxItemsOf, maxLengthOf } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
 import { Hint, LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
 
-const maxFields = 5;
+const maxFields = maxItemsOf("PUT /api/v1/job-fields", "fields");
 
 export function JobFieldsPage() {
   const { say } = useWords();
@@ -63,7 +64,7 @@ function JobFieldsForm({ before }: { readonly before: readonly JobFieldView[] })
             <TextField
               label={say("field.title")}
               value={field.title}
-              maxLength={100}
+              maxLength={maxLengthOf("PUT /api/v1/job-fields", "fields.title")}
               change={(value) =>
                 form.replaceListItem("fields", i, {
                   ...field,
@@ -75,7 +76,7 @@ function JobFieldsForm({ before }: { readonly before: readonly JobFieldView[] })
             <TextInput
               label={say("field.key")}
               {...form.getInputProps(`fields.${i}.name`)}
-              maxLength={32}
+              maxLength={maxLengthOf("PUT /api/v1/job-fields", "fields.name")}
               disabled={!isNew(i)}
             />
             <TagsInput

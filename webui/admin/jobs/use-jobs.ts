@@ -2,6 +2,7 @@
 // searching instead of the browser.
 import { useDebouncedValue } from "@mantine/hooks";
 import { useState } from "react";
+import { toSearch } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
 import { useTableView } from "../../shared/table-view.ts";
 import type { FilterChoices, JobEnd } from "./filters.tsx";
@@ -24,7 +25,7 @@ export function useJobs(
   filters: FilterChoices<JobEnd>["query"] & ReportFilterQuery & { readonly waitsFor?: string } = {},
 ) {
   const { filter } = useTableView();
-  const [typed] = useDebouncedValue(filter.trim().slice(0, 64), debounceMs);
+  const [typed] = useDebouncedValue(toSearch(filter), debounceMs);
   const [isCapped, setCapped] = useState(false);
   const search = isCapped ? typed : "";
   const result = useApi("GET /api/v1/jobs", {

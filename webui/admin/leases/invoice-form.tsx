@@ -119,7 +119,7 @@ export function InvoiceForm({
       />
       <ProblemNotice error={read.error} />
       {read.data && <WhatWasRead draft={read.data} />}
-      <TextField label={say("lease.invoice.number")} maxLength={64} {...form.bind("number")} />
+      <TextField label={say("lease.invoice.number")} {...form.bind("number")} />
       <SimpleGrid cols={2}>
         <TextField type="date" label={say("lease.invoice.from")} required {...form.bind("from")} />
         <TextField type="date" label={say("lease.invoice.to")} required {...form.bind("to")} />

@@ -266,8 +266,8 @@ function TermFields({ form, changesPrices }: FieldsProps & { readonly changesPri
   return (
     <>
       <SimpleGrid cols={2}>
-        <TextField label={say("lease.lessor")} maxLength={200} {...form.bind("lessor")} />
-        <TextField label={say("lease.reference")} maxLength={200} {...form.bind("reference")} />
+        <TextField label={say("lease.lessor")} {...form.bind("lessor")} />
+        <TextField label={say("lease.reference")} {...form.bind("reference")} />
         <TextField type="date" label={say("lease.starts")} required {...form.bind("starts")} />
         <TextField type="date" label={say("lease.ends")} required {...form.bind("ends")} />
         <PriceFields form={form} />
@@ -304,7 +304,6 @@ function TermFields({ form, changesPrices }: FieldsProps & { readonly changesPri
       <TextField
         label={say("lease.machine")}
         description={say("lease.machine.hint")}
-        maxLength={200}
         {...form.bind("machine")}
       />
     </>

@@ -2,7 +2,7 @@
 import { Button, Group, Loader, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useEffect, useState } from "react";
-import type { ImportPreview } from "../../../daemon/features/directories/routes/imports.ts";
+import type { ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
 import { useAction } from "../../shared/actions.ts";
 import { useWords } from "../../shared/words.tsx";
 import { uploadList } from "../parts/list-upload.tsx";

@@ -2,10 +2,7 @@
 // an undo.
 import { Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import type {
-  AccountFieldName,
-  AccountsPreview,
-} from "../../../daemon/features/directories/routes/imports.ts";
+import type { AccountFieldName, AccountsPreview } from "../../../daemon/features/lists/routes/imports.ts";
 import { useAction, useToast } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ActionButton } from "../../shared/buttons.tsx";

@@ -2,7 +2,7 @@
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { IconUsersPlus } from "@tabler/icons-react";
 import { useState } from "react";
-import type { ImportPreview } from "../../../daemon/features/directories/routes/imports.ts";
+import type { ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
 import { useAction, useApiAction, useToast } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { useFields } from "../../shared/fields.ts";

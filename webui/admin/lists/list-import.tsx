@@ -1,7 +1,7 @@
 // The review and the import of a list of people, for the console's drawer and for the setup wizard.
 import { Group, Stack, Text } from "@mantine/core";
 import type { ReactNode } from "react";
-import type { ImportPreview } from "../../../daemon/features/directories/routes/imports.ts";
+import type { ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
 import { SelectField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { ProblemNotice } from "../../shared/states.tsx";

@@ -1,7 +1,7 @@
 // Shows the people of a list before it is imported: namesakes and rows in doubt, the logins that are made, and the
 // accounts that end.
 import { Alert, NativeSelect, Stack, Table, Text } from "@mantine/core";
-import type { ImportPreview } from "../../../daemon/features/directories/routes/imports.ts";
+import type { ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
 import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import type { ReadingProps } from "./list-reading.tsx";

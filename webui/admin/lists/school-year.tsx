@@ -5,7 +5,7 @@ import { useState } from "react";
 import type {
   SchoolYearPreview,
   SchoolYearResult,
-} from "../../../daemon/features/directories/routes/school-year.ts";
+} from "../../../daemon/features/lists/routes/school-year.ts";
 import { useAction, useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";

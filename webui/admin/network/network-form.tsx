@@ -18,6 +18,7 @@ import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { type Fields, useFields } from "../../shared/fields.ts";
 import { Form, SubmitButton } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { useHostCheck } from "../parts/uncovered-hosts.tsx";
@@ -37,7 +38,13 @@ interface NetworkValues {
 
 /** One-line field for addresses, without autocorrection. */
 const AddressInput = (props: TextInputProps) => (
-  <TextInput {...props} maxLength={255} spellCheck={false} autoCapitalize="none" autoComplete="off" />
+  <TextInput
+    {...props}
+    maxLength={maxLengthOf("PUT /api/v1/network", "fixed.address")}
+    spellCheck={false}
+    autoCapitalize="none"
+    autoComplete="off"
+  />
 );
 
 interface IntegerInputProps {

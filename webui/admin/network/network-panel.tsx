@@ -16,6 +16,7 @@ import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -192,7 +193,7 @@ function ServiceTest({ kind, label, first, hint }: ServiceTestProps) {
           label={label}
           {...omitUndefined({ description: hint })}
           {...form.bind("target")}
-          maxLength={255}
+          maxLength={maxLengthOf("POST /api/v1/network/trial", "what")}
           isVerbatim
         />
         <SubmitButton variant="default" aria-label={say("network.try.it", { what: label })}>

@@ -7,6 +7,7 @@ import { callApi } from "../../shared/api.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { mailQuery } from "./queries.ts";
@@ -45,7 +46,7 @@ export function MailTrial({ server, onSent }: Props) {
             type="email"
             label={say("mail.trial.to")}
             {...form.bind("to")}
-            maxLength={254}
+            maxLength={maxLengthOf("POST /api/v1/mail/trial", "to")}
           />
           <SubmitButton variant="default" leftSection={<IconMail size={18} aria-hidden />}>
             {say("mail.trial.act")}

@@ -1,6 +1,6 @@
 // Asks whether credit is taken, offered or carried over, with a sentence on what each means.
 import { Radio, Stack, type TextInputProps } from "@mantine/core";
-import type { ImportQuery } from "../../../daemon/features/directories/routes/imports.ts";
+import type { ImportQuery } from "../../../daemon/features/lists/routes/imports.ts";
 import { callApi } from "../../shared/api.ts";
 import { TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";

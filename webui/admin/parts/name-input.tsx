@@ -1,8 +1,12 @@
 // Field for a name that is used in URLs: unaccented letters, digits, dot, dash and underscore. Other text is
 // converted.
 import { TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { toUrlName } from "../../shared/names.ts";
 import { useWords } from "../../shared/words.tsx";
+
+const maxNameLength = maxLengthOf("PUT /api/v1/printers/{printer}", "printer");
+const maxTitleLength = maxLengthOf("PUT /api/v1/printers/{printer}", "title");
 
 /** `name` is the identifier used in URLs; `title` is the text shown to users. */
 export interface NameAndTitle {
@@ -40,7 +44,7 @@ export function NameInput({ value, change, hint, label }: Props) {
       onKeyDown={(event) => event.key === "Enter" && normalize()}
       pattern="[A-Za-z0-9][A-Za-z0-9._\-]*"
       title={say("admin.name.pattern")}
-      maxLength={63}
+      maxLength={maxNameLength}
       isVerbatim
       required
       withAsterisk={false}
@@ -72,8 +76,8 @@ export function TitledNameInput({ value: { name, title }, change, hint, isInAddr
           : hint
       }
       value={title}
-      change={(value) => change({ title: value, name: toUrlName(value).slice(0, 63) })}
-      maxLength={64}
+      change={(value) => change({ title: value, name: toUrlName(value).slice(0, maxNameLength) })}
+      maxLength={maxTitleLength}
       autoComplete="off"
       required
       withAsterisk={false}
@@ -97,7 +101,7 @@ export function TitleInput({
       description={say("place.title.hint")}
       value={value}
       change={change}
-      maxLength={64}
+      maxLength={maxTitleLength}
       autoComplete="off"
     />
   );

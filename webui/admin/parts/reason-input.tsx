@@ -2,6 +2,7 @@
 import { TextInput } from "@mantine/core";
 import type { ComponentProps } from "react";
 import { TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { useWords } from "../../shared/words.tsx";
 
 interface Props extends Pick<ComponentProps<typeof TextInput>, "flex" | "disabled"> {
@@ -17,7 +18,7 @@ export function ReasonInput({ value, change, ...inputProps }: Props) {
       description={say("admin.credit.reason.hint")}
       value={value}
       change={change}
-      maxLength={200}
+      maxLength={maxLengthOf("POST /api/v1/users/{login}/top-ups", "reason")}
       {...inputProps}
     />
   );

@@ -14,7 +14,7 @@ interface Props {
 export function RemoveButton({ act, back, sentence, done }: Props) {
   const { say } = useWords();
   const action = useAction(act, {
-    onSuccess: done,
+    onSuccess: () => done(),
     toast: () => ({ sentence, undo: back }),
   });
   return (

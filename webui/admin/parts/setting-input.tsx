@@ -2,7 +2,7 @@
 // accepts.
 import { NativeSelect, Textarea, TextInput } from "@mantine/core";
 import type { ReactNode } from "react";
-import type { SettingView } from "../../../daemon/features/system/routes/settings.ts";
+import type { SettingView } from "../../../daemon/features/settings/routes/settings.ts";
 import { SwitchField } from "../../shared/choices.tsx";
 import { useWords } from "../../shared/words.tsx";
 import classes from "./setting-list.module.css";

@@ -2,7 +2,7 @@
 import { Anchor, Skeleton, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link, useSearchParams } from "wouter";
-import type { SettingView } from "../../../daemon/features/system/routes/settings.ts";
+import type { SettingView } from "../../../daemon/features/settings/routes/settings.ts";
 import { Hint, LoadError, StatusBadge } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { settingsQuery } from "./queries.ts";

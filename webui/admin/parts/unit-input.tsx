@@ -3,6 +3,7 @@
 import { Autocomplete, type AutocompleteProps, TagsInput } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { useState } from "react";
+import { maxItemsOf, maxLengthOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -36,7 +37,7 @@ export function UnitInput({ kind, value, change, ...state }: UnitInputProps) {
       onChange={(displayName) => change(wordOf(displayName))}
       data={choices}
       limit={50}
-      maxLength={200}
+      maxLength={maxLengthOf("PUT /api/v1/departments/{name}", "name")}
       autoComplete="off"
       {...(isNew(value) ? { description: say("unit.input.new") } : {})}
       {...state}
@@ -62,7 +63,7 @@ export function GroupInput({ value, change, ...props }: GroupInputProps) {
         onChange={(label) => classes.pick(label, change) || change(wordOf(label))}
         data={[...new Set([...choices, ...classes.choices])]}
         limit={50}
-        maxLength={64}
+        maxLength={maxLengthOf("PUT /api/v1/groups/{name}", "name")}
         autoComplete="off"
         {...(isNew(value) ? { pattern: "[^,=]+", title: say("admin.price.group.pattern") } : {})}
         {...props}
@@ -123,8 +124,12 @@ export function UnitsInput({ kind, words, change, ...state }: UnitsInputProps) {
             : [...new Set([...choices, ...classes.choices])]
         }
         limit={50}
-        maxTags={kind === "group" ? 1000 : 50}
-        maxLength={64}
+        maxTags={
+          kind === "group"
+            ? maxItemsOf("PATCH /api/v1/users/{login}", "groups")
+            : maxItemsOf("PATCH /api/v1/users/{login}", "activities")
+        }
+        maxLength={maxLengthOf("PUT /api/v1/groups/{name}", "name")}
         splitChars={[",", ";"]}
         acceptValueOnBlur
         clearable

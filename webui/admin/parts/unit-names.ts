@@ -4,6 +4,7 @@ import { useDebouncedValue } from "@mantine/hooks";
 import { useQueries } from "@tanstack/react-query";
 import { useRef, useState } from "react";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
+import { toSearch } from "../../shared/limits.ts";
 import { apiQuery, useApi } from "../../shared/queries.ts";
 import { usePermissions } from "./permissions.tsx";
 import { type UnitKind, unitsRoute, unitTitle } from "./unit-kinds.ts";
@@ -25,7 +26,7 @@ function useKnownUnits(kind: UnitKind, typed: string) {
     enabled: may("people.see"),
   }).data;
   const hasMore = first?.next !== undefined;
-  const [search] = useDebouncedValue(typed.trim().slice(0, 64), 150);
+  const [search] = useDebouncedValue(toSearch(typed), 150);
   const found = useApi(unitsRoute(kind), {
     query: { search, limit: 50 },
     enabled: hasMore && search !== "",

@@ -5,6 +5,7 @@ import { ActionButton } from "../../shared/buttons.tsx";
 import { SelectField, SwitchField } from "../../shared/choices.tsx";
 import { type Fields, useFields } from "../../shared/fields.ts";
 import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
 import { IconAddressBook } from "@tabler/icons-react";
 import { useState } from "react";
@@ -124,7 +125,7 @@ function ContractNameFields({ contract, providers, form }: ContractNameFieldsPro
         label={say("place.title")}
         description={say("contracts.title.hint")}
         {...form.getInputProps("naming.title")}
-        maxLength={64}
+        maxLength={maxLengthOf("PUT /api/v1/payment-contracts/{contract}", "title")}
         autoComplete="off"
       />
     );
@@ -173,7 +174,7 @@ function ProviderFields({ provider, contract, fields, set }: ProviderFieldsProps
         onChange={(event) => setField(event.currentTarget.value)}
         required={!optional && !isStored}
         withAsterisk={false}
-        maxLength={1000}
+        maxLength={maxLengthOf("PUT /api/v1/payment-contracts/{contract}", "fields")}
         autoComplete={secret ? "new-password" : "off"}
         spellCheck={false}
       />

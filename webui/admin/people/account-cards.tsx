@@ -6,6 +6,7 @@ import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
+import { minLengthOf } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -66,7 +67,8 @@ function AddCardForm({ login, close }: { readonly login: string; readonly close:
     }),
     close,
   );
-  const isReady = form.values.number.trim().length >= 4;
+  const isReady =
+    form.values.number.trim().length >= minLengthOf("POST /api/v1/users/{login}/cards", "number");
   return (
     <Form
       action={action}
@@ -77,7 +79,6 @@ function AddCardForm({ login, close }: { readonly login: string; readonly close:
       <TextField
         label={say("admin.secrets.card")}
         {...form.bind("number")}
-        maxLength={64}
         autoFocus
         autoComplete="off"
         spellCheck={false}

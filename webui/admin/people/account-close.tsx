@@ -33,7 +33,7 @@ export function CloseAccountForm({ user }: { readonly user: UserView }) {
         </List.Item>
       </List>
       {typed !== "" && <EndingKeys logins={[user.login]} />}
-      <TextField label={say("admin.close.reason")} {...form.bind("reason")} maxLength={200} />
+      <TextField label={say("admin.close.reason")} {...form.bind("reason")} />
       <LoginConfirmation
         label={say("admin.close.typed", { login: user.login })}
         typed={typed}

@@ -4,6 +4,7 @@ import { IconLock } from "@tabler/icons-react";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { freeTextFields, personFields } from "../../../daemon/words/person-fields.ts";
 import { callApi } from "../../shared/api.ts";
+import { maxItemsOf, maxLengthOf } from "../../shared/limits.ts";
 import { useWords } from "../../shared/words.tsx";
 import { ExpiryInput } from "../parts/expiry-input.tsx";
 import { EditableFact, Facts } from "../parts/facts.tsx";
@@ -17,7 +18,7 @@ import { AccountDelegations } from "./account-delegations.tsx";
 import { RolesFact } from "./account-roles.tsx";
 
 const releaseModes = ["default", "manual", "automatic"] as const;
-const maxNameLength = 200;
+const maxNameLength = maxLengthOf("PATCH /api/v1/users/{login}", "name");
 
 interface Props {
   readonly user: UserView;
@@ -189,8 +190,8 @@ function LoginsFact({ user }: Props) {
           description={say("admin.account.logins.hint")}
           value={logins}
           onChange={change}
-          maxTags={10}
-          maxLength={64}
+          maxTags={maxItemsOf("PATCH /api/v1/users/{login}", "logins")}
+          maxLength={maxLengthOf("PATCH /api/v1/users/{login}", "logins")}
           splitChars={[",", ";", " "]}
           acceptValueOnBlur
         />

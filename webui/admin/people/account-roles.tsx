@@ -2,6 +2,7 @@
 import { Checkbox, TagsInput } from "@mantine/core";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { callApi } from "../../shared/api.ts";
+import { maxItemsOf, maxLengthOf } from "../../shared/limits.ts";
 import { useSession } from "../../shared/session.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
@@ -19,7 +20,7 @@ const offeredRoles = {
   auditor: true,
 } satisfies Record<Role, true>;
 const roles = Object.keys(offeredRoles) as readonly Role[];
-const maxUnits = 50;
+const maxUnits = maxItemsOf("PATCH /api/v1/users/{login}", "scope.sites");
 
 interface RoleChoice {
   readonly roles: readonly Role[];
@@ -130,7 +131,7 @@ function UnitsInput({ kind, label, units, change }: UnitsInputProps) {
       data={choices}
       limit={50}
       maxTags={maxUnits}
-      maxLength={200}
+      maxLength={maxLengthOf("PATCH /api/v1/users/{login}", "scope.sites")}
       clearable
       clearButtonProps={{ "aria-label": say("admin.clear") }}
     />

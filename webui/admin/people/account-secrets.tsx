@@ -7,6 +7,7 @@ import { useAction, useToast } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { PasswordField, TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
@@ -99,7 +100,7 @@ function SecretFact({ user, kind }: Props & { readonly kind: SecretKind }) {
             label={say("portal.mine.password.new")}
             value={secret}
             change={change}
-            maxLength={256}
+            maxLength={maxLengthOf("PUT /api/v1/users/{login}/password", "password")}
             autoComplete="new-password"
             visibilityToggleButtonProps={{ "aria-label": say("admin.secrets.look"), tabIndex: 0 }}
           />
@@ -109,7 +110,7 @@ function SecretFact({ user, kind }: Props & { readonly kind: SecretKind }) {
             value={secret}
             change={(text) => change(text.replaceAll(/\D/g, ""))}
             inputMode="numeric"
-            maxLength={16}
+            maxLength={maxLengthOf("PUT /api/v1/users/{login}/code", "code")}
             autoComplete="off"
           />
         )

@@ -26,7 +26,7 @@ export function useActPreview(chosen: readonly UserView[], action: UserAct | und
   const asked = what && chosen.length > 0 ? JSON.stringify({ users: chosen.map(({ id }) => id), what }) : "";
   const [settled] = useDebouncedValue(asked, debounceMs);
   const { data, error } = useApi("POST /api/v1/users/acts/preview", {
-    body: JSON.parse(settled),
+    body: JSON.parse(settled || "null"),
     enabled: settled !== "",
     gcTime: 0,
   });

@@ -66,13 +66,7 @@ function GuestForm({ made }: { readonly made: (guest: GuestView) => void }) {
       isReady={endsAt !== undefined}
       onSubmit={() => endsAt !== undefined && action.mutate(endsAt)}
     >
-      <TextField
-        label={say("guest.name")}
-        {...form.bind("name")}
-        maxLength={200}
-        autoComplete="off"
-        data-autofocus
-      />
+      <TextField label={say("guest.name")} {...form.bind("name")} autoComplete="off" data-autofocus />
       <ExpiryInput label={say("guest.ends")} first={defaultEnd} change={form.set("endsAt")} />
       <MoneyInput label={say("guest.credit")} onAmount={form.set("credit")} />
       {(credit ?? 0) > 0 && <CreditOriginInput origins={newCreditOrigins} {...form.bind("creditAs")} />}

@@ -6,6 +6,7 @@ import { useApiAction } from "../../shared/actions.ts";
 import { callApi, newIdempotencyKey } from "../../shared/api.ts";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot } from "../../shared/form.tsx";
+import { maxItemsOf } from "../../shared/limits.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -15,7 +16,7 @@ import { Aside } from "../parts/drawer.tsx";
 import { ReasonInput } from "../parts/reason-input.tsx";
 
 /** The API's limit on users in one reversal. */
-const maxReversed = 500;
+const maxReversed = maxItemsOf("POST /api/v1/gifts/reversals", "users");
 
 interface FormProps {
   readonly to: Gift["to"];

@@ -5,6 +5,7 @@ import { personFields } from "../../../daemon/words/person-fields.ts";
 import { SwitchField } from "../../shared/choices.tsx";
 import type { Fields } from "../../shared/fields.ts";
 import { TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { useWords } from "../../shared/words.tsx";
@@ -20,8 +21,8 @@ interface Props {
   readonly isAdded: boolean;
 }
 
-/** The two parts and the space between them must fit into a name of 200 characters. */
-const maxNamePartLength = 99;
+/** The two parts and the space between them must fit into a name. */
+const maxNamePartLength = Math.floor((maxLengthOf("POST /api/v1/users", "name") - 1) / 2);
 
 export function IdentityFields({ form, isAdded }: Props) {
   const { say } = useWords();
@@ -79,7 +80,7 @@ export function IdentityFields({ form, isAdded }: Props) {
         {...form.bind("login")}
         value={values.login ?? proposal?.login ?? ""}
         autoCapitalize="none"
-        maxLength={64}
+        maxLength={maxLengthOf("POST /api/v1/users", "login")}
         {...typed}
       />
       <div role="status">
@@ -120,7 +121,7 @@ export function RareFields({ form, isAdded }: Props) {
       <SimpleGrid cols={{ base: 1, xs: 2 }}>
         <TextField
           label={say("admin.secrets.card")}
-          maxLength={64}
+          maxLength={maxLengthOf("POST /api/v1/users/{login}/cards", "number")}
           autoComplete="off"
           spellCheck={false}
           {...form.bind("card")}
@@ -130,7 +131,7 @@ export function RareFields({ form, isAdded }: Props) {
           value={code}
           change={(text) => form.setValues({ code: text.replaceAll(/\D/g, "") })}
           inputMode="numeric"
-          maxLength={16}
+          maxLength={maxLengthOf("PUT /api/v1/users/{login}/code", "code")}
           autoComplete="off"
         />
         <MoneyInput label={say("admin.accounts.first-credit")} onAmount={form.set("credit")} />

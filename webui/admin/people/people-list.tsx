@@ -5,6 +5,7 @@ import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
 import { type ReactNode, useMemo, useState } from "react";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { type ApiInput, callApi } from "../../shared/api.ts";
+import { maxItemsOf, toSearch } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { derivedKey } from "../../shared/queries.ts";
 import { LoadError } from "../../shared/states.tsx";
@@ -30,7 +31,7 @@ const debounceMs = 20;
 const maxPageSize = 1000;
 
 /** The API's limit on users credited or changed in one bulk action. */
-const maxSelected = 500;
+const maxSelected = maxItemsOf("POST /api/v1/users/acts", "users");
 
 type Sort = NonNullable<NonNullable<ApiInput<"GET /api/v1/users">["query"]>["sort"]>;
 const sortKeys: readonly string[] = [
@@ -110,7 +111,7 @@ export function PeopleList({ name, empty, narrow, seldom = [], tools, actions }:
   const { say } = words;
   const { filter, sort } = useTableView();
   const mayAct = usePermissions()("money.add") && narrow.closed !== true;
-  const [search] = useDebouncedValue(filter.trim().slice(0, 64), debounceMs);
+  const [search] = useDebouncedValue(toSearch(filter), debounceMs);
   // Fall back to sorting by name if the URL names an unknown column.
   const column = sort && sortKeys.includes(sort.key) ? sort : { key: "name", down: false };
   const userFilter: AccountFilter = {

@@ -5,6 +5,7 @@ import { useLocation } from "wouter";
 import type { UnitChange, UnitDetails, UnitView } from "../../../daemon/features/people/routes/units.ts";
 import { useAction } from "../../shared/actions.ts";
 import { TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { clusterQuery } from "../cluster/queries.ts";
@@ -52,7 +53,7 @@ export function UnitProfile({ unit }: Props) {
               value={text}
               placeholder={unit.name}
               change={change}
-              maxLength={200}
+              maxLength={maxLengthOf("PUT /api/v1/sites/{name}", "title")}
               autoComplete="off"
             />
           )}
@@ -80,7 +81,7 @@ export function UnitProfile({ unit }: Props) {
               aria-label={say("unit.comment")}
               value={text}
               onChange={(event) => change(event.currentTarget.value)}
-              maxLength={1000}
+              maxLength={maxLengthOf("PUT /api/v1/sites/{name}", "comment")}
               autosize
               minRows={2}
             />
@@ -151,7 +152,7 @@ function SiteFacts({ unit }: Props) {
             description={say("unit.zone.hint")}
             value={zone}
             change={change}
-            maxLength={64}
+            maxLength={maxLengthOf("PUT /api/v1/sites/{name}", "zone")}
             autoComplete="off"
           />
         )}

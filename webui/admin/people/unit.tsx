@@ -8,10 +8,6 @@ import type { UnitDetails } from "../../../daemon/features/people/routes/units.t
 import { useApi } from "../../shared/queries.ts";
 import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { UnitBudget } from "../limits/budget-opening.tsx";
-import { GrantPlanSection } from "../limits/grant-plan.tsx";
-import { QuotaFigures } from "../limits/quota-figures.tsx";
-import { QuotaSection } from "../limits/quotas.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { Figure, Figures, RecordColumns, RecordHead } from "../parts/record.tsx";
 import { RecordTabs } from "../parts/tabs.tsx";
@@ -20,6 +16,10 @@ import { type UnitKind, unitListUrl, unitQuery, unitTitle } from "../parts/unit-
 import { formatFactor } from "../printers/price-factors.ts";
 import { SitePrinters } from "../printers/printer-site.tsx";
 import { ReportExcerpt } from "../reports/report-part.tsx";
+import { UnitBudget } from "../who-may-what/budget-opening.tsx";
+import { GrantPlanSection } from "../who-may-what/grant-plan.tsx";
+import { QuotaFigures } from "../who-may-what/quota-figures.tsx";
+import { QuotaSection } from "../who-may-what/quotas.tsx";
 import { GiftButton } from "./gift-button.tsx";
 import { ChildGroups, DepartmentGroup } from "./group-nesting.tsx";
 import { UnitMembers } from "./unit-members.tsx";

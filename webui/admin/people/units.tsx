@@ -8,6 +8,7 @@ import { useAction } from "../../shared/actions.ts";
 import { AddButton } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable, RowLink } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -122,15 +123,24 @@ function AddUnitForm({ kind }: { readonly kind: UnitKind }) {
         description={say("unit.name.hint")}
         {...form.bind("name")}
         {...(kind === "group" || kind === "activity"
-          ? { pattern: "[^,=]+", title: say("admin.price.group.pattern"), maxLength: 64 }
+          ? { pattern: "[^,=]+", title: say("admin.price.group.pattern") }
           : {})}
-        maxLength={kind === "group" || kind === "activity" ? 64 : 200}
+        maxLength={
+          kind === "group" || kind === "activity"
+            ? maxLengthOf("PUT /api/v1/groups/{name}", "name")
+            : maxLengthOf("PUT /api/v1/departments/{name}", "name")
+        }
         autoComplete="off"
         required
         withAsterisk={false}
         data-autofocus
       />
-      <TextField label={say("unit.title")} {...form.bind("title")} maxLength={200} autoComplete="off" />
+      <TextField
+        label={say("unit.title")}
+        {...form.bind("title")}
+        maxLength={maxLengthOf("PUT /api/v1/groups/{name}", "title")}
+        autoComplete="off"
+      />
       <FormFoot label={say(`units.add.${kind}`)} />
     </Form>
   );

@@ -7,6 +7,7 @@ import { useAction } from "../../shared/actions.ts";
 import { callApi, newIdempotencyKey } from "../../shared/api.ts";
 import { type Fields, useFields } from "../../shared/fields.ts";
 import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -294,7 +295,7 @@ function ActionDetail({ form, fields }: ActionDetailProps) {
         <TextField
           label={say(form === "close" ? "admin.close.reason" : "admin.credit.reason")}
           {...fields.bind("text")}
-          maxLength={200}
+          maxLength={maxLengthOf("POST /api/v1/users/acts", "what.reason")}
         />
       );
   }

@@ -8,6 +8,7 @@ import { formatDay } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useApi } from "../../shared/queries.ts";
@@ -167,7 +168,12 @@ function QuoteForm({ order: { id, price, estimate } }: { readonly order: OrderVi
         {...omitUndefined({ first: amount })}
         onAmount={form.set("amount")}
       />
-      <Textarea label={say("orders.answer")} {...form.getInputProps("answer")} maxLength={500} autosize />
+      <Textarea
+        label={say("orders.answer")}
+        {...form.getInputProps("answer")}
+        maxLength={maxLengthOf("PUT /api/v1/orders/{order}/quote", "answer")}
+        autosize
+      />
       <ProblemNotice error={error} />
       <Group>
         <Button

@@ -7,6 +7,7 @@ import type { Answer } from "../../shared/api.ts";
 import { SwitchField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { Hint } from "../../shared/states.tsx";
@@ -80,7 +81,7 @@ function PricedOptionList({ label, price, options, change }: PricedOptionListPro
               aria-label={say("admin.name")}
               value={option.name}
               change={(name) => updateOption(i, { name })}
-              maxLength={100}
+              maxLength={maxLengthOf("PUT /api/v1/print-room", "papers.name")}
             />
             <MoneyInput
               w={130}

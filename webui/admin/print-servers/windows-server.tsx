@@ -13,6 +13,7 @@ import { CopyField } from "../../shared/copy-field.tsx";
 import { downloadBlob } from "../../shared/download.ts";
 import { useFields } from "../../shared/fields.ts";
 import { TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -196,7 +197,7 @@ async function addQueue(
   { name, uri = "", location: comment, suggested, added }: WindowsQueueView,
   settings: QueueSettings,
 ): Promise<void> {
-  const title = name.slice(0, 64);
+  const title = name.slice(0, maxLengthOf("PUT /api/v1/printers/{printer}", "title"));
   if (added === undefined)
     await callApi("PUT /api/v1/printers/{printer}", {
       params: { printer: suggested },

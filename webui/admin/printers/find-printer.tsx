@@ -10,6 +10,7 @@ import { callApi } from "../../shared/api.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { derivedKey } from "../../shared/queries.ts";
 import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -128,7 +129,7 @@ function AddressLookup({ found }: { readonly found: (printers: readonly FoundPri
             event.preventDefault();
             action.mutate();
           }}
-          maxLength={1000}
+          maxLength={maxLengthOf("POST /api/v1/discovery/printers", "address")}
           isVerbatim
         />
         <ActionButton action={action} disabled={address.trim() === ""}>

@@ -4,6 +4,7 @@ import { NativeSelect, Stack } from "@mantine/core";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { SwitchField } from "../../shared/choices.tsx";
 import { PasswordField, TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { useWords } from "../../shared/words.tsx";
 
 type Make = NonNullable<PrinterView["accounting"]>["make"];
@@ -58,7 +59,7 @@ export function PrinterAccounting({ saved, fields = { make: saved?.make ?? "none
             placeholder={storedPlaceholder}
             value={fields.code ?? ""}
             change={(value) => change(value === "" ? withoutCode : { ...fields, code: value })}
-            maxLength={32}
+            maxLength={maxLengthOf("PUT /api/v1/printers/{printer}", "accounting.code")}
             autoComplete="new-password"
           />
           {makesWithAccounts.includes(fields.make) && (
@@ -67,7 +68,7 @@ export function PrinterAccounting({ saved, fields = { make: saved?.make ?? "none
               placeholder={fields.account === undefined ? storedPlaceholder : undefined}
               value={fields.account ?? ""}
               change={(account) => change({ ...fields, account })}
-              maxLength={32}
+              maxLength={maxLengthOf("PUT /api/v1/printers/{printer}", "accounting.account")}
               autoComplete="off"
             />
           )}

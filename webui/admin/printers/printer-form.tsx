@@ -8,6 +8,7 @@ import { useAction } from "../../shared/actions.ts";
 import { type Answer, callApi, Problem } from "../../shared/api.ts";
 import { useFields } from "../../shared/fields.ts";
 import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { toPrinterUri } from "../../shared/names.ts";
 import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -120,7 +121,7 @@ export function PrinterForm({ done }: { readonly done: (name: string) => void })
         <TextField
           label={say("admin.printer.comment")}
           description={say("admin.printer.comment.hint")}
-          maxLength={200}
+          maxLength={maxLengthOf("PUT /api/v1/printers/{printer}", "comment")}
           autoComplete="off"
           {...form.bind("comment")}
         />
@@ -234,7 +235,7 @@ export function UriField({ uri, change }: { readonly uri: string; readonly chang
       change={change}
       onBlur={() => change(toPrinterUri(uri))}
       onKeyDown={(event) => event.key === "Enter" && change(toPrinterUri(uri))}
-      maxLength={1000}
+      maxLength={maxLengthOf("PUT /api/v1/printers/{printer}", "uri")}
       isVerbatim
       required
       withAsterisk={false}

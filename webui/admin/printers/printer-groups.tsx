@@ -3,6 +3,7 @@ import { TagsInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { maxItemsOf, maxLengthOf } from "../../shared/limits.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
@@ -30,8 +31,8 @@ export function PrinterGroups({
         onChange={mutate}
         data={[...new Set(printers.flatMap((each) => each.groups ?? []))]}
         disabled={isPending || !mayChange}
-        maxTags={20}
-        maxLength={64}
+        maxTags={maxItemsOf("PUT /api/v1/printers/{printer}", "groups")}
+        maxLength={maxLengthOf("PUT /api/v1/printers/{printer}", "groups")}
         splitChars={[",", ";"]}
         acceptValueOnBlur
       />

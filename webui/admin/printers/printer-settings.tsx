@@ -138,7 +138,6 @@ function SettingForm({ printer, setting, close }: FormProps) {
       <TextField
         label={say("admin.printer.comment")}
         description={say("admin.printer.comment.hint")}
-        maxLength={200}
         autoComplete="off"
         {...form.bind("comment")}
       />

@@ -2,6 +2,7 @@
 import { Button, Fieldset, Group, NativeSelect, Stack, Text } from "@mantine/core";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { PasswordField, TextField } from "../../shared/form.tsx";
+import { maxLengthOf, minLengthOf } from "../../shared/limits.ts";
 import { useWords } from "../../shared/words.tsx";
 import type { SnmpAuthentication, SnmpFields } from "./snmp-fields.ts";
 
@@ -36,7 +37,11 @@ export function PrinterSnmp({ known, typed, type }: Props) {
     );
   }
   const { user, authentication, password, encryption } = typed;
-  const secretProps = { minLength: 8, maxLength: 64, autoComplete: "new-password" } as const;
+  const secretProps = {
+    minLength: minLengthOf("PUT /api/v1/printers/{printer}", "snmp.password"),
+    maxLength: maxLengthOf("PUT /api/v1/printers/{printer}", "snmp.password"),
+    autoComplete: "new-password",
+  } as const;
   return (
     <Fieldset legend={say("admin.printer.snmp")}>
       <Stack gap="sm">
@@ -45,7 +50,7 @@ export function PrinterSnmp({ known, typed, type }: Props) {
           description={say("admin.printer.snmp.user.hint")}
           value={user}
           change={(user) => type({ ...typed, user })}
-          maxLength={32}
+          maxLength={maxLengthOf("PUT /api/v1/printers/{printer}", "snmp.user")}
           isVerbatim
         />
         <NativeSelect

@@ -9,6 +9,7 @@ import { SelectField, SwitchField } from "../../shared/choices.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { Form, SubmitButton } from "../../shared/form.tsx";
+import { maxItemsOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
@@ -160,7 +161,7 @@ export function QueueForm({ queue, first = false, done, anew }: Props) {
       />
       <PrintersSelect
         hint={say(mode === "pull" ? "admin.queue.printers.hint" : "admin.queue.printers.pool")}
-        most={64}
+        most={maxItemsOf("PUT /api/v1/queues/{queue}", "printers")}
         printers={printers}
         change={form.set("printers")}
       />

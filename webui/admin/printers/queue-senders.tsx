@@ -2,6 +2,7 @@
 // identity.
 import { Radio, Stack, TagsInput } from "@mantine/core";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
+import { maxItemsOf } from "../../shared/limits.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 
 type IdentityNeeded = QueueView["least"];
@@ -47,7 +48,7 @@ export function SenderFields({ least: minStrength, setLeast, trusted, setTrusted
         onChange={setTrusted}
         splitChars={[",", ";", " "]}
         acceptValueOnBlur
-        maxTags={64}
+        maxTags={maxItemsOf("PUT /api/v1/queues/{queue}", "trustedComputers")}
         clearable
         clearButtonProps={{ "aria-label": say("admin.clear") }}
       />

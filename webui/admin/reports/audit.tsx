@@ -8,6 +8,7 @@ import type { AuditEntry, AuditPage } from "../../../daemon/features/reports/rou
 import { callApi } from "../../shared/api.ts";
 import { DownloadLink } from "../../shared/buttons.tsx";
 import { EmptyState } from "../../shared/empty.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { derivedKey } from "../../shared/queries.ts";
 import { Hint, LoadError, StatusBadge } from "../../shared/states.tsx";
@@ -153,7 +154,7 @@ function AuditFilters({ list, onlyLimits }: ListProps) {
         type="search"
         label={say("audit.search")}
         leftSection={<IconSearch size={18} aria-hidden />}
-        maxLength={100}
+        maxLength={maxLengthOf("GET /api/v1/audit/changes", "search")}
         {...bind("search")}
       />
     </div>

@@ -19,6 +19,7 @@ import { IconTrash } from "@tabler/icons-react";
 import type { ScanningView } from "../../../daemon/features/scans/routes.ts";
 import { useAction, useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { maximumOf } from "../../shared/limits.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { GroupInput } from "../parts/unit-input.tsx";
@@ -103,7 +104,7 @@ export function ScanTargets({ scanning }: { readonly scanning: ScanningView }) {
         <NumberInput
           label={say("admin.scans.mail")}
           min={1}
-          max={50}
+          max={maximumOf("PUT /api/v1/scanning", "mailBytes") / 1_000_000}
           value={mailMegabytes}
           onChange={(value) => form.setValues({ mailMegabytes: Number(value) })}
         />

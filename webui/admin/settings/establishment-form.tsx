@@ -2,18 +2,19 @@
 import { Button, FileButton, Group, Input, Paper, Skeleton, Text, TextInput } from "@mantine/core";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useRef } from "react";
-import type { EstablishmentView } from "../../../daemon/features/system/routes/establishment.ts";
+import type { EstablishmentView } from "../../../daemon/features/settings/routes/establishment.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { establishmentQuery, Mark } from "../../shared/establishment-mark.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { Form, SubmitButton } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { setAnswer } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { maxLogoFileMegabytes, type ScaledLogo, scaleLogoFile } from "./logo-file.ts";
 
-const maxLineLength = 80;
+const maxLineLength = maxLengthOf("PUT /api/v1/establishment", "name");
 
 interface Props {
   /** If set, the form has no submit button. The page provides one whose `form` attribute is this id. */

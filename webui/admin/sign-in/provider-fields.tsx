@@ -4,11 +4,17 @@ import type { SignInServiceView } from "../../../daemon/features/sign-in/routes/
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { type Draft, metadataSources, type PartProps, plainTextProps } from "./service-draft.ts";
 
-const urlProps = { type: "url", maxLength: 1024, placeholder: "https://", ...plainTextProps } as const;
+const urlProps = {
+  type: "url",
+  maxLength: maxLengthOf("PUT /api/v1/sign-in-services/{service}", "address"),
+  placeholder: "https://",
+  ...plainTextProps,
+} as const;
 const longTextProps = { autosize: true, minRows: 2, maxRows: 6, ...plainTextProps } as const;
 
 export function AddressField({ draft, put }: PartProps) {
@@ -74,7 +80,7 @@ function FederationFields({ draft, put }: PartProps) {
         description={say("services.issuer.hint")}
         value={draft.issuer}
         change={(issuer) => put({ issuer })}
-        maxLength={1024}
+        maxLength={maxLengthOf("PUT /api/v1/sign-in-services/{service}", "issuer")}
         {...plainTextProps}
       />
     </>

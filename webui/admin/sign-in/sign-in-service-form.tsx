@@ -10,6 +10,7 @@ import { SelectField, SwitchField } from "../../shared/choices.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { Form, PasswordField, SubmitButton, TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
@@ -112,7 +113,7 @@ function ServiceNameFields({ naming, setNaming, draft, put, isNew }: ServiceName
         description={say("services.name.hint")}
         value={naming.title}
         change={(title) => setNaming({ ...naming, title })}
-        maxLength={64}
+        maxLength={maxLengthOf("PUT /api/v1/sign-in-services/{service}", "title")}
         autoComplete="off"
       />
     );
@@ -157,7 +158,7 @@ function OidcClientFields({ draft, put, hasSecret }: PartProps & { readonly hasS
         label={say("services.client")}
         value={draft.client}
         change={(client) => put({ client })}
-        maxLength={256}
+        maxLength={maxLengthOf("PUT /api/v1/sign-in-services/{service}", "client")}
         required
         {...plainTextProps}
       />
@@ -166,7 +167,7 @@ function OidcClientFields({ draft, put, hasSecret }: PartProps & { readonly hasS
         {...(hasSecret ? { description: say("services.secret.kept") } : {})}
         value={draft.secret}
         change={(secret) => put({ secret })}
-        maxLength={4000}
+        maxLength={maxLengthOf("PUT /api/v1/sign-in-services/{service}", "secret")}
         autoComplete="new-password"
       />
     </>
@@ -219,7 +220,7 @@ function UserMatchingFields({ draft, put }: PartProps) {
         description={say("services.attribute.hint")}
         value={draft.attribute}
         change={(attribute) => put({ attribute })}
-        maxLength={256}
+        maxLength={maxLengthOf("PUT /api/v1/sign-in-services/{service}", "attribute")}
         spellCheck={false}
       />
       <DomainFields draft={draft} put={put} />
@@ -235,7 +236,7 @@ function UserMatchingFields({ draft, put }: PartProps) {
           description={say("services.brought.hint")}
           value={draft[`${field}Attribute`]}
           change={(text) => put({ [`${field}Attribute`]: text })}
-          maxLength={256}
+          maxLength={maxLengthOf("PUT /api/v1/sign-in-services/{service}", "groupsAttribute")}
           spellCheck={false}
         />
       ))}
@@ -262,7 +263,7 @@ function DomainFields({ draft, put }: PartProps) {
         description={draft.finds === "login" && say("services.domain.hint")}
         value={draft.domain}
         change={(domain) => put({ domain })}
-        maxLength={253}
+        maxLength={maxLengthOf("PUT /api/v1/sign-in-services/{service}", "domain")}
         spellCheck={false}
       />
       {draft.domain !== "" && (

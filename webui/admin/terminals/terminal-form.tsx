@@ -7,6 +7,7 @@ import type { PluggedInView } from "../../../daemon/features/terminals/routes/re
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { maxItemsOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useWords } from "../../shared/words.tsx";
 import { ProblemOrConflict } from "../parts/conflict.tsx";
@@ -50,7 +51,7 @@ export function TerminalForm({ terminal, device, printer, done, anew }: Props) {
       {!terminal && <NameInput {...form.bind("name")} hint={say("admin.terminal.name.hint")} />}
       <PrintersSelect
         hint={say("admin.terminal.printers.hint")}
-        most={16}
+        most={maxItemsOf("PUT /api/v1/terminals/{terminal}", "printers")}
         printers={printers}
         change={form.set("printers")}
       />

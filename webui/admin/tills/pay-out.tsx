@@ -47,7 +47,7 @@ export function PayOutForm({ till, person, done }: Props) {
           onAmount={form.set("amount")}
           autoFocus
         />
-        <TextField flex={1} label={say("admin.credit.reason")} {...form.bind("reason")} maxLength={200} />
+        <TextField flex={1} label={say("admin.credit.reason")} {...form.bind("reason")} />
       </Group>
       <FormFoot label={say("till.pay-out.act", { amount: money(amount ?? 0) })} size="md" row={false} />
     </Form>

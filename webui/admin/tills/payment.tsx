@@ -187,7 +187,7 @@ function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
       params: { till: till.name },
       body: { login: person.login, amount: paidAmount, form: paidBy },
     }),
-    ({ receipt, balance, alone }, paidAmount) => {
+    ({ receipt, balance, alone, deferred }, paidAmount) => {
       const message = say("till.paid", {
         name: person.name,
         amount: money(paidAmount),

@@ -8,6 +8,7 @@ import { formatPercent, formatTime } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { useFields } from "../../shared/fields.ts";
 import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -117,7 +118,7 @@ function ReceiptSearch({ seek }: { readonly seek: (receipt: string) => void }) {
         <TextField
           label={say("till.find")}
           value={typed}
-          maxLength={100}
+          maxLength={maxLengthOf("GET /api/v1/tills/{till}/receipts", "receipt")}
           change={(value) => {
             form.setValues({ typed: value });
             if (value === "") seek("");
@@ -187,7 +188,12 @@ function ReversalForm({
   return (
     <Form isReady={reason.trim() !== ""} onSubmit={() => undo(reason.trim())}>
       <Text>{say("till.undo.counted", { name: receipt.name, amount: money(receipt.amount) })}</Text>
-      <TextField label={say("admin.credit.reason")} {...form.bind("reason")} maxLength={200} data-autofocus />
+      <TextField
+        label={say("admin.credit.reason")}
+        {...form.bind("reason")}
+        maxLength={maxLengthOf("POST /api/v1/tills/{till}/reversals", "reason")}
+        data-autofocus
+      />
       <Group>
         <SubmitButton>{say("till.undo")}</SubmitButton>
       </Group>

@@ -3,6 +3,7 @@ import { ActionButton } from "../../shared/buttons.tsx";
 import { SwitchField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { Allowed } from "../parts/permissions.tsx";
 import { Button, Group, SimpleGrid, Text } from "@mantine/core";
 import { useState } from "react";
@@ -67,7 +68,7 @@ const toTillName = (title: string): string =>
     .replaceAll(/[^a-z0-9]+/g, " ")
     .trim()
     .replaceAll(" ", "-")
-    .slice(0, 32);
+    .slice(0, maxLengthOf("PUT /api/v1/tills/{till}", "till"));
 
 function TillForm({ till, close }: { readonly till: TillView | undefined; readonly close: () => void }) {
   const { say } = useWords();
@@ -91,7 +92,6 @@ function TillForm({ till, close }: { readonly till: TillView | undefined; readon
         label={say("till.title")}
         description={name === "" ? undefined : say("till.numbers", { receipt: `${name}-1` })}
         {...form.bind("title")}
-        maxLength={100}
         data-autofocus
       />
       <SimpleGrid cols={{ base: 1, sm: 2 }} style={{ alignItems: "end" }}>

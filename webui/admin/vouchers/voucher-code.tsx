@@ -3,6 +3,7 @@ import type { TillPersonView } from "../../../daemon/features/tills/routes.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
+import { minLengthOf } from "../../shared/limits.ts";
 import { useWords } from "../../shared/words.tsx";
 
 interface Props {
@@ -23,14 +24,18 @@ export function VoucherCodeForm({ person, done }: Props) {
       ),
   );
   return (
-    <Form action={action} isReady={code.trim().length >= 4} onSubmit={() => action.mutate(code)} gap="sm">
+    <Form
+      action={action}
+      isReady={code.trim().length >= minLengthOf("POST /api/v1/users/{login}/vouchers", "code")}
+      onSubmit={() => action.mutate(code)}
+      gap="sm"
+    >
       <TextField
         size="lg"
         label={say("voucher.code")}
         placeholder="ABCD-EFGH-JKLM"
         {...form.bind("code")}
         autoComplete="off"
-        maxLength={64}
         autoFocus
       />
       <FormFoot label={say("voucher.use")} size="lg" row={false} />

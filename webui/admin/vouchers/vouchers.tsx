@@ -3,6 +3,7 @@
 import { Alert, Button, Group, NumberInput, Stack } from "@mantine/core";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
+import { maximumOf } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
 import { IconDownload, IconUpload } from "@tabler/icons-react";
 import { useMemo, useState } from "react";
@@ -101,7 +102,6 @@ function BatchForm() {
         label={say("voucher.purpose")}
         description={say("voucher.purpose.hint")}
         {...form.bind("title")}
-        maxLength={200}
         data-autofocus
       />
       <MoneyInput label={say("voucher.value")} onAmount={form.set("amount")} />
@@ -109,7 +109,7 @@ function BatchForm() {
         label={say("voucher.count")}
         {...form.getInputProps("count")}
         min={1}
-        max={5_000}
+        max={maximumOf("POST /api/v1/vouchers", "count")}
         allowDecimal={false}
       />
       <ExpiryInput label={say("voucher.until")} change={form.set("endsAt")} />

@@ -10,6 +10,7 @@ import { foldForSearch } from "../../../daemon/words/index.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { BudgetBalance } from "../../shared/budget-balance.tsx";
 import { ActionButton } from "../../shared/buttons.tsx";
+import { toSearch } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -68,7 +69,7 @@ export function ConvertOffer({ quota }: { readonly quota: ConvertibleQuotaView }
 
 export function UnitBudget({ kind, name }: Owner) {
   const { say } = useWords();
-  const { data } = useApi("GET /api/v1/budgets", { query: { search: name.slice(0, 64) } });
+  const { data } = useApi("GET /api/v1/budgets", { query: { search: toSearch(name) } });
   if (!data) return null;
   const isOwn = (other: Owner): boolean =>
     other.kind === kind && foldForSearch(other.name) === foldForSearch(name);

@@ -215,7 +215,7 @@ function AllocationForm({
         onAmount={(typed = 0) => form.setFieldValue("amount", typed)}
         data-autofocus
       />
-      <TextField label={say("budget.reason")} {...form.bind("reason")} maxLength={200} />
+      <TextField label={say("budget.reason")} {...form.bind("reason")} />
       {amount > 0 && (
         <Text className="figures">
           {say("person.credit.effect", { before: money(before), after: money(before + signed) })}

@@ -1,9 +1,10 @@
 // The terms of a budget, each edited separately: who is in charge, when it pays, its refill, its warning and
 // its code.
 import { NativeSelect, Switch, Text } from "@mantine/core";
-import type { BudgetView } from "../../../daemon/features/limits/routes/budgets.ts";
+import type { BudgetView } from "../../../daemon/features/who-may-what/routes/budgets.ts";
 import { callApi } from "../../shared/api.ts";
 import { TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { Hint } from "../../shared/states.tsx";
@@ -91,7 +92,12 @@ export function BudgetTerms({ budget }: Props) {
           {...saving<string>("code")}
         >
           {(code, change) => (
-            <TextField aria-label={say("budget.terms.code")} value={code} change={change} maxLength={64} />
+            <TextField
+              aria-label={say("budget.terms.code")}
+              value={code}
+              change={change}
+              maxLength={maxLengthOf("PATCH /api/v1/budgets/{kind}/{name}", "code")}
+            />
           )}
         </ValueFact>
       </Facts>

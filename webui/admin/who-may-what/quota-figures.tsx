@@ -1,6 +1,6 @@
 // Figures of what is left of the quotas of a user, a department or an activity.
 import { Box } from "@mantine/core";
-import type { QuotaLineView } from "../../../daemon/features/limits/routes/quotas.ts";
+import type { QuotaLineView } from "../../../daemon/features/who-may-what/routes/quotas.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
 import { useApi } from "../../shared/queries.ts";
 import { StatusBadge } from "../../shared/states.tsx";

@@ -1,6 +1,6 @@
 // Lists all quotas. Each leads to the page of its owner, where it is set.
 import { useMemo } from "react";
-import type { QuotaView } from "../../../daemon/features/limits/routes/quotas.ts";
+import type { QuotaView } from "../../../daemon/features/who-may-what/routes/quotas.ts";
 import { useApi } from "../../shared/queries.ts";
 import { LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable, RowLink } from "../../shared/table.tsx";

@@ -1,6 +1,6 @@
 // Shows how much is left of the quota of a user, group, department or activity, with the form that sets it.
 import { Button, Group, NumberInput, Radio, SimpleGrid, Skeleton, Stack } from "@mantine/core";
-import type { QuotaView } from "../../../daemon/features/limits/routes/quotas.ts";
+import type { QuotaView } from "../../../daemon/features/who-may-what/routes/quotas.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { SelectField, SwitchField } from "../../shared/choices.tsx";

@@ -3,6 +3,7 @@
 import { MultiSelect, NumberInput, Select, SimpleGrid, TagsInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { TextField } from "../../shared/form.tsx";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useWords } from "../../shared/words.tsx";
@@ -70,7 +71,7 @@ export function RuleConditions({ when, change }: ConditionsProps) {
         description={say("rule.title-like.hint")}
         value={when.title ?? ""}
         change={(text) => setCondition("title", text === "" ? undefined : text)}
-        maxLength={198}
+        maxLength={maxLengthOf("PUT /api/v1/rules", "rules.when.title") - "**".length}
       />
       <MoneyInput
         label={say("rule.cost-over")}

@@ -5,6 +5,7 @@ import { useFields } from "../../shared/fields.ts";
 import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { useQuery } from "@tanstack/react-query";
 import { newIdempotencyKey } from "../../shared/api.ts";
+import { maxLengthOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -60,7 +61,11 @@ export function RuleForm({ rule, isSaving, error, save }: Props) {
   };
   return (
     <Form isReady={draft !== undefined} onSubmit={() => draft && save(draft)}>
-      <TextField label={say("rule.title")} {...form.bind("title")} maxLength={200} />
+      <TextField
+        label={say("rule.title")}
+        {...form.bind("title")}
+        maxLength={maxLengthOf("PUT /api/v1/rules", "rules.title")}
+      />
       <RuleConditions when={when} change={form.set("when")} />
       <SelectField
         label={say("rule.then")}
@@ -169,13 +174,24 @@ function ActionValueInput({
     );
   if (act === "mail")
     return (
-      <TextField type="email" label={say("rule.mail.to")} value={value} change={change} maxLength={254} />
+      <TextField
+        type="email"
+        label={say("rule.mail.to")}
+        value={value}
+        change={change}
+        maxLength={maxLengthOf("PUT /api/v1/rules", "rules.action.to")}
+      />
     );
   if (act === "watermark")
     return (
       <>
         <Hint>{say("rule.watermark.hint")}</Hint>
-        <TextField label={say("rule.watermark.message")} value={value} change={change} maxLength={80} />
+        <TextField
+          label={say("rule.watermark.message")}
+          value={value}
+          change={change}
+          maxLength={maxLengthOf("PUT /api/v1/rules", "rules.action(watermark).message")}
+        />
       </>
     );
   if (act !== "activity" && act !== "refuse" && act !== "ask") return null;
@@ -184,7 +200,7 @@ function ActionValueInput({
       label={say(act === "activity" ? "rule.activity" : "rule.message")}
       value={value}
       change={change}
-      maxLength={200}
+      maxLength={maxLengthOf("PUT /api/v1/rules", "rules.action.message")}
     />
   );
 }

@@ -1,7 +1,7 @@
 // Routes for claiming a new box: the first person to enter its setup code becomes its administrator.
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { login, text } from "../../../http/schemas/shapes.ts";
+import { login, newPassword, text } from "../../../http/schemas/shapes.ts";
 import { sessionView } from "../../sign-in/routes.ts";
 
 export const setupRoutes = defineRoutes("setup", {
@@ -45,7 +45,7 @@ export const setupRoutes = defineRoutes("setup", {
       code: z.string().min(1).max(64),
       login,
       name: text,
-      password: z.string().min(8).max(256),
+      password: newPassword,
       language: z.enum(["fr", "en"]).exactOptional(),
     }),
     answer: sessionView,

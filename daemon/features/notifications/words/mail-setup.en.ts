@@ -1,4 +1,5 @@
 // English texts for the mail server's setup, for mails about the site, and for self-registration.
+import { minPasswordLength } from "../../../domain/access/password-length.ts";
 
 export const mail = {
   "mail.register.subject": "Your printing account",
@@ -52,7 +53,7 @@ export const mail = {
   "register.sent": "We sent a code to {email}.",
   "register.code": "Code from the mail",
   "register.password": "New password",
-  "register.password.hint": "At least 8 characters",
+  "register.password.hint": `At least ${minPasswordLength} characters`,
   "register.make": "Create my account",
   "register.back": "Back",
 

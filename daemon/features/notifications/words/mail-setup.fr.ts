@@ -1,5 +1,6 @@
 // French texts for the mails that the box sends, and self-registration.
 
+import { minPasswordLength } from "../../../domain/access/password-length.ts";
 import type { Translation } from "../../../words/shape.ts";
 import type { mail as english } from "./mail-setup.en.ts";
 
@@ -58,7 +59,7 @@ export const mail: Translation<typeof english> = {
   "register.sent": "Un code a été envoyé à {email}.",
   "register.code": "Code reçu par e-mail",
   "register.password": "Nouveau mot de passe",
-  "register.password.hint": "8 caractères au moins",
+  "register.password.hint": `${minPasswordLength} caractères au moins`,
   "register.make": "Créer mon compte",
   "register.back": "Retour",
 

@@ -2,12 +2,10 @@
 import { z } from "zod";
 import { ownFields } from "../../../domain/people/person-fields.ts";
 import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { digits, done, moneyOut, purseStanding, time } from "../../../http/schemas/shapes.ts";
+import { digits, done, moneyOut, newPassword, purseStanding, time } from "../../../http/schemas/shapes.ts";
 import { creditParts } from "../../credit/routes.ts";
 import { fieldInputs, fieldViews } from "./person-fields.ts";
 import { credentialKinds } from "../../../domain/people/user.ts";
-
-const password = z.string().min(8).max(256);
 
 const browserView = z
   .object({
@@ -117,7 +115,7 @@ export const myRoutes = defineRoutes("me", {
     repeat: "runs-again",
     admitsSlip: true,
     /** `before` may be left out by a browser that has signed in with a slip or a link. */
-    body: z.strictObject({ before: z.string().min(1).max(256).exactOptional(), password }),
+    body: z.strictObject({ before: z.string().min(1).max(256).exactOptional(), password: newPassword }),
     answer: done,
   },
   "POST /api/v1/me/code": {

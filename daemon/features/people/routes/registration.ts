@@ -1,7 +1,7 @@
 // API routes for self-registration: the user receives a code by mail, and confirms it to create the account.
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { login, longText, text } from "../../../http/schemas/shapes.ts";
+import { login, longText, newPassword, text } from "../../../http/schemas/shapes.ts";
 import { sessionView } from "../../sign-in/routes.ts";
 
 export const registrationRoutes = defineRoutes("session", {
@@ -37,7 +37,7 @@ export const registrationRoutes = defineRoutes("session", {
     body: z.strictObject({
       token: longText,
       code: z.string().trim().min(1).max(16),
-      password: z.string().min(8).max(256),
+      password: newPassword,
     }),
     answer: sessionView,
   },

@@ -13,6 +13,7 @@ import {
   done,
   login,
   moneyOut,
+  newPassword,
   queryBoolean,
   queueName,
   text,
@@ -284,7 +285,7 @@ export const userRoutes = defineRoutes("people", {
     permission: "people.change",
     ...usualSafeguards,
     params,
-    body: z.strictObject({ password: z.string().min(8).max(256) }),
+    body: z.strictObject({ password: newPassword }),
     answer: userView,
   },
   "POST /api/v1/users/{login}/queue-tokens": {

@@ -1,4 +1,5 @@
 // English texts for slips and links.
+import { minPasswordLength } from "../../../domain/access/password-length.ts";
 export const slips = {
   "slips.title": "Slips and links",
   "slips.intro":
@@ -54,7 +55,7 @@ export const slips = {
   "welcome.choose": "Choose your password",
   "welcome.choose.hint": "Hello {name}. From now on you sign in as {login}, with this password.",
   "welcome.password": "New password",
-  "welcome.password.hint": "At least 8 characters. A few unrelated words are best.",
+  "welcome.password.hint": `At least ${minPasswordLength} characters. A few unrelated words are best.`,
   "welcome.repeat": "The same again",
   "welcome.differs": "The two passwords differ.",
   "welcome.save": "Save and continue",

@@ -1,5 +1,6 @@
 // French texts for slips and links.
 
+import { minPasswordLength } from "../../../domain/access/password-length.ts";
 import type { Translation } from "../../../words/shape.ts";
 import type { slips as english } from "./slips.en.ts";
 
@@ -62,7 +63,7 @@ export const slips: Translation<typeof english> = {
   "welcome.choose.hint":
     "Bonjour {name}. Désormais, vous vous connectez avec l'identifiant {login} et ce mot de passe.",
   "welcome.password": "Nouveau mot de passe",
-  "welcome.password.hint": "Au moins 8 caractères. Le mieux : quelques mots sans rapport.",
+  "welcome.password.hint": `Au moins ${minPasswordLength} caractères. Le mieux : quelques mots sans rapport.`,
   "welcome.repeat": "Le même, encore une fois",
   "welcome.differs": "Les deux mots de passe diffèrent.",
   "welcome.save": "Enregistrer et continuer",

@@ -8,6 +8,7 @@ import type { ExceptionsView } from "../../../../daemon/features/who-may-what/ro
 import { callApi } from "../../../shared/api.ts";
 import { AddButton } from "../../../shared/buttons.tsx";
 import { TextField } from "../../../shared/form.tsx";
+import { maxLengthOf } from "../../../shared/limits.ts";
 import { derivedKey, useApi } from "../../../shared/queries.ts";
 import { LoadError } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
@@ -62,7 +63,7 @@ export function ExceptionsPage() {
                 type="search"
                 aria-label={say("may.exception.search")}
                 placeholder={say("may.exception.search")}
-                maxLength={100}
+                maxLength={maxLengthOf("GET /api/v1/limits/exceptions", "search")}
                 value={typed}
                 change={setTyped}
               />

@@ -7,6 +7,7 @@ import type { OverviewView } from "../../../../daemon/features/who-may-what/rout
 import { callApi } from "../../../shared/api.ts";
 import { useFields } from "../../../shared/fields.ts";
 import { TextField } from "../../../shared/form.tsx";
+import { maxLengthOf } from "../../../shared/limits.ts";
 import { LongSelect } from "../../../shared/long-select.tsx";
 import { useApi } from "../../../shared/queries.ts";
 import { LoadError } from "../../../shared/states.tsx";
@@ -119,7 +120,7 @@ function CardList({ call, filter: { search, warned: onlyWarned, limit }, change 
             placeholder={say("may.search")}
             value={search}
             change={(search) => change({ search })}
-            maxLength={100}
+            maxLength={maxLengthOf("GET /api/v1/limits/overview", "search")}
           />
           {(onlyWarned || warned > 0) && (
             <Checkbox
@@ -173,7 +174,7 @@ function AddGroupForm({ added }: { readonly added: (group: string) => void }) {
         comboboxProps={{ withinPortal: false }}
         pattern="[^,=]+"
         title={say("admin.price.group.pattern")}
-        maxLength={64}
+        maxLength={maxLengthOf("PUT /api/v1/groups/{name}", "name")}
         autoComplete="off"
       />
       <LongSelect

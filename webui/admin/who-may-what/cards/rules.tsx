@@ -1,7 +1,7 @@
 // The sentences about a group's print rules, and the drawer in which a rule is changed.
 import { Button, Skeleton } from "@mantine/core";
 import { useState } from "react";
-import type { RulesView } from "../../../../daemon/features/limits/routes/rules.ts";
+import type { RulesView } from "../../../../daemon/features/who-may-what/routes/rules.ts";
 import { useApiAction } from "../../../shared/actions.ts";
 import { newIdempotencyKey } from "../../../shared/api.ts";
 import { useApi } from "../../../shared/queries.ts";
