@@ -28,7 +28,7 @@ export interface NewJob {
   readonly owner: string;
   readonly title: string;
   /**
-   * One letter per page, upper case for colour (domain/document.ts). Empty if the document is not inspected
+   * One letter per page, upper case for colour (domain/jobs/document.ts). Empty if the document is not inspected
    * yet.
    */
   readonly pages: string;

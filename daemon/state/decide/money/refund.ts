@@ -59,7 +59,7 @@ import { taxRefund } from "./vat.ts";
 export interface RefundCommands {
   /**
    * Refunds all or part of a job's charge. A charge can be refunded only once, under a dedicated command id
-   * (decide/refund.ts). `pages` defaults to the same share as the money: refunding half the price refunds
+   * (decide/money/refund.ts). `pages` defaults to the same share as the money: refunding half the price refunds
    * half the pages. `order` is set if the charge was for a print-room order.
    */
   refund: {
