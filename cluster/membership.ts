@@ -66,7 +66,7 @@ export interface Membership {
 export interface MembershipOptions extends EtcdClientOptions {
   readonly clock: { now(): number; monotonic(): number; sleep(ms: number): Promise<void> };
   /** How long, in ms, operations are retried while etcd declines them temporarily. */
-  readonly patience?: { readonly healthy: number; readonly caughtUp: number };
+  readonly retryMs?: { readonly healthy: number; readonly caughtUp: number };
 }
 
 /**
@@ -80,25 +80,25 @@ const pauseMs = 250;
 
 /** Connects to an etcd to list, add and remove its members. */
 export function openMembership({
-  patience = { healthy: healthyMs, caughtUp: caughtUpMs },
+  retryMs = { healthy: healthyMs, caughtUp: caughtUpMs },
   ...options
 }: MembershipOptions): Membership {
-  return new EtcdMembership(new EtcdClient(options), options.clock, patience);
+  return new EtcdMembership(new EtcdClient(options), options.clock, retryMs);
 }
 
 class EtcdMembership implements Membership {
   readonly #client: EtcdClient;
   readonly #clock: MembershipOptions["clock"];
-  readonly #patience: NonNullable<MembershipOptions["patience"]>;
+  readonly #patience: NonNullable<MembershipOptions["retryMs"]>;
 
   constructor(
     client: EtcdClient,
     clock: MembershipOptions["clock"],
-    patience: NonNullable<MembershipOptions["patience"]>,
+    retryMs: NonNullable<MembershipOptions["retryMs"]>,
   ) {
     this.#client = client;
     this.#clock = clock;
-    this.#patience = patience;
+    this.#patience = retryMs;
   }
 
   async members(): Promise<readonly Member[]> {

@@ -244,10 +244,10 @@ export class BoxAccounting implements Accounting {
    * Loads the kept records and indexes all users so that lists are fast, yielding to the event loop as it
    * goes.
    */
-  async learnPeople(breathe: () => Promise<void>): Promise<void> {
+  async learnPeople(yieldTurn: () => Promise<void>): Promise<void> {
     for (const loading of [this.#records.preload(), prepareRights(this.#reader)])
-      while (!this.#closed && !loading.next().done) await breathe();
-    return this.#people.preload(breathe, { aborted: () => this.#closed });
+      while (!this.#closed && !loading.next().done) await yieldTurn();
+    return this.#people.preload(yieldTurn, { aborted: () => this.#closed });
   }
 
   /** Number of committed ledger rows that still wait in the store to be copied to the ledger file. */
@@ -263,7 +263,7 @@ export class BoxAccounting implements Accounting {
    */
   async *outbox(
     batchSize: number,
-    breathe: () => Promise<void>,
+    yieldTurn: () => Promise<void>,
     after = 0,
   ): AsyncGenerator<readonly WaitingRow[]> {
     const { replica: projection } = this.#deps;
@@ -272,7 +272,7 @@ export class BoxAccounting implements Accounting {
     for (const { key, revision } of projection.scan("/k/row/")) {
       if (revision > upTo || revision <= after) continue;
       entries.push({ key, revision });
-      if (entries.length % outboxScanBatchSize === 0) await breathe();
+      if (entries.length % outboxScanBatchSize === 0) await yieldTurn();
     }
     entries.sort((a, b) => a.revision - b.revision);
     for (let start = 0, end = 0; start < entries.length; start = end) {
@@ -297,11 +297,14 @@ export class BoxAccounting implements Accounting {
   }
 
   /** Yields the records under `prefix`, and lets other work run in between. */
-  async *walk<P extends TrimmedPrefix>(prefix: P, breathe: () => Promise<void>): AsyncGenerator<Records[P]> {
+  async *walk<P extends TrimmedPrefix>(
+    prefix: P,
+    yieldTurn: () => Promise<void>,
+  ): AsyncGenerator<Records[P]> {
     let read = 0;
     for (const { value } of this.#deps.replica.scan(prefix)) {
       yield JSON.parse(value);
-      if (++read % trimScanBatchSize === 0) await breathe();
+      if (++read % trimScanBatchSize === 0) await yieldTurn();
     }
   }
 
@@ -312,14 +315,14 @@ export class BoxAccounting implements Accounting {
   async trim<P extends TrimmedPrefix>(
     prefix: P,
     stale: (record: Records[P], name: string, revision: number) => boolean,
-    breathe: () => Promise<void>,
+    yieldTurn: () => Promise<void>,
   ): Promise<number> {
     const old: Pick<KeyValue, "key" | "revision">[] = [];
     const { replica, booked = replica } = this.#deps;
     let checked = 0;
     for (const { key, value, revision } of booked.scan(prefix)) {
       if (stale(JSON.parse(value), key.slice(prefix.length), revision)) old.push({ key, revision });
-      if (++checked % trimScanBatchSize === 0) await breathe();
+      if (++checked % trimScanBatchSize === 0) await yieldTurn();
     }
     return this.#deleteRecords(old);
   }
@@ -328,14 +331,14 @@ export class BoxAccounting implements Accounting {
   async amend<P extends AmendedPrefix>(
     prefix: P,
     change: (record: Records[P], name: string) => Records[P] | undefined,
-    breathe?: () => Promise<void>,
+    yieldTurn?: () => Promise<void>,
   ): Promise<number> {
     const { store, replica } = this.#deps;
     if (!store) return 0;
     let amended = 0;
     let checked = 0;
     for (const { key, value, revision } of replica.scan(prefix)) {
-      if (++checked % amendBatchSize === 0) await breathe?.();
+      if (++checked % amendBatchSize === 0) await yieldTurn?.();
       // A prefix without a final slash is the key of a single record.
       if (!prefix.endsWith("/") && key !== prefix) continue;
       // The parts of a long record must be those of the same moment as its own value.

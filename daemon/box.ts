@@ -263,7 +263,7 @@ async function build(
           passphrase: async () => passphrase,
           newId,
           engine: restoreEngine,
-          breathe: () => clock.sleep(0),
+          yieldTurn: () => clock.sleep(0),
         }),
     },
     moneyMoved: money.moved,

@@ -62,7 +62,7 @@ export interface PaymentReceivers {
 export interface DevicesParts {
   readonly plan: Plan;
   readonly timers: Timers;
-  readonly hearing: DeviceEvents;
+  readonly events: DeviceEvents;
   /** Addresses that network devices must not be opened at; no restriction if absent. */
   readonly closed?: ClosedAddresses;
   /** pcscd's socket, where it is not the usual one. */
@@ -125,7 +125,7 @@ function buildPaymentReports(
 export function startDevices({
   plan: initialPlan,
   timers,
-  hearing,
+  events,
   closed = noClosedAddresses,
   pcscSocket,
   transports = nativeTransports(timers, closed, pcscSocket),
@@ -139,16 +139,16 @@ export function startDevices({
       planned,
       transports,
       timers,
-      changed: hearing.changed,
+      changed: events.changed,
       reports: {
         reader: {
-          read: (text, rules) => handleReaderText(hearing, name, text, rules),
-          drop: (reason) => hearing.dropped(name, reason),
+          read: (text, rules) => handleReaderText(events, name, text, rules),
+          drop: (reason) => events.dropped(name, reason),
           lost: () => undefined,
         },
-        keypad: { key: (key) => hearing.key(name, key) },
-        display: { follow: (show) => hearing.lines?.(name, show) ?? (() => undefined) },
-        ...buildPaymentReports(planned, hearing.payments),
+        keypad: { key: (key) => events.key(name, key) },
+        display: { follow: (show) => events.lines?.(name, show) ?? (() => undefined) },
+        ...buildPaymentReports(planned, events.payments),
       },
     });
   }

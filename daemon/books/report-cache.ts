@@ -128,7 +128,7 @@ export class ReportSumsFile {
    * Returns one page of a report. The last report's sorted lines stay in a temporary table so that an export
    * can page through them.
    */
-  report({ most: maxLines, skip = 0, keys, ...query }: SumsQuery): ReportResult {
+  report({ maxLines, skip = 0, keys, ...query }: SumsQuery): ReportResult {
     const last = this.catchUp();
     const upTo = Math.min(last, query.upTo ?? last);
     const id = JSON.stringify({ ...query, upTo });

@@ -243,7 +243,7 @@ export const computeReport = (books: BooksFile, query: SumsQuery): ReportResult 
  */
 function paginateLines(
   lines: readonly ReportLine[],
-  { most: maxLines, skip = 0, order, keys }: SumsQuery,
+  { maxLines, skip = 0, order, keys }: SumsQuery,
 ): Pick<ReportResult, "lines" | "others"> {
   if (maxLines === undefined) return { lines: keys ? lines.filter(({ key }) => keys.includes(key)) : lines };
   const sorted = lines

@@ -5,7 +5,7 @@ import { Fault } from "../runtime/faults.ts";
 import type { Engine } from "./engine.ts";
 
 /** The start fails if the box follows no voter for this long. */
-const patienceMs = 60_000;
+const maxWaitMs = 60_000;
 const pollIntervalMs = 100;
 
 /** Throws the Fault store-unavailable if the voters go away before this box has caught up with them. */
@@ -14,7 +14,7 @@ export async function waitForMissedErasures({ clustered }: Engine, clock: Clock)
   const { standing, replica } = clustered;
   for (let linkedAt = clock.monotonic(); standing.votersAheadOf(replica.position); ) {
     if (replica.state().linked) linkedAt = clock.monotonic();
-    if (clock.monotonic() - linkedAt > patienceMs)
+    if (clock.monotonic() - linkedAt > maxWaitMs)
       throw new Fault(
         "store-unavailable",
         "users were erased while this box was away, and no voter answers",

@@ -59,7 +59,7 @@ export function startLedgerReplication({
   const ackTask = runEvery(
     ackIntervalMs,
     "tell how far the books are",
-    () => replication.tell().catch(ignoreStoreUnavailable),
+    () => replication.reportProgress().catch(ignoreStoreUnavailable),
     {
       clock,
       log,

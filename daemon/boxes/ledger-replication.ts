@@ -166,7 +166,7 @@ export class LedgerReplication {
    * On a voter, tells the cluster up to which revision this box's ledger is complete. If this box is the
    * executor, it also removes from the outbox the rows that all voters have.
    */
-  async tell(): Promise<void> {
+  async reportProgress(): Promise<void> {
     const { store, node, isExecutor } = this.#parts;
     await this.complete();
     if (!store) return;

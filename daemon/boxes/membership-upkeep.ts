@@ -21,8 +21,8 @@ interface Parts extends RenewalParts {
 
 const upkeepIntervalMs = 60_000;
 const retryDelayMs = 1_000;
-/** The pause between two requests for readmission grows by `step`, up to `most`. */
-const questionPauseMs = { step: 1_000, most: 30_000 } as const;
+/** The pause between two requests for readmission grows by `step`, up to `max`. */
+const questionPauseMs = { step: 1_000, max: 30_000 } as const;
 
 export function startMembershipUpkeep(parts: Parts): void {
   const { clustered, tools, clock, log, shutdown } = parts;
@@ -61,7 +61,7 @@ async function maintainMembership(parts: Parts): Promise<void> {
     await clock.sleep(retryDelayMs);
     if (shutdown.begun || (clock.monotonic() < nextQuestionAt && !clustered.standing.isInvited)) continue;
     if ((await askForWayBack(parts)) === "restarts") return;
-    nextQuestionAt = clock.monotonic() + Math.min(++questions * questionPauseMs.step, questionPauseMs.most);
+    nextQuestionAt = clock.monotonic() + Math.min(++questions * questionPauseMs.step, questionPauseMs.max);
   }
 }
 

@@ -137,7 +137,7 @@ class DemoSchool {
     const by: Actor = { kind: "user", name: event.login };
     const expected = impressionsInCopy(factsOf(event.pages), ticket) * event.copies;
     const began = event.at - Math.min(maxJobMs, expected * sideMs);
-    const reserved = past.tell(began, {
+    const reserved = past.executeAt(began, {
       name: "reserve",
       by,
       job,

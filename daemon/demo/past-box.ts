@@ -21,7 +21,7 @@ export interface PastBox {
   readonly box: BoxId;
   readonly secrets: Pick<Secrets, "cardIndex" | "codeIndex" | "hashSecret">;
   /** Executes a command at a past time. */
-  tell<N extends CommandName>(at: number, command: Command<N>): Outcome<N>;
+  executeAt<N extends CommandName>(at: number, command: Command<N>): Outcome<N>;
   /** Executes a command at a past time, and throws if it is refused. */
   must<N extends CommandName>(at: number, command: Command<N>): SuccessfulOutcome<N>;
   /** Writes the records and the ledger's rows to the store of the data directory. */
@@ -50,7 +50,7 @@ export async function openPastBox(
     return { value, revision: value === undefined ? 0 : 1 };
   };
   let order = 0;
-  const tell = <N extends CommandName>(at: number, command: Command<N>): Outcome<N> => {
+  const executeAt = <N extends CommandName>(at: number, command: Command<N>): Outcome<N> => {
     const stamp = { at: Math.floor(at), box, order: order++, secrecy };
     const view = new View(read, stamp);
     const outcome = decide(command, view, stamp);
@@ -61,11 +61,11 @@ export async function openPastBox(
     return outcome;
   };
   const must = <N extends CommandName>(at: number, command: Command<N>): SuccessfulOutcome<N> => {
-    const outcome = tell(at, command);
+    const outcome = executeAt(at, command);
     if (isRefusal(outcome)) throw new Error(`the past refused ${command.name}: ${JSON.stringify(outcome)}`);
     return outcome as SuccessfulOutcome<N>;
   };
-  return { box, secrets, tell, must, save: () => saveRecords(join(data, "store"), records) };
+  return { box, secrets, executeAt, must, save: () => saveRecords(join(data, "store"), records) };
 }
 
 async function saveRecords(directory: string, records: ReadonlyMap<string, unknown>): Promise<void> {

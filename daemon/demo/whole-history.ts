@@ -148,7 +148,7 @@ function addRecentActs({ past, now }: HistoryParts, userOf: UserOf): void {
   // The cashier takes a payment and finds the till one coin short. If the till is already open, the cashier
   // counts it today.
   const id = (name: string): CommandId => `demo.short.${name}` as CommandId;
-  past.tell(at, { name: "open-till", by: cashier, id: id("open"), till: till.name, float });
+  past.executeAt(at, { name: "open-till", by: cashier, id: id("open"), till: till.name, float });
   past.must(at, {
     name: "top-up",
     by: cashier,

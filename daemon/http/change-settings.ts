@@ -27,8 +27,8 @@ export async function changeSettings(
   if (masked !== undefined)
     return refuseFields([{ field: masked, detail: settingProblem(language, "type-again", {}) }]);
   const refused = await settings.change({ ...change, values, at: clock.now() });
-  if (refused?.misfits)
-    return refuseFields(refused.misfits.map((problem) => toFieldError(language, settings.list(), problem)));
+  if (refused?.problems)
+    return refuseFields(refused.problems.map((problem) => toFieldError(language, settings.list(), problem)));
   if (refused)
     return {
       ...refused,

@@ -70,8 +70,8 @@ export function addLive(
     if (waiting.size > 0) cancelFlush ??= context.clock.after(batchMs, flush);
   };
   const unfollow = [
-    context.accounting.follow((told) => {
-      const fact = connections.size > 0 ? withBudgetHeads(context, told) : told;
+    context.accounting.follow((change) => {
+      const fact = connections.size > 0 ? withBudgetHeads(context, change) : change;
       notify((listener, connection) => {
         const isAffected = concerns(fact, listener);
         if (isAffected && fact.kind === "rows") awaitingLedger.set(connection, fact.revision);

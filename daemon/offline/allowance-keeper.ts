@@ -43,7 +43,7 @@ export interface PresenceParts {
   /**
    * Whether a voting box is reachable and the cluster has booked everything in this box's offline journal.
    */
-  readonly flows: () => boolean;
+  readonly isFullyOnline: () => boolean;
   /**
    * Whether this box needs credit set aside for it (allowances) at all, which is so if other boxes could
    * spend the same credit.
@@ -146,10 +146,10 @@ export class AllowanceKeeper {
    * aside more of that account's credit for this box.
    */
   #mayRequest(id: AccountId): boolean {
-    const { clock, flows, needed } = this.#parts;
+    const { clock, isFullyOnline, needed } = this.#parts;
     this.#lastUsedAt.set(id, clock.monotonic());
     return (
-      flows() &&
+      isFullyOnline() &&
       needed() &&
       clock.monotonic() - (this.#returnedAt.get(id) ?? Number.NEGATIVE_INFINITY) >= requestCooldownMs
     );
@@ -239,8 +239,8 @@ export class AllowanceKeeper {
    * user's quota has shrunk below it.
    */
   returnUnneeded(): void {
-    const { copy, box, localCredit, executor, clock, idleMs, flows, online } = this.#parts;
-    if (!flows()) return;
+    const { copy, box, localCredit, executor, clock, idleMs, isFullyOnline, online } = this.#parts;
+    if (!isFullyOnline()) return;
     const { epoch } = readEpoch(copy, box);
     for (const { value } of copy.scan(keys.allowance(box, "" as AccountId))) {
       const record = JSON.parse(value) as Allowance;

@@ -79,7 +79,7 @@ export class Offline {
       alone: () => this.cutOff,
       booked: () => this.#onEpochChanged(),
       allowed: (account) => this.#allowances.onAllowanceChanged(account),
-      reborn: () => this.#journalDrain.wake(true),
+      onMetaChanged: () => this.#journalDrain.wake(true),
     });
     this.#journalDrain = new JournalDrain(
       { box, online, journal, clock, log, turned: () => this.#updateStatus() },
@@ -95,7 +95,7 @@ export class Offline {
       log,
       idleMs: policy.idleMs,
       executor: this.#executor,
-      flows: () => this.#isFullyOnline,
+      isFullyOnline: () => this.#isFullyOnline,
       needed: parts.needed ?? (() => true),
       wanted: parts.wanted ?? noWaitingJobs,
     });
@@ -116,7 +116,7 @@ export class Offline {
     const offline = new Offline(parts);
     const { copy, box, journal } = parts;
     const { drained, head } = readEpoch(copy, box);
-    await journal.heard({ sequence: drained, hash: head });
+    await journal.compareWithCluster({ sequence: drained, hash: head });
     if (!journal.quarantine) await offline.#overlayJournal(drained);
     return offline;
   }
@@ -139,7 +139,7 @@ export class Offline {
         throw new Fault("data-damaged", `entry ${entry.sequence} of the journal follows on nothing`, {
           retry: "never",
         });
-      this.#executor.beyond.add(entry.fact);
+      this.#executor.offlineOverdraft.add(entry.fact);
     }
     this.#since ??= unbooked[0]?.at;
     this.replica.reset([...uncovered, ...this.#overlay.commitDraft(this.replica.next())]);
@@ -377,7 +377,7 @@ export class Offline {
   async #syncWithReplica(): Promise<void> {
     const { copy, box, journal } = this.#parts;
     const { drained, head, safe } = readEpoch(copy, box);
-    await journal.heard({ sequence: drained, hash: head });
+    await journal.compareWithCluster({ sequence: drained, hash: head });
     if (journal.quarantine) return this.#updateStatus();
     if (drained >= this.#replicatedSequence) this.#replicatedSequence = drained;
     else {
@@ -428,7 +428,7 @@ export class Offline {
       this.#since = undefined;
     const { journal, log } = this.#parts;
     if (before === this.#since && !journal.quarantine) return;
-    if (this.#since === undefined) this.#executor.beyond = new OfflineOverdraft();
+    if (this.#since === undefined) this.#executor.offlineOverdraft = new OfflineOverdraft();
     if (before !== this.#since)
       log.warn(this.#since === undefined ? "this box is linked again" : "this box is cut off");
     this.replica.publishViewChange();

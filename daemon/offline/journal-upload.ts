@@ -37,7 +37,7 @@ const maxCommandLength = 200_000;
  * The shortest and longest delay between attempts to upload the offline journal while no voting box of the
  * cluster answers.
  */
-const retryBackoffMs = { least: 250, most: 2_000 } as const;
+const retryBackoffMs = { min: 250, max: 2_000 } as const;
 /**
  * The delay before uploading the offline journal again when a voting box answers but books nothing, because
  * it is outdated or has a bug.
@@ -129,7 +129,7 @@ export class JournalDrain {
 
   async #run(checkPosition: boolean): Promise<void> {
     const { journal, clock, log } = this.#parts;
-    let backoffMs: number = retryBackoffMs.least;
+    let backoffMs: number = retryBackoffMs.min;
     let mustContact = checkPosition;
     while (
       !this.#stop.signal.aborted &&
@@ -140,12 +140,12 @@ export class JournalDrain {
       try {
         pauseMs = await this.#sendBatch();
         mustContact = false;
-        backoffMs = retryBackoffMs.least;
+        backoffMs = retryBackoffMs.min;
       } catch (error) {
         if (isFault(error, "store-unavailable") || isFault(error, "store-ambiguous")) {
           this.noteLinkLost();
           pauseMs = backoffMs;
-          backoffMs = Math.min(backoffMs * 2, retryBackoffMs.most);
+          backoffMs = Math.min(backoffMs * 2, retryBackoffMs.max);
         } else {
           log.error("what was done while cut off could not be booked", { error, entries: this.#batchSize });
           pauseMs = this.#batchSize > 1 ? 0 : stuckRetryMs;
@@ -178,7 +178,7 @@ export class JournalDrain {
 
   async #applyClusterPosition({ drained, head }: DrainPosition): Promise<void> {
     const { journal } = this.#parts;
-    await journal.heard({ sequence: drained, hash: head });
+    await journal.compareWithCluster({ sequence: drained, hash: head });
     if (journal.quarantine) return;
     this.#drained = drained;
     if (this.#queue[0] && this.#queue[0].sequence <= drained)
@@ -196,7 +196,7 @@ export class JournalDrain {
     const by = { kind: "box", name: box } as const;
     const { outcome } = await online({ name: "drain", by, box, entries: [] });
     if (!isRefusal(outcome)) await this.#applyClusterPosition(outcome as DrainPosition);
-    return retryBackoffMs.least;
+    return retryBackoffMs.min;
   }
 
   /**

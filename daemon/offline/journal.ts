@@ -168,7 +168,7 @@ export class Journal<Fact, S extends Sum<Fact>> {
    * Compares the journal with the last entry that the cluster has booked. Quarantines the journal if it has a
    * different entry at that position, ends before that position, or has already deleted that entry.
    */
-  async heard({ sequence, hash }: ChainPosition): Promise<void> {
+  async compareWithCluster({ sequence, hash }: ChainPosition): Promise<void> {
     if (this.#quarantine) return;
     if (sequence > this.#last.sequence) return this.#setQuarantine("shorter", sequence);
     if (sequence < this.#base.sequence) return this.#setQuarantine("forgotten", sequence);

@@ -17,7 +17,7 @@ import type { OfflineOverdraft } from "./overdraft-usage.ts";
  */
 export interface LocalHoldings {
   readonly holdings: Holdings;
-  readonly beyond: OfflineOverdraft;
+  readonly offlineOverdraft: OfflineOverdraft;
   readonly epoch: number;
 }
 
@@ -101,13 +101,13 @@ export class LocalCredit {
    * Returns how much an account can still overspend while this box is cut off. A quota or a budget can never
    * overspend.
    */
-  #overdraft(account: AccountId, { beyond }: LocalHoldings): number {
-    return isUserAccount(account) ? beyond.overdraft(account, this.#policy) : 0;
+  #overdraft(account: AccountId, { offlineOverdraft }: LocalHoldings): number {
+    return isUserAccount(account) ? offlineOverdraft.overdraft(account, this.#policy) : 0;
   }
 
   /** Returns how much an account without a limit can still spend while this box is cut off. */
-  unlimitedLeft(account: AccountId, { beyond }: LocalHoldings): Money {
-    return beyond.unlimited(account, this.#policy);
+  unlimitedLeft(account: AccountId, { offlineOverdraft }: LocalHoldings): Money {
+    return offlineOverdraft.unlimited(account, this.#policy);
   }
 
   /** Returns what is left of `credit` once the account's unbooked copies are paid. */

@@ -36,10 +36,10 @@ export interface LocalExecutorParts {
  */
 type LocalRequest =
   | { readonly command: Command; readonly doubt: boolean }
-  | { readonly giveBack: AccountId; readonly most: number };
+  | { readonly giveBack: AccountId; readonly maxAmount: number };
 
 interface WaitingRequest {
-  readonly wish: LocalRequest;
+  readonly request: LocalRequest;
   readonly resolve: (outcome: Outcome | Money) => void;
   readonly reject: (error: unknown) => void;
 }
@@ -57,7 +57,7 @@ export class LocalExecutor {
   #exclusive: (() => Promise<void>)[] = [];
   #running = false;
   /** How much users have overspent at this box since it was cut off from the cluster. */
-  beyond = new OfflineOverdraft();
+  offlineOverdraft = new OfflineOverdraft();
 
   constructor(parts: LocalExecutorParts) {
     this.#parts = parts;
@@ -68,7 +68,11 @@ export class LocalExecutor {
    * them.
    */
   get own(): LocalHoldings {
-    return { holdings: this.#parts.journal.sum, beyond: this.beyond, epoch: this.#epoch() };
+    return {
+      holdings: this.#parts.journal.sum,
+      offlineOverdraft: this.offlineOverdraft,
+      epoch: this.#epoch(),
+    };
   }
 
   /**
@@ -84,7 +88,7 @@ export class LocalExecutor {
    * amount given back.
    */
   giveBack(giveBack: AccountId, maxAmount = Number.POSITIVE_INFINITY): Promise<Money> {
-    return this.#enqueue({ giveBack, most: maxAmount }) as Promise<Money>;
+    return this.#enqueue({ giveBack, maxAmount }) as Promise<Money>;
   }
 
   /** Runs `operation` while no command is being decided. */
@@ -97,7 +101,7 @@ export class LocalExecutor {
 
   #enqueue(request: LocalRequest): Promise<Outcome | Money> {
     return new Promise((resolve, reject) => {
-      this.#waiting.push({ wish: request, resolve, reject });
+      this.#waiting.push({ request, resolve, reject });
       this.#begin();
     });
   }
@@ -127,12 +131,12 @@ export class LocalExecutor {
     // Refuse these commands if the journal was locked while they waited, because it is damaged or disagrees
     // with the cluster.
     if (journal.quarantine) {
-      for (const { wish: request, resolve } of batch)
+      for (const { request, resolve } of batch)
         resolve("command" in request ? refuse("box-quarantined") : money(0));
       return;
     }
     const draft = new Draft(this.#parts, this.own);
-    const answers = batch.map(({ wish: request, reject }) => {
+    const answers = batch.map(({ request, reject }) => {
       try {
         return { answer: draft.take(request) };
       } catch (error) {
@@ -140,9 +144,9 @@ export class LocalExecutor {
         return undefined;
       }
     });
-    if (draft.told.length > 0) {
-      const entries = await journal.append(draft.told);
-      this.beyond = draft.own.beyond;
+    if (draft.newEntries.length > 0) {
+      const entries = await journal.append(draft.newEntries);
+      this.offlineOverdraft = draft.own.offlineOverdraft;
       wrote(entries);
     }
     for (const [i, { resolve }] of batch.entries()) if (answers[i]) resolve(answers[i].answer);
@@ -156,18 +160,18 @@ export class LocalExecutor {
 /** The decisions on one batch of commands that are not on disk yet, applied on top of the offline journal. */
 class Draft {
   readonly own: LocalHoldings;
-  readonly told: { readonly epoch: number; readonly at: number; readonly fact: JournalFact }[] = [];
+  readonly newEntries: { readonly epoch: number; readonly at: number; readonly fact: JournalFact }[] = [];
   readonly #parts: LocalExecutorParts;
   #last: ChainPosition;
 
-  constructor(parts: LocalExecutorParts, { holdings, beyond, epoch }: LocalHoldings) {
+  constructor(parts: LocalExecutorParts, { holdings, offlineOverdraft, epoch }: LocalHoldings) {
     this.#parts = parts;
-    this.own = { holdings: holdings.copy(), beyond: beyond.copy(), epoch };
+    this.own = { holdings: holdings.copy(), offlineOverdraft: offlineOverdraft.copy(), epoch };
     this.#last = parts.journal.last;
   }
 
   take(request: LocalRequest): Outcome | Money {
-    if ("giveBack" in request) return this.#giveBack(request.giveBack, request.most);
+    if ("giveBack" in request) return this.#giveBack(request.giveBack, request.maxAmount);
     const { box, decide, localCredit, overlay, isHere, isCopied, clock } = this.#parts;
     const stamp = { at: clock.now(), box, order: 0, journal: this.#last.sequence + 1 };
     const { outcome, facts } = decideOffline(request.command, {
@@ -200,7 +204,7 @@ class Draft {
       throw new Error(`entry ${entry.sequence} does not follow on what the copy of the state has`);
     this.#last = { sequence: entry.sequence, hash: entry.hash };
     this.own.holdings.add(entry);
-    this.own.beyond.add(fact);
-    this.told.push(entryData);
+    this.own.offlineOverdraft.add(fact);
+    this.newEntries.push(entryData);
   }
 }

@@ -38,11 +38,11 @@ export interface ReplicaParts extends OfflineContext {
   /**
    * Callbacks for changes in the replica. `booked` is called when the number of this box's journal entries
    * that the cluster has booked changes. `allowed` is called when the credit set aside for this box changes
-   * for an account. `reborn` is called when the cluster's metadata changes, such as its incarnation id.
+   * for an account. `onMetaChanged` is called when the cluster's metadata changes, such as its incarnation id.
    */
   readonly booked: () => void;
   readonly allowed: (account: AccountId) => void;
-  readonly reborn: () => void;
+  readonly onMetaChanged: () => void;
 }
 
 /**
@@ -189,7 +189,7 @@ export class OwnReplica implements Copy {
   }
 
   #onReplicaChanged({ revision, changes }: Changes): void {
-    const { overlay, box, copy, booked, allowed, reborn } = this.#parts;
+    const { overlay, box, copy, booked, allowed, onMetaChanged } = this.#parts;
     this.#replicaRevision = revision;
     this.#steps = 0;
     const isEpoch = changes.some(({ key }) => key === keys.epoch(box));
@@ -218,7 +218,7 @@ export class OwnReplica implements Copy {
     for (const { key } of changes)
       if (key.startsWith(this.#allowancePrefix))
         allowed(key.slice(this.#allowancePrefix.length) as AccountId);
-    if (changes.some(({ key }) => key === keys.meta)) reborn();
+    if (changes.some(({ key }) => key === keys.meta)) onMetaChanged();
   }
 
   /** Returns the account whose spendable credit is affected by a change to this state key. */

@@ -340,7 +340,7 @@ function createDocumentReplicas(
     documents,
     accounting,
     keepers,
-    mostBytes: maxBytes / 2,
+    maxBytes: maxBytes / 2,
     clock,
     log: log.child("copies"),
   });

@@ -8,12 +8,12 @@ export interface BoundedQueueOptions {
   /** Name used in the Fault's message, such as "inspection". */
   readonly name: string;
   readonly clock: Clock;
-  readonly mostRunning: number;
-  readonly mostWaiting: number;
+  readonly maxRunning: number;
+  readonly maxWaiting: number;
   /** Maximum total weight of running tasks; a heavier task runs alone. Unlimited by default. */
-  readonly mostWeight?: number;
+  readonly maxWeight?: number;
   /** While paused, a task that has waited this long starts anyway, one at a time, to prevent starvation. */
-  readonly patienceMs: number;
+  readonly maxPauseMs: number;
 }
 
 export interface BoundedQueue {
@@ -39,8 +39,8 @@ interface WaitingTask {
 /** Creates a queue that runs tasks within limits on their number and their weight. */
 export function createBoundedQueue(options: BoundedQueueOptions): BoundedQueue {
   const { clock } = options;
-  assert(options.mostRunning >= 1 && options.mostWaiting >= 0, "a queue runs at least one thing");
-  const maxWeight = options.mostWeight ?? Number.POSITIVE_INFINITY;
+  assert(options.maxRunning >= 1 && options.maxWaiting >= 0, "a queue runs at least one thing");
+  const maxWeight = options.maxWeight ?? Number.POSITIVE_INFINITY;
   const queue: WaitingTask[] = [];
   const idleWaiters: (() => void)[] = [];
   let running = 0;
@@ -57,9 +57,9 @@ export function createBoundedQueue(options: BoundedQueueOptions): BoundedQueue {
     );
 
   const mayStart = (next: Pick<WaitingTask, "weight" | "since">): boolean => {
-    if (running >= options.mostRunning) return false;
+    if (running >= options.maxRunning) return false;
     if (running > 0 && weight + next.weight > maxWeight) return false;
-    return pauses === 0 || (running === 0 && clock.monotonic() - next.since >= options.patienceMs);
+    return pauses === 0 || (running === 0 && clock.monotonic() - next.since >= options.maxPauseMs);
   };
 
   const startReadyTasks = (): void => {
@@ -73,7 +73,7 @@ export function createBoundedQueue(options: BoundedQueueOptions): BoundedQueue {
     }
     const first = queue[0];
     if (first !== undefined && pauses > 0) {
-      const left = options.patienceMs - (clock.monotonic() - first.since);
+      const left = options.maxPauseMs - (clock.monotonic() - first.since);
       if (left > 0) cancelStarvationTimer = clock.after(left, startReadyTasks);
     }
     if (running === 0 && queue.length === 0) for (const notifyIdle of idleWaiters.splice(0)) notifyIdle();
@@ -119,7 +119,7 @@ export function createBoundedQueue(options: BoundedQueueOptions): BoundedQueue {
     async run(work, { weight: taskWeight = 1, signal } = {}) {
       signal?.throwIfAborted();
       const startsAtOnce = queue.length === 0 && mayStart({ weight: taskWeight, since: clock.monotonic() });
-      if (closed || (!startsAtOnce && queue.length >= options.mostWaiting)) throw createOverloadedFault();
+      if (closed || (!startsAtOnce && queue.length >= options.maxWaiting)) throw createOverloadedFault();
       await waitTurn(taskWeight, signal);
       try {
         return await work();

@@ -2,12 +2,12 @@
 import { isIP } from "node:net";
 
 /**
- * A test result. `said` is the key of its message (`network.test.…` in `daemon/words/`) and `facts` fills
+ * A test result. `code` is the key of its message (`network.test.…` in `daemon/words/`) and `facts` fills
  * that message's placeholders.
  */
 export interface NetworkTestResult {
   readonly ok: boolean;
-  readonly said: NetworkTestCode;
+  readonly code: NetworkTestCode;
   readonly facts?: Readonly<Record<string, string | number>>;
 }
 

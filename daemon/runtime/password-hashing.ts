@@ -47,9 +47,9 @@ export function createHasher({ pepper, random, clock, cost = defaultCost }: Hash
   const limits = {
     name: "hashing",
     clock,
-    mostRunning: maxConcurrentHashes,
-    mostWaiting: maxQueuedHashes,
-    patienceMs: 0,
+    maxRunning: maxConcurrentHashes,
+    maxWaiting: maxQueuedHashes,
+    maxPauseMs: 0,
   };
   const queue = createBoundedQueue(limits);
   // New hashes wait here first, so that a user who sets PIN after PIN cannot fill the queue that sign-ins need.

@@ -170,13 +170,13 @@ export async function testSyslog({ address, boxName, clock }: SyslogParts): Prom
     const { send, ended } = await connectTo(address, clock, attempt.signal);
     await send(formatSyslogMessage(buildLogLine(clock, 30, { msg: "test from the console" }), boxName()));
     const isRefused = await Promise.race([ended.then(() => true), clock.sleep(refusalMs, attempt.signal)]);
-    if (isRefused) return { ok: false, said: "syslog-silent", facts };
-    return { ok: true, said: isTcp(address) ? "syslog-taken" : "syslog-sent", facts };
+    if (isRefused) return { ok: false, code: "syslog-silent", facts };
+    return { ok: true, code: isTcp(address) ? "syslog-taken" : "syslog-sent", facts };
   } catch (error) {
     const isUnknown = (error as NodeJS.ErrnoException).syscall === "getaddrinfo";
     return isUnknown
-      ? { ok: false, said: "host-unknown", facts: { name: host } }
-      : { ok: false, said: "syslog-silent", facts };
+      ? { ok: false, code: "host-unknown", facts: { name: host } }
+      : { ok: false, code: "syslog-silent", facts };
   } finally {
     attempt.abort();
   }

@@ -82,7 +82,7 @@ export interface SettingsChange {
   readonly at: number;
 }
 
-export type SettingsRefusal = Refusal & { readonly misfits?: readonly SettingProblem[] };
+export type SettingsRefusal = Refusal & { readonly problems?: readonly SettingProblem[] };
 
 /**
  * Validates the settings and returns the problems, each prefixed with the name of the file that causes it.
@@ -262,8 +262,8 @@ export class BoxSettings {
     const { values, since, by, at } = request;
     const names = Object.keys(values);
     const before = this.#ownNow();
-    const misfits = names.flatMap((name) => this.#findChangeProblems(name));
-    if (misfits.length > 0) return refuseFields(misfits);
+    const changeProblems = names.flatMap((name) => this.#findChangeProblems(name));
+    if (changeProblems.length > 0) return refuseFields(changeProblems);
     const revision = before.revision + 1;
     const conflicting = names.find(
       (name) =>
@@ -368,9 +368,9 @@ export class BoxSettings {
   }
 }
 
-const refuseFields = (misfits: readonly SettingProblem[]): SettingsRefusal => ({
-  ...refuse("bad-input", { field: misfits[0]?.setting ?? "" }),
-  misfits,
+const refuseFields = (problems: readonly SettingProblem[]): SettingsRefusal => ({
+  ...refuse("bad-input", { field: problems[0]?.setting ?? "" }),
+  problems,
 });
 
 const changesBy = (

@@ -28,7 +28,7 @@ export function findLeasedDevice(state: Pick<View, "get">, device: string): Leas
   const printer = state.get(keys.printer(device as PrinterName));
   if (!printer) return undefined;
   const { name, title = name, price, capabilities } = printer;
-  const told = capabilities?.askedAt ? capabilities : undefined;
-  const mayPrintA3 = !told?.media.length || told.media.some((media) => isLarge(mediaSize(media)));
-  return { name, title, price, mayPrintColor: told?.color ?? true, mayPrintA3 };
+  const reported = capabilities?.askedAt ? capabilities : undefined;
+  const mayPrintA3 = !reported?.media.length || reported.media.some((media) => isLarge(mediaSize(media)));
+  return { name, title, price, mayPrintColor: reported?.color ?? true, mayPrintA3 };
 }

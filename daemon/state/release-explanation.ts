@@ -220,10 +220,10 @@ export function listPlacesToPay(state: StateReader): {
   return state.isAlone ? { tills: [], online: false } : { tills, online };
 }
 
-/** Finds by bisection the largest count from 1 to `most` that works. */
-function findLargest(most: number, attempt: (count: number) => WayOut | undefined): WayOut | undefined {
-  let best = most >= 1 ? attempt(1) : undefined;
-  for (let low = 2, high = best ? most : 0; low <= high; ) {
+/** Finds by bisection the largest count from 1 to `max` that works. */
+function findLargest(max: number, attempt: (count: number) => WayOut | undefined): WayOut | undefined {
+  let best = max >= 1 ? attempt(1) : undefined;
+  for (let low = 2, high = best ? max : 0; low <= high; ) {
     const middle = Math.floor((low + high) / 2);
     const way = attempt(middle);
     if (way) [best, low] = [way, middle + 1];

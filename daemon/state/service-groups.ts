@@ -11,7 +11,7 @@ import { hasOwnAdminRightAnywhere } from "./trusted-credentials.ts";
 type Records = Pick<View, "get">;
 
 /** What a sign-in says about a person. A field that is absent stays as it is. */
-export interface Brought {
+export interface ProviderMemberships {
   readonly groups?: readonly string[];
   readonly department?: string;
 }
@@ -33,7 +33,7 @@ function createWithholdingTest(
 export function listWithheld(
   view: Records,
   provider: IdentityProvider | undefined,
-  { groups = [], department }: Brought,
+  { groups = [], department }: ProviderMemberships,
 ): string[] {
   const isWithheld = createWithholdingTest(view, provider);
   return [
@@ -43,17 +43,22 @@ export function listWithheld(
 }
 
 /** Returns the user with what a service brought. A field that a directory or a list supplies is left to that. */
-export function withBrought(view: Records, provider: IdentityProvider, user: User, brought: Brought): User {
+export function withMemberships(
+  view: Records,
+  provider: IdentityProvider,
+  user: User,
+  memberships: ProviderMemberships,
+): User {
   const synced = (user.sources ?? []).flatMap(({ name, fields }) =>
     view.get(keys.source(name)) ? fields : [],
   );
   const isWithheld = createWithholdingTest(view, provider);
-  const { department } = brought;
+  const { department } = memberships;
   const takesDepartment =
     department !== undefined && !synced.includes("department") && !isWithheld({ department });
   const moved = takesDepartment ? { ...user, department } : user;
-  if (!brought.groups || synced.includes("groups")) return moved;
-  const groups = brought.groups.filter((group) => !isWithheld({ groups: [group] }));
+  if (!memberships.groups || synced.includes("groups")) return moved;
+  const groups = memberships.groups.filter((group) => !isWithheld({ groups: [group] }));
   const after = withServiceGroups(moved, provider.name, groups);
   // Leaving a group that forbids the right "Admin" would give it as well.
   return isWithheld(after) && !isWithheld(user) ? user : after;

@@ -16,7 +16,7 @@ export interface ConfirmedJob {
   readonly effect?: string;
   readonly impressions: number;
   /** The user's answer to a question about this document. */
-  readonly said?: JobAnswer;
+  readonly jobAnswer?: JobAnswer;
   /** The more expensive printer that the user was about to use before switching. */
   readonly instead?: PrinterName;
 }

@@ -246,7 +246,7 @@ export class EffectRunner {
   }
 
   async #release({ id, order, person }: Extract<Effect, { name: "release" }>): Promise<void> {
-    const { job, printer, ticket, shown, effect, said, instead } = order;
+    const { job, printer, ticket, shown, effect, jobAnswer, instead } = order;
     try {
       const running = await this.#parts.service.release({
         job,
@@ -256,7 +256,7 @@ export class EffectRunner {
         by: toActor(person),
         at: { terminal: this.#parts.terminal.name, user: person.id },
         ...defined({ shown, effect }),
-        ...(said ? { said } : {}),
+        ...(jobAnswer ? { jobAnswer } : {}),
         ...defined({ instead }),
       });
       if (isRefusal(running)) return this.#dispatch({ name: "failed", id, problem: running });

@@ -187,7 +187,7 @@ function answerForKey(
   if (!activities) return key === "enter" ? { agreed: true } : undefined;
   const activity = activities.found[Number(key) - 1]?.name;
   if (activity === undefined) return undefined;
-  return field === undefined ? { activity } : { fields: { ...order.said?.fields, [field]: activity } };
+  return field === undefined ? { activity } : { fields: { ...order.jobAnswer?.fields, [field]: activity } };
 }
 
 /** Requests the next page of activities, wrapping around to the first. */
@@ -390,7 +390,7 @@ export const releasingMoves: TransitionTable<
       return jobAnswer
         ? advanceRun(turn, visit, {
             ...run,
-            left: [{ ...order, said: { ...order.said, ...jobAnswer } }, ...run.left],
+            left: [{ ...order, jobAnswer: { ...order.jobAnswer, ...jobAnswer } }, ...run.left],
           })
         : state;
     },

@@ -78,12 +78,12 @@ export interface TerminalService {
   confirmMessage(user: UserId, message: string, by: Actor): Promise<unknown>;
   userCredit(user: UserId): CreditView | undefined;
   /**
-   * Releases a job. `said` is the user's answer to a question about the document, such as its activity; it is
+   * Releases a job. `jobAnswer` is the user's answer to a question about the document, such as its activity; it is
    * stored with the job before the release. `at` names the terminal and the user signed in there.
    */
   release(
     request: ReleaseRequest & {
-      readonly said?: JobAnswer;
+      readonly jobAnswer?: JobAnswer;
       readonly at: { readonly terminal: TerminalName; readonly user: UserId };
     },
   ): Promise<Refusal | Pick<RunningRelease, "done" | "follow" | "leave" | "stop">>;

@@ -45,7 +45,7 @@ export class TerminalSessionLog {
   }
 
   /** The users who were signed in at the terminal within the last `ms`. */
-  lately(terminal: TerminalName, ms: number): readonly UserId[] {
+  listRecentUsers(terminal: TerminalName, ms: number): readonly UserId[] {
     const since = this.#clock.monotonic() - ms;
     const sessions = (this.#sessions.get(terminal) ?? []).filter(({ to }) => to === undefined || to >= since);
     return [...new Set(sessions.map(({ user }) => user))];

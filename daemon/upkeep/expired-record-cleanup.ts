@@ -92,17 +92,21 @@ export async function trimStore({
   isClockRight = true,
 }: TrimmingParts): Promise<{ receipts: number; locks: number; sessions: number }> {
   const now = clock.now();
-  const breathe = (): Promise<void> => clock.sleep(0);
+  const yieldTurn = (): Promise<void> => clock.sleep(0);
   const isOld = isOldAt(now);
   const receipts = await trimIdempotencyRecords({ accounting, books, clock, allHave, isClockRight });
   const locks = await accounting.trim(
     "/q/lock/",
     ({ tries }) => tries.every((at) => isOld(at, failedAttemptRetentionMs)),
-    breathe,
+    yieldTurn,
   );
   if (isClockRight) await trimQuotas({ accounting, clock });
-  const sessions = await accounting.trim("/q/session/", (session) => isSessionExpired(session, now), breathe);
-  await accounting.trim("/q/delegation/", ({ endsAt }) => now >= endsAt + delegationRetentionMs, breathe);
+  const sessions = await accounting.trim(
+    "/q/session/",
+    (session) => isSessionExpired(session, now),
+    yieldTurn,
+  );
+  await accounting.trim("/q/delegation/", ({ endsAt }) => now >= endsAt + delegationRetentionMs, yieldTurn);
   if (isClockRight) await trimMoney({ accounting, clock });
   await trimPayments({ accounting, books, clock, allHave });
   await trimVisits({ accounting, clock });
@@ -157,13 +161,13 @@ async function trimIdempotencyRecords(parts: Required<TrimmingParts>): Promise<n
 /** Deletes the queued mails that no box has sent in time, and forgets old incoming mails. */
 async function trimMails({ accounting, clock }: TrimmingAccess): Promise<void> {
   const now = clock.now();
-  const breathe = (): Promise<void> => clock.sleep(0);
+  const yieldTurn = (): Promise<void> => clock.sleep(0);
   const isUnsent = (order: MailOrder): boolean => isMailOrderOld(order, now);
-  for (const way of mailWays) await accounting.trim(`/q/mail-order/${way}/`, isUnsent, breathe);
-  await accounting.trim("/q/mail-orders", (orders) => orders.every(isUnsent), breathe);
+  for (const way of mailWays) await accounting.trim(`/q/mail-order/${way}/`, isUnsent, yieldTurn);
+  await accounting.trim("/q/mail-orders", (orders) => orders.every(isUnsent), yieldTurn);
   const isForgotten = ({ at }: ReceivedMail): boolean => isOldAt(now)(at, receivedMailRetentionMs);
-  await accounting.trim("/q/received-mail/", isForgotten, breathe);
-  await accounting.trim("/q/received-mails", (mails) => Object.values(mails).every(isForgotten), breathe);
+  await accounting.trim("/q/received-mail/", isForgotten, yieldTurn);
+  await accounting.trim("/q/received-mails", (mails) => Object.values(mails).every(isForgotten), yieldTurn);
 }
 
 /** Says whether this is an allowance of a quota that is old enough to be deleted once its account is gone. */
@@ -173,7 +177,7 @@ export const isOldQuotaAllowance = ({ account, at }: Allowance, now: number): bo
 /** Deletes the counters of quota periods that are over, and what was set aside for boxes in them. */
 async function trimQuotas({ accounting, clock }: TrimmingAccess): Promise<void> {
   const now = clock.now();
-  const breathe = (): Promise<void> => clock.sleep(0);
+  const yieldTurn = (): Promise<void> => clock.sleep(0);
   const cutoffDay = dateAt(now - quotaRetentionMs, "UTC");
   const kept = new Set<AccountId>();
   // Keep the quota account of a past period while some of its pages are still reserved for a job or set aside
@@ -185,28 +189,28 @@ async function trimQuotas({ accounting, clock }: TrimmingAccess): Promise<void> 
     if (!isOver) kept.add(account.id);
     return isOver;
   };
-  await accounting.trim("/q/account/", isFormer, breathe);
+  await accounting.trim("/q/account/", isFormer, yieldTurn);
   const isFormerUsage = ({ periods: { year } }: QuotaUsage): boolean =>
     year !== undefined && firstDayOfNextSpan("year", year.first) < cutoffDay;
-  await accounting.trim("/q/usage/", isFormerUsage, breathe);
+  await accounting.trim("/q/usage/", isFormerUsage, yieldTurn);
   // Keep an allowance as long as its account exists, even when it is empty. The box subtracts everything it
   // has ever returned from the record's granted total, so it could not use a record that restarted at zero.
   const isOrphan = (allowance: Allowance): boolean =>
     isOldQuotaAllowance(allowance, now) && !kept.has(allowance.account);
-  await accounting.trim("/q/allowance/", isOrphan, breathe);
+  await accounting.trim("/q/allowance/", isOrphan, yieldTurn);
 }
 
 /** Deletes refund requests and print-room orders that ended some weeks ago. */
 async function trimMoney({ accounting, clock }: TrimmingAccess): Promise<void> {
   const isOld = isOldAt(clock.now());
-  const breathe = (): Promise<void> => clock.sleep(0);
+  const yieldTurn = (): Promise<void> => clock.sleep(0);
   const isErased = (id: UserId): boolean => accounting.query({ name: "user", id })?.erasedAt !== undefined;
   const isDecided = ({ decision, user }: RefundRequest): boolean =>
     (decision !== undefined && isOld(decision.at, unpaidRetentionMs)) || isErased(user);
-  await accounting.trim("/q/refund/", isDecided, breathe);
+  await accounting.trim("/q/refund/", isDecided, yieldTurn);
   const isOverOrder = (order: PrintRoomOrder): boolean =>
     !isOpenOrder(order) && (isOld(order.changedAt, unpaidRetentionMs) || isErased(order.user));
-  await accounting.trim("/q/order/", isOverOrder, breathe);
+  await accounting.trim("/q/order/", isOverOrder, yieldTurn);
 }
 
 /** Deletes online payments that have ended. A credited one is deleted only when every box's ledger has it. */
@@ -217,7 +221,7 @@ async function trimPayments({
   allHave,
 }: TrimmingAccess & Pick<Required<TrimmingParts>, "books" | "allHave">): Promise<void> {
   const isOld = isOldAt(clock.now());
-  const breathe = (): Promise<void> => clock.sleep(0);
+  const yieldTurn = (): Promise<void> => clock.sleep(0);
   // Keep open and pending payments much longer. The provider has not confirmed how they ended (for example
   // after an old backup was restored), and must be asked before they are deleted.
   const retentionMs = (state: PaymentState): number =>
@@ -229,7 +233,7 @@ async function trimPayments({
   await accounting.trim(
     "/q/payment/",
     ({ at, endedAt = at, state }) => isOld(endedAt, retentionMs(state)),
-    breathe,
+    yieldTurn,
   );
   const isInLedger = (payment: Payment): boolean => {
     const booked = readBookedPayment(payment.id, (commandId) => books.findCommand(commandId));
@@ -247,7 +251,7 @@ async function trimPayments({
     "/q/paid/",
     (payment, _name, revision) =>
       revision <= allHave && isOld(payment.reversedAt ?? payment.at, paidRetentionMs) && isInLedger(payment),
-    breathe,
+    yieldTurn,
   );
 }
 
@@ -258,7 +262,7 @@ async function trimPayments({
 async function trimVisits({ accounting, clock }: TrimmingAccess): Promise<void> {
   const now = clock.now();
   const isOld = isOldAt(now);
-  const breathe = (): Promise<void> => clock.sleep(0);
+  const yieldTurn = (): Promise<void> => clock.sleep(0);
   const isOverVisit = ({ visit, closed, endsAt = now }: User): boolean =>
     visit !== undefined && closed && isOld(endsAt, paidRetentionMs);
   const isEmpty = ({ id, balance, granted, reserved, allowances }: Account): boolean => {
@@ -269,10 +273,10 @@ async function trimVisits({ accounting, clock }: TrimmingAccess): Promise<void> 
     const user = owner && accounting.query({ name: "user", id: owner });
     return user !== undefined && isOverVisit(user);
   };
-  await accounting.trim("/q/account/", isEmpty, breathe);
+  await accounting.trim("/q/account/", isEmpty, yieldTurn);
   await accounting.trim(
     "/q/user/",
     (user) => isOverVisit(user) && accounting.query({ name: "user-credit", user: user.id }) === undefined,
-    breathe,
+    yieldTurn,
   );
 }

@@ -8,10 +8,10 @@ export interface PartialLine {
    * Whether the line is invalid: too long, or containing bytes that are not text. The rest of it is discarded
    * too.
    */
-  readonly spoilt: boolean;
+  readonly isInvalid: boolean;
 }
 
-export const emptyLine: PartialLine = { text: "", at: 0, spoilt: false };
+export const emptyLine: PartialLine = { text: "", at: 0, isInvalid: false };
 
 /** The longest card we know is a magnetic track of 107 characters. */
 export const maxLineCharacters = 128;
@@ -41,20 +41,20 @@ export interface DecodedLines {
  * skipped.
  */
 export function splitReaderLines(line: PartialLine, bytes: Uint8Array, now: number): DecodedLines {
-  let { text, spoilt } = now - line.at > silenceMs ? emptyLine : line;
+  let { text, isInvalid } = now - line.at > silenceMs ? emptyLine : line;
   const lines: (string | undefined)[] = [];
   for (const byte of bytes) {
     if (byte === lineFeed || byte === carriageReturn || byte === endOfText) {
-      if (spoilt) lines.push(undefined);
+      if (isInvalid) lines.push(undefined);
       else if (text !== "") lines.push(text);
       text = "";
-      spoilt = false;
+      isInvalid = false;
     } else if (byte === startOfText) {
       text = "";
-      spoilt = false;
+      isInvalid = false;
     } else if (byte === nul) continue;
-    else if (byte < 0x20 || byte > 0x7e || text.length >= maxLineCharacters) spoilt = true;
-    else if (!spoilt) text += String.fromCharCode(byte);
+    else if (byte < 0x20 || byte > 0x7e || text.length >= maxLineCharacters) isInvalid = true;
+    else if (!isInvalid) text += String.fromCharCode(byte);
   }
-  return { line: { text, at: now, spoilt }, lines };
+  return { line: { text, at: now, isInvalid }, lines };
 }

@@ -87,7 +87,7 @@ async function measureLatenciesDuring(
 
 interface Memory {
   readonly before: number;
-  readonly most: number;
+  readonly peak: number;
 }
 
 /** Returns the box's memory in MiB before `act` and its peak during `act`. */
@@ -99,7 +99,7 @@ async function measureMemoryDuring({ pid }: BoxProcess, act: () => Promise<unkno
   await writeFile(`/proc/${pid}/clear_refs`, "5");
   const before = await read("VmRSS");
   await act();
-  return { before, most: await read("VmHWM") };
+  return { before, peak: await read("VmHWM") };
 }
 
 /** Starts a box whose ledger has the generated rows appended to its few initial ones. */
@@ -176,13 +176,13 @@ export async function runBenchmarks(): Promise<Figure[]> {
         50,
         "at most, of all this; without what other programs took",
       ),
-      ...[...files].map(([as, { before, most }]) =>
+      ...[...files].map(([as, { before, peak }]) =>
         figureAtMost(
           `memory for ${as} of ${people} lines`,
-          most - before,
+          peak - before,
           "MiB",
           200,
-          `at most; the whole box: ${Math.round(most)} MiB`,
+          `at most; the whole box: ${Math.round(peak)} MiB`,
         ),
       ),
       figureAtMost(

@@ -212,13 +212,13 @@ test("openssl rejects exactly the certificates on the revocation list", { skip }
   const gone = await signed(ca);
   const there = await signed(ca);
   const files = { "ca.pem": ca.certificate, "gone.pem": gone, "there.pem": there };
-  for (const [serials, says] of [
+  for (const [serials, expected] of [
     [[serialOf(gone)], /certificate revoked/],
     [[], /gone\.pem: OK/],
   ] as const) {
     const verifyArgs = ["verify", "-crl_check", "-CAfile", "ca.pem", "-CRLfile", "crl.pem"];
     const listed = { ...files, "crl.pem": await buildRevocationList(ca, serials, tools) };
-    assert.match(await openssl(t, listed, [...verifyArgs, "gone.pem"]), says);
+    assert.match(await openssl(t, listed, [...verifyArgs, "gone.pem"]), expected);
     assert.match(await openssl(t, listed, [...verifyArgs, "there.pem"]), /there\.pem: OK/);
   }
 });

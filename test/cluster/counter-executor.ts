@@ -68,7 +68,7 @@ export const addCommand = (key: string, amount = 1): Add => ({ keys: [key], amou
 export interface CounterExecutor {
   readonly store: EmbeddedStore;
   executorOn(on: StateStore, projection?: Projection, more?: object): Executor<Add, number[] | "refused">;
-  bent(intercept?: CommitInterceptor): StateStore & { commits: Transaction[] };
+  intercepted(intercept?: CommitInterceptor): StateStore & { commits: Transaction[] };
   value(key: string): Promise<number>;
 }
 
@@ -102,7 +102,7 @@ export function setUpCounterStore(): CounterExecutor {
         stamp: (order) => order,
         ...more,
       }),
-    bent: (intercept = (commit) => commit()) => interceptCommits(store, intercept),
+    intercepted: (intercept = (commit) => commit()) => interceptCommits(store, intercept),
     value: async (key) => Number((await store.get(key))?.value ?? 0),
   };
 }

@@ -9,7 +9,7 @@ const world = setUpCounterStore();
 
 describe("commits with an unknown outcome", () => {
   test("a commit whose acknowledgement was lost is detected and applied only once", async () => {
-    const on = world.bent(async (commit, _, nth) => {
+    const on = world.intercepted(async (commit, _, nth) => {
       const answer = await commit();
       if (nth === 1) throw new AmbiguousOutcome("the line dropped");
       return answer;
@@ -20,7 +20,7 @@ describe("commits with an unknown outcome", () => {
   });
 
   test("a commit that was lost is retried with the same conditions and applied once", async () => {
-    const on = world.bent((commit, _, nth) =>
+    const on = world.intercepted((commit, _, nth) =>
       nth === 1 ? Promise.reject(new AmbiguousOutcome("the line dropped")) : commit(),
     );
     assert.deepEqual(await world.executorOn(on).propose(addCommand("a", 5)), [5]);
@@ -29,7 +29,7 @@ describe("commits with an unknown outcome", () => {
   });
 
   test("a lost commit followed by another writer's is reported as unknown, not run again", async () => {
-    const on = world.bent(async (commit, _, nth) => {
+    const on = world.intercepted(async (commit, _, nth) => {
       if (nth > 1) return commit();
       await world.store.commit({ compares: [], writes: [{ key: "a", value: "3" }] });
       throw new AmbiguousOutcome("the line dropped");
@@ -39,7 +39,7 @@ describe("commits with an unknown outcome", () => {
   });
 
   test("a commit whose outcome stays unknown is reported, and the next command succeeds", async () => {
-    const on = world.bent((commit, _, nth) =>
+    const on = world.intercepted((commit, _, nth) =>
       nth <= 3 ? Promise.reject(new AmbiguousOutcome("the line dropped")) : commit(),
     );
     const executor = world.executorOn(on);
@@ -49,7 +49,7 @@ describe("commits with an unknown outcome", () => {
 
   test("a commit during a leader election is retried and applied once", async () => {
     let pauses = 0;
-    const on = world.bent(async (commit, _, nth) => {
+    const on = world.intercepted(async (commit, _, nth) => {
       if (nth === 1) {
         await commit();
         throw new AmbiguousOutcome("who led is gone");
@@ -64,7 +64,7 @@ describe("commits with an unknown outcome", () => {
   });
 
   test("a commit's outcome is reported as unknown if no leader is ever elected", async () => {
-    const on = world.bent(async (commit, _, nth) => {
+    const on = world.intercepted(async (commit, _, nth) => {
       if (nth === 1) throw new AmbiguousOutcome("who led is gone");
       if (nth < 100) throw new StoreUnavailable("nobody leads");
       return commit();
@@ -77,7 +77,7 @@ describe("commits with an unknown outcome", () => {
   });
 
   test("an unavailable store fails the whole batch, and the next batch succeeds", async () => {
-    const on = world.bent((commit, _, nth) =>
+    const on = world.intercepted((commit, _, nth) =>
       nth === 1 ? Promise.reject(new StoreUnavailable("away")) : commit(),
     );
     const executor = world.executorOn(on);

@@ -18,9 +18,11 @@ const root = mkdtempSync(join(tmpdir(), "quoin-engine-"));
 after(() => rmSync(root, { recursive: true }));
 
 /** Starts a writer in a child process and collects its output lines. */
-async function startWriter(
-  directory: string,
-): Promise<{ acknowledged: string[]; kill: () => Promise<void>; heard: (lines: number) => Promise<void> }> {
+async function startWriter(directory: string): Promise<{
+  acknowledged: string[];
+  kill: () => Promise<void>;
+  waitForLines: (lines: number) => Promise<void>;
+}> {
   const child = spawn(process.execPath, [writerScript, directory], { stdio: ["ignore", "pipe", "inherit"] });
   const acknowledged: string[] = [];
   const lines = createInterface({ input: child.stdout });
@@ -30,7 +32,7 @@ async function startWriter(
   await opened;
   return {
     acknowledged,
-    heard: async (count) => {
+    waitForLines: async (count) => {
       while (acknowledged.length < count) await once(lines, "line");
     },
     kill: async () => {
@@ -47,7 +49,7 @@ describe("a store killed with SIGKILL while it writes", () => {
     const directory = join(root, "killed");
     for (const lines of [1, 40, 300, 7]) {
       const writer = await startWriter(directory);
-      await writer.heard(lines);
+      await writer.waitForLines(lines);
       await assert.rejects(
         openEmbeddedStore({ directory }),
         StoreInUse,

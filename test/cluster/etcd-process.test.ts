@@ -109,9 +109,9 @@ test("etcd with damaged data is not restarted in a loop, and the cause is report
     await etcd.process.stop();
     const path = join(etcd.member.directory, "data/member", file);
     const sound = await readFile(path);
-    const spoilt = Buffer.from(sound);
-    for (const from of at) spoilt.fill(0xff, from, from + 64);
-    await writeFile(path, spoilt);
+    const corrupted = Buffer.from(sound);
+    for (const from of at) corrupted.fill(0xff, from, from + 64);
+    await writeFile(path, corrupted);
     const ends: unknown[] = [];
     const damaged = runEtcd({
       binary: etcdBinary() ?? "",
@@ -188,14 +188,14 @@ test("an invalid, too old or too new etcd binary is refused with an explanation"
     joins: false,
     token: "t",
   };
-  for (const [binary, says] of [
+  for (const [binary, expected] of [
     [old, /is etcd 3\.4\.23; Quoin needs 3\.5\.14 or later, below 3\.7\.0/],
     [tooNew, /is etcd 3\.7\.1; Quoin needs 3\.5\.14 or later, below 3\.7\.0/],
     [join(directory, "none"), /is not etcd, or does not run here/],
   ] as const)
     assert.throws(
       () => runEtcd({ binary, member, kill: killProcess, clock, log: quiet }),
-      (error) => error instanceof StoreUnavailable && says.test(error.message),
+      (error) => error instanceof StoreUnavailable && expected.test(error.message),
     );
 });
 

@@ -16,7 +16,7 @@ const world = setUpCounterStore();
 
 describe("a batch of commands", () => {
   test("commands in a batch run in order, see earlier writes and commit together", async () => {
-    const on = world.bent();
+    const on = world.intercepted();
     const executor = world.executorOn(on);
     const answers = await Promise.all([
       executor.propose(addCommand("a", 5)),
@@ -44,7 +44,7 @@ describe("a batch of commands", () => {
   });
 
   test("commands that arrive during a commit form the next batch", async () => {
-    const on = world.bent();
+    const on = world.intercepted();
     const executor = world.executorOn(on);
     const first = executor.propose(addCommand("a"));
     await Promise.resolve();
@@ -59,7 +59,7 @@ describe("a batch of commands", () => {
     const held = new Promise<void>((resolve) => {
       release = resolve;
     });
-    const on = world.bent(async (commit) => {
+    const on = world.intercepted(async (commit) => {
       await held;
       return commit();
     });
@@ -82,7 +82,7 @@ describe("a batch of commands", () => {
   });
 
   test("a command that throws is dropped with its writes, and the rest of the batch commits", async () => {
-    const executor = world.executorOn(world.bent());
+    const executor = world.executorOn(world.intercepted());
     const answers = await Promise.allSettled([
       executor.propose(addCommand("a")),
       executor.propose({ keys: ["a", "b"], amount: 9, fail: true }),
@@ -98,7 +98,7 @@ describe("a batch of commands", () => {
 
   test("the executor notifies its listener of writes before it answers any command", async () => {
     const notifications: [number, string[]][] = [];
-    const executor = world.executorOn(world.bent(), world.store.projection, {
+    const executor = world.executorOn(world.intercepted(), world.store.projection, {
       committed: (revision: number, writes: ReadonlyMap<string, string>) =>
         notifications.push([revision, [...writes.keys()]]),
     });
@@ -108,7 +108,7 @@ describe("a batch of commands", () => {
   });
 
   test("an oversized batch is split between commands, and an oversized command fails alone", async () => {
-    const on = world.bent();
+    const on = world.intercepted();
     const executor = world.executorOn(on);
     const wide = (from: number, count: number): Add => ({
       keys: Array.from({ length: count }, (_, i) => `k${from + i}`),
@@ -134,7 +134,7 @@ describe("a batch of commands", () => {
 
 describe("the executor with concurrent writers", () => {
   test("a command is run again if another writer changed what it read", async () => {
-    const on = world.bent(async (commit, _, nth) => {
+    const on = world.intercepted(async (commit, _, nth) => {
       if (nth === 1) await world.store.commit({ compares: [], writes: [{ key: "a", value: "100" }] });
       return commit();
     });
@@ -148,7 +148,7 @@ describe("the executor with concurrent writers", () => {
   });
 
   test("commands fail without writing after too many conflicts", async () => {
-    const on = world.bent(async (commit) => {
+    const on = world.intercepted(async (commit) => {
       await world.store.commit({ compares: [], writes: [{ key: "a", value: "7" }] });
       return commit();
     });
@@ -159,9 +159,9 @@ describe("the executor with concurrent writers", () => {
 
   test("two executors on one store lose no update", async () => {
     const executors = [
-      world.executorOn(world.bent()),
-      world.executorOn(world.bent()),
-      world.executorOn(world.bent()),
+      world.executorOn(world.intercepted()),
+      world.executorOn(world.intercepted()),
+      world.executorOn(world.intercepted()),
     ];
     let failed = 0;
     await Promise.all(
@@ -179,7 +179,7 @@ describe("the executor with concurrent writers", () => {
 
 describe("the executor's limits", () => {
   test("a full command queue refuses new commands immediately", async () => {
-    const executor = world.executorOn(world.bent());
+    const executor = world.executorOn(world.intercepted());
     const all = Array.from({ length: maxQueuedCommands + 5 }, () => executor.propose(addCommand("a")));
     const refused = (await Promise.allSettled(all)).filter(({ status }) => status === "rejected");
     assert.equal(refused.length, 5);
@@ -188,7 +188,7 @@ describe("the executor's limits", () => {
 
   test("a read replica that lags behind the executor's commits does not block it", async () => {
     const frozen: Projection = { get: () => undefined, scan: () => [], revision: 0 };
-    const on = world.bent();
+    const on = world.intercepted();
     const executor = world.executorOn(on, frozen);
     for (let i = 1; i <= 10; i++) assert.deepEqual(await executor.propose(addCommand("a")), [i]);
     assert.equal(on.commits.length, 10, "no commit was refused for what we wrote ourselves");
@@ -196,7 +196,7 @@ describe("the executor's limits", () => {
 });
 
 test("a command waits for the local replica to catch up when a key that it depends on has changed", async () => {
-  const store = world.bent();
+  const store = world.intercepted();
   const current = (store as unknown as { projection: Projection }).projection;
   const writes = ["guard", "page"].map((key) => ({ key, value: "new" }));
   await store.commit({ compares: [], writes });
@@ -219,7 +219,7 @@ test("a command waits for the local replica to catch up when a key that it depen
 });
 
 test("a command that would write more than a value may hold fails alone", async () => {
-  const projection = world.bent();
+  const projection = world.intercepted();
   const executor = createExecutor<number, string, undefined>({
     store: projection,
     projection: (projection as unknown as { projection: Projection }).projection,
@@ -240,7 +240,7 @@ test("a command that would write more than a value may hold fails alone", async 
 });
 
 test("a command that reads or writes an invalid key fails without affecting others", async () => {
-  const store = world.bent();
+  const store = world.intercepted();
   const executor = createExecutor<{ reads?: string; writes: string }, string, undefined>({
     store,
     projection: (store as unknown as { projection: Projection }).projection,
@@ -280,7 +280,7 @@ test("concurrent commands give the same result as running them one by one", asyn
   await fc.assert(
     fc.asyncProperty(fc.array(fc.array(command, { maxLength: 20 }), { maxLength: 5 }), async (waves) => {
       const prefix = `run${run++}/`;
-      const executor = world.executorOn(world.bent());
+      const executor = world.executorOn(world.intercepted());
       const sums = new Map<string, number>();
       for (const wave of waves) {
         const answers = await Promise.allSettled(

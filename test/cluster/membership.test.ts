@@ -61,7 +61,7 @@ describe(`growing a cluster from one box to ${voters.length}`, { skip }, () => {
     await writer.stop();
     assert.deepEqual(await names(), voters);
     assert.ok((await membership.members()).every(({ learner }) => !learner));
-    assert.ok(writer.told > 0);
+    assert.ok(writer.acknowledged > 0);
     await writer.check(store);
     for (const etcd of etcds) {
       const there = await etcd.open();
@@ -168,7 +168,7 @@ describe("an etcd learner that never starts", { skip }, () => {
     const etcd = await startEtcd();
     t.after(() => etcd.stop());
     const store = await etcd.open();
-    const membership = etcd.membership({ patience: { healthy: 500, caughtUp: 500 } });
+    const membership = etcd.membership({ retryMs: { healthy: 500, caughtUp: 500 } });
     const members = await membership.add("ghost", "http://127.0.0.1:1");
     assert.deepEqual(Object.keys(members).sort(), ["box-0", "ghost"]);
     assert.deepEqual(
@@ -245,8 +245,8 @@ describe("a learner whose address changes", { skip }, () => {
     await (await etcd.open()).close();
     const membership = etcd.membership();
     const learner = await freshMember("learner");
-    const came = startJoiningMember(learner, await membership.add("learner", learner.peer.advertised));
-    t.after(() => came.stop());
+    const joining = startJoiningMember(learner, await membership.add("learner", learner.peer.advertised));
+    t.after(() => joining.stop());
     await until("the learner to have come", async () =>
       (await membership.members()).some(({ name }) => name === "learner"),
     );

@@ -20,12 +20,14 @@ const until = async (holds: () => boolean, what: string): Promise<void> => {
 
 test("the peer server identifies a node by its certificate", async () => {
   await using nodes = await startNodes("a", "b");
-  nodes.peers("b").serve("echo", async ({ node, body }) => ({ body: { node, heard: await readJson(body) } }));
+  nodes
+    .peers("b")
+    .serve("echo", async ({ node, body }) => ({ body: { node, received: await readJson(body) } }));
   const reply = await nodes.peers("a").call("b", "echo", { body: { say: "hé" } });
-  assert.deepEqual(await reply.json(), { node: "a", heard: { say: "hé" } });
+  assert.deepEqual(await reply.json(), { node: "a", received: { say: "hé" } });
   assert.deepEqual(await (await nodes.peers("a").call("b", "echo", { body: { n: 2 } })).json(), {
     node: "a",
-    heard: { n: 2 },
+    received: { n: 2 },
   });
 });
 
@@ -74,7 +76,7 @@ for (const [who, make] of [
   test(`${who} can reach only the public peer endpoints`, async () => {
     await using nodes = await startNodes("a", "b");
     let received = 0;
-    nodes.peers("b").serve("money", async () => ({ body: { heard: ++received } }));
+    nodes.peers("b").serve("money", async () => ({ body: { received: ++received } }));
     nodes.peers("b").serve("join", async ({ node }) => ({ body: { node } }), "open");
     const stranger = await make(nodes);
     const answers = await sendRawRequests(nodes.peers("b").address, stranger, [
@@ -90,7 +92,7 @@ for (const [who, make] of [
     assert.match(answers[0]?.text ?? "", /no member of the cluster/);
     assert.equal(answers[1]?.text, '{"node":""}');
     assert.equal(received, 0);
-    assert.ok(nodes.said.some(({ event }) => event === "a stranger was turned away"));
+    assert.ok(nodes.logged.some(({ event }) => event === "a stranger was turned away"));
   });
 }
 
@@ -135,7 +137,7 @@ test("a client rejects a server that impersonates a node", async () => {
   // Point b's address at c, which is a valid node but has the wrong identity.
   nodes.ledger.set("b", { addresses: c.addresses, fingerprints: nodes.ledger.get("b")?.fingerprints ?? [] });
   let received = 0;
-  nodes.peers("c").serve("money", async () => ({ body: { heard: ++received } }));
+  nodes.peers("c").serve("money", async () => ({ body: { received: ++received } }));
   await assert.rejects(nodes.peers("a").call("b", "money", { body: {} }), StoreUnavailable);
   assert.equal(received, 0);
 });

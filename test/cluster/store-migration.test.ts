@@ -96,7 +96,7 @@ describe("a failed store migration", () => {
   after(() => from.close());
 
   /** Wraps a store so that it runs a hook before its nth commit. */
-  const bent = (to: StateStore, nth: number, bend: () => Promise<void>): StateStore => {
+  const withFault = (to: StateStore, nth: number, bend: () => Promise<void>): StateStore => {
     let commits = 0;
     return Object.assign(Object.create(to) as StateStore, {
       commit: async (transaction: Parameters<StateStore["commit"]>[0]) => {
@@ -112,7 +112,7 @@ describe("a failed store migration", () => {
   test("an interrupted migration is never marked complete, and a retry into a new store succeeds", async () => {
     for (let nth = 1; ; nth++) {
       const to = await openFreshStore();
-      const cut = bent(to, nth, async () => {
+      const cut = withFault(to, nth, async () => {
         throw new AmbiguousOutcome("the line dropped");
       });
       const moved = await moveToEtcd({ from, to: cut, incarnation: "new" }).catch((error: unknown) => error);
@@ -134,7 +134,7 @@ describe("a failed store migration", () => {
       put("/z", "more"),
     ]) {
       const to = await openFreshStore();
-      const forgetful = bent(to, 8, async () => void (await commitWrites(to, wrong)));
+      const forgetful = withFault(to, 8, async () => void (await commitWrites(to, wrong)));
       await assert.rejects(moveToEtcd({ from, to: forgetful, incarnation: "new" }), StoreDamaged);
       assert.equal(await headOf(to), null);
       await to.close();
@@ -143,7 +143,7 @@ describe("a failed store migration", () => {
 
   test("migration fails if the store is written to meanwhile", async () => {
     const to = await openFreshStore();
-    const meanwhile = bent(
+    const meanwhile = withFault(
       to,
       3,
       async () => void (await commitWrites(from, put("/q/user/00000001", "late"))),

@@ -8,7 +8,7 @@ const pauseMs = 5;
 
 export class Writer {
   /** How many of the numbers written so far the store has acknowledged. */
-  told = 0;
+  acknowledged = 0;
   /** The longest time without an acknowledgement, in ms. */
   outageMs = 0;
   readonly #stores: () => StateStore;
@@ -34,7 +34,10 @@ export class Writer {
       items.map(({ value }) => Number(value)),
       items.map((_, i) => i + 1),
     );
-    assert.ok(items.length >= this.told, `${this.told} were acknowledged, ${items.length} are there`);
+    assert.ok(
+      items.length >= this.acknowledged,
+      `${this.acknowledged} were acknowledged, ${items.length} are there`,
+    );
     assert.equal(Number((await store.get("head"))?.value ?? 0), items.length);
   }
 
@@ -74,7 +77,7 @@ export class Writer {
     });
     // The transaction's condition can fail: an earlier commit with an unknown outcome may have been applied
     // after the count was read.
-    if (committed) this.told = count + 1;
+    if (committed) this.acknowledged = count + 1;
     await clock.sleep(this.#betweenMs);
   }
 }

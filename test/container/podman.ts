@@ -9,11 +9,11 @@ import { until } from "../e2e/box-process.ts";
 /** The two ends of the cable between the test and the container (RFC 1918, in namespaces of their own). */
 export const addresses = { host: "10.77.0.1", container: "10.77.0.2" } as const;
 /** Generous, for a busy machine. */
-export const patienceMs = 5 * 60_000;
+export const maxWaitMs = 5 * 60_000;
 
 export async function run(program: string, ...args: readonly string[]): Promise<string> {
   const { stdout } = await promisify(execFile)(program, args, {
-    timeout: 2 * patienceMs,
+    timeout: 2 * maxWaitMs,
     maxBuffer: 1 << 26,
   });
   return stdout.trim();
@@ -74,7 +74,7 @@ export class Podman {
     await until(
       "the box in the container",
       async () => (await this.call("logs", "box")).includes('"ready":true') || undefined,
-      patienceMs,
+      maxWaitMs,
     );
   }
 

@@ -18,7 +18,7 @@ import { readSavedQueues, startPrintServer } from "../fakes/cups-server.ts";
 import { type FakePrinter, startFakePrinter } from "../fakes/printer.ts";
 import { generateFixtures } from "../fixtures/make.ts";
 import { checkListOf } from "../image/cyclonedx-schema.ts";
-import { addresses, Podman, patienceMs, run } from "./podman.ts";
+import { addresses, Podman, maxWaitMs, run } from "./podman.ts";
 
 interface Site {
   readonly podman: Podman;
@@ -36,7 +36,7 @@ const documents = [pdf, "color.jpg", "fax.tiff", "document-a4.ps", "latin1.txt",
 const https = `https://${addresses.container}:8443`;
 
 const waitUntil = (what: string, holds: () => Promise<boolean>): Promise<true> =>
-  until(what, async () => (await holds()) || undefined, patienceMs);
+  until(what, async () => (await holds()) || undefined, maxWaitMs);
 const findFixture = async (name: string): Promise<string> => join(await generateFixtures([name]), name);
 
 /** Reads the archive in both its formats, and returns the image's name. */

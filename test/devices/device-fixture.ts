@@ -45,7 +45,7 @@ export function watchDevices(
   const devices = startDevices({
     plan,
     timers: clock,
-    hearing: {
+    events: {
       card: async (device, number) => void record.cards.push([device, number]),
       key: async (device, key) => void record.keys.push([device, key]),
       dropped: (device, why) => void record.dropped.push([device, why]),
@@ -69,5 +69,5 @@ export function watchDevices(
   };
   const states = (): string[] =>
     record.conditions.map(({ state, fault }) => (fault ? `${state}:${fault.code}` : state));
-  return { clock, bus, devices, told: record, pass, states };
+  return { clock, bus, devices, reported: record, pass, states };
 }

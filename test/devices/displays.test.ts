@@ -41,7 +41,7 @@ test("a display on a serial line shows what its terminal says, and each change",
       simulated: false,
     }),
     timers: systemClock,
-    hearing: {
+    events: {
       card: async () => undefined,
       key: async () => undefined,
       dropped: () => undefined,

@@ -11,7 +11,7 @@ import { flushPromises, hidSettings, watchDevices } from "./device-fixture.ts";
 const reader = { "hall/reader": hidSettings("keyboard-wedge") };
 
 test("a reader types a card and the box hears its number once", async () => {
-  const { bus, told: reported, pass, states, devices } = watchDevices({ ...reader });
+  const { bus, reported, pass, states, devices } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw3");
   await pass(500);
   assert.deepEqual(states().at(-1), "ready");
@@ -23,7 +23,7 @@ test("a reader types a card and the box hears its number once", async () => {
 });
 
 test("a reader that ends with no key ends with silence, and a process that was busy does not cut its number", async () => {
-  const { bus, told: reported, pass, clock } = watchDevices({ ...reader });
+  const { bus, reported, pass, clock } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   await pass(1000);
   bus.send("/dev/hidraw0", toKeyReports("04A1"));
@@ -38,7 +38,7 @@ test("a reader that ends with no key ends with silence, and a process that was b
 });
 
 test("what was typed while nobody listened does not stand in front of the next card", async () => {
-  const { bus, told: reported, pass } = watchDevices({ ...reader });
+  const { bus, reported, pass } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   bus.send("/dev/hidraw0", toKeyReports("3456"));
   await pass(2100);
@@ -48,7 +48,7 @@ test("what was typed while nobody listened does not stand in front of the next c
 });
 
 test("a card that is being typed when listening begins is dropped to its end", async () => {
-  const { bus, told: reported, pass, clock } = watchDevices({ ...reader });
+  const { bus, reported, pass, clock } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   await pass(100);
   assert.equal(bus.isOpen("/dev/hidraw0"), true);
@@ -63,7 +63,7 @@ test("a card that is being typed when listening begins is dropped to its end", a
 });
 
 test("a reader pulled out and put back under another path reads again within three seconds, and half a card is forgotten", async () => {
-  const { bus, told: reported, pass, states } = watchDevices({ ...reader });
+  const { bus, reported, pass, states } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   await pass(3000);
   bus.send("/dev/hidraw0", toKeyReports("99"));
@@ -101,7 +101,7 @@ test("of a reader's interfaces the one that types is opened; of two readers none
   two.bus.plug("/dev/hidraw1", { serialNumber: "B" });
   await two.pass(500);
   assert.deepEqual(two.states(), ["failed:ambiguous"]);
-  assert.equal(two.told.conditions[0]?.fault?.detail, "/dev/hidraw0, /dev/hidraw1");
+  assert.equal(two.reported.conditions[0]?.fault?.detail, "/dev/hidraw0, /dev/hidraw1");
 
   const reported = watchDevices({
     "hall/reader": hidSettings("keyboard-wedge", { serialNumber: "B" }),
@@ -112,7 +112,7 @@ test("of a reader's interfaces the one that types is opened; of two readers none
   await reported.pass(3000);
   reported.bus.send("/dev/hidraw0", toKeyReports("1111\n"));
   reported.bus.send("/dev/hidraw1", toKeyReports("2222\n"));
-  assert.deepEqual(reported.told.cards, [
+  assert.deepEqual(reported.reported.cards, [
     ["lobby/reader", "1111"],
     ["hall/reader", "2222"],
   ]);
@@ -132,7 +132,7 @@ test("a keyboard that no driver knows is nobody's reader, until the settings nam
   await named.pass(1000);
   named.bus.send("/dev/hidraw0", toKeyReports("42\n", { keyboard: keyboards.pad }));
   assert.deepEqual(
-    named.told.keys.map(([, key]) => key),
+    named.reported.keys.map(([, key]) => key),
     ["4", "2", "enter"],
   );
 });
@@ -178,7 +178,7 @@ test("opening that never ends is told, and what opens at last works", async () =
 });
 
 test("a box that stops while a device opens leaves nothing open", async () => {
-  const { bus, devices, told: reported } = watchDevices({ ...reader });
+  const { bus, devices, reported } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   let open = (): void => undefined;
   bus.slow = new Promise((resolve) => {
@@ -194,7 +194,7 @@ test("a box that stops while a device opens leaves nothing open", async () => {
 });
 
 test("a bank card is dropped and only that is told", async () => {
-  const { bus, told: reported, pass } = watchDevices({ ...reader });
+  const { bus, reported, pass } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   await pass(3000);
   bus.send("/dev/hidraw0", toKeyReports(";4111111111111111=25121010000000000000?\n"));
@@ -202,11 +202,7 @@ test("a bank card is dropped and only that is told", async () => {
 });
 
 test("simulated devices are devices: found, ready, and heard through their drivers", async () => {
-  const {
-    devices,
-    told: reported,
-    pass,
-  } = watchDevices({
+  const { devices, reported, pass } = watchDevices({
     "hall/reader": { driver: "simulated-reader", options: { reverse: true } },
     "hall/pad": { driver: "simulated-keypad", options: {} },
   });
@@ -224,12 +220,7 @@ test("simulated devices are devices: found, ready, and heard through their drive
 });
 
 test("another plan opens and closes what it changes, and leaves the others open", async () => {
-  const {
-    bus,
-    devices,
-    told: reported,
-    pass,
-  } = watchDevices({
+  const { bus, devices, reported, pass } = watchDevices({
     "hall/keyboard-wedge": hidSettings("keyboard-wedge", { serialNumber: "A" }),
   });
   bus.plug("/dev/hidraw0", { serialNumber: "A" });

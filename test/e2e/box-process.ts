@@ -173,7 +173,7 @@ export function connectToBox(data: string, ready: TestBox["ready"]): TestBox {
 export async function startExpectingFailure(
   data: string,
   settings = hallConfig,
-): Promise<{ code: number | null; said: string }> {
+): Promise<{ code: number | null; output: string }> {
   const config = join(data, "quoin.yaml");
   await writeFile(config, settings);
   const args = [
@@ -196,7 +196,7 @@ export async function startExpectingFailure(
   const stderrChunks: string[] = [];
   child.stderr.setEncoding("utf8").on("data", (text: string) => stderrChunks.push(text));
   const [code] = await once(child, "close");
-  return { code: code as number | null, said: stderrChunks.join("") };
+  return { code: code as number | null, output: stderrChunks.join("") };
 }
 
 async function readReadyLine(

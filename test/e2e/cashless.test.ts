@@ -133,7 +133,7 @@ test("after a jam the rest of a card payment without an account is a code, and a
   await waitForScreen(box, /Hold your card/);
   printer.vanish();
   await holdCard(card);
-  await until("the whole back on the card", async () => card.heard.includes("D,END,-1") || undefined);
+  await until("the whole back on the card", async () => card.received.includes("D,END,-1") || undefined);
   assert.equal(card.balance, 970);
 });
 
@@ -155,7 +155,7 @@ test("a vending machine takes from the credit of who is signed in, and gives it 
   machine.outcome = "failure";
   machine.choose(80, 5);
   await until("the failure", async () =>
-    machine.heard.filter((line) => line.startsWith("C,VEND")).length === 2 ? true : undefined,
+    machine.received.filter((line) => line.startsWith("C,VEND")).length === 2 ? true : undefined,
   );
   await until("the money back", async () => machine.credit === 420 || undefined);
   machine.choose(9_900, 5);

@@ -40,16 +40,16 @@ test("burnt and restored on a new box: the credit of the backup, sound books, an
   const restored = await runQuoin(["restore", file, "--data", place.data, "--json"]);
   assert.equal(restored.code, 0, restored.stdout + restored.stderr);
   assert.deepEqual([restored.json.authority, restored.json.awaited], [authority, ["box1", "box2"]]);
-  const anew = await boxes.restart(2);
-  assert.equal(await credit(anew), 50_000, "as the backup has it");
-  assert.equal((await anew.client.call("GET /api/v1/ledger/verification", {})).ok, true);
+  const restarted = await boxes.restart(2);
+  assert.equal(await credit(restarted), 50_000, "as the backup has it");
+  assert.equal((await restarted.client.call("GET /api/v1/ledger/verification", {})).ok, true);
 
-  await anew.quoin("cluster", "init");
-  const { token } = await anew.quoin("cluster", "token");
+  await restarted.quoin("cluster", "init");
+  const { token } = await restarted.quoin("cluster", "token");
   await survivor.quoin("cluster", "join", String(token));
-  await until(async () => (await credit(anew)) === 60_000, "what was paid at the survivor is there");
+  await until(async () => (await credit(restarted)) === 60_000, "what was paid at the survivor is there");
   await until(async () => (await credit(survivor)) === 60_000, "both know the same");
-  assert.equal((await anew.client.call("GET /api/v1/ledger/verification", {})).ok, true);
-  const paid = (await anew.rows()).flatMap((row) => (row.kind === "top-up" ? [row.reason] : []));
+  assert.equal((await restarted.client.call("GET /api/v1/ledger/verification", {})).ok, true);
+  const paid = (await restarted.rows()).flatMap((row) => (row.kind === "top-up" ? [row.reason] : []));
   assert.deepEqual(paid.slice(-1), ["cut off"]);
 });

@@ -63,14 +63,14 @@ const style = `body{margin:0;display:flex;gap:${gapPx}px;font:13px sans-serif}b{
 export class ContactSheets {
   readonly #page: Page;
   readonly #name: string;
-  readonly #most: number;
+  readonly #maxColumns: number;
   #columns: readonly Column[] = [];
   #written = 0;
 
-  private constructor(page: Page, name: string, most: number) {
+  private constructor(page: Page, name: string, max: number) {
     this.#page = page;
     this.#name = name;
-    this.#most = most;
+    this.#maxColumns = max;
   }
 
   /** Starts a series of sheets with `columns` screenshots side by side. */
@@ -81,11 +81,11 @@ export class ContactSheets {
   }
 
   async add(name: string, png: Buffer): Promise<void> {
-    this.#columns = stripsOf({ name, png }, sheet.width / this.#most - gapPx).reduce(
+    this.#columns = stripsOf({ name, png }, sheet.width / this.#maxColumns - gapPx).reduce(
       withStrip,
       this.#columns,
     );
-    while (this.#columns.length > this.#most) await this.#write();
+    while (this.#columns.length > this.#maxColumns) await this.#write();
   }
 
   /** Writes the last, partly filled sheet. */
@@ -95,8 +95,8 @@ export class ContactSheets {
   }
 
   async #write(): Promise<void> {
-    const full = this.#columns.slice(0, this.#most).map(({ html }) => `<div>${html}</div>`);
-    this.#columns = this.#columns.slice(this.#most);
+    const full = this.#columns.slice(0, this.#maxColumns).map(({ html }) => `<div>${html}</div>`);
+    this.#columns = this.#columns.slice(this.#maxColumns);
     this.#written += 1;
     await this.#page.setContent(`<style>${style}</style>${full.join("")}`);
     await this.#page.screenshot({ path: join(folder, `${this.#name}-${this.#written}.png`) });

@@ -140,11 +140,11 @@ function parseCrashPoints(trace: string, box: BoxProcess, prepared: PreparedData
   }
   const inner = ({ frame }: TracedPoint, i: number): boolean =>
     frame && traced[i - 1]?.frame === true && traced[i + 1]?.frame === true;
-  const beyond = [...counts].map(([key, count]): CrashPoint => {
+  const pastLastCall = [...counts].map(([key, count]): CrashPoint => {
     const [thread, call] = key.split(" ") as [ThreadName, string];
     return { thread, call, n: count + 1 };
   });
-  return [...traced.filter((each, i) => !inner(each, i)).map(({ point }) => point), ...beyond];
+  return [...traced.filter((each, i) => !inner(each, i)).map(({ point }) => point), ...pastLastCall];
 }
 
 /** Returns the file or peer that a call's first argument refers to. */

@@ -152,7 +152,7 @@ interface Result {
 }
 
 async function crashAndRecover({ printer, prepared }: CrashSite, point: CrashPoint): Promise<Result> {
-  await printer.tell("restart");
+  await printer.control("restart");
   const before = await printer.fetchReport();
   const box = await startSignedInBox(prepared);
   const killed = await killAt(box, prepared, point);

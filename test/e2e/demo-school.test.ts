@@ -27,7 +27,7 @@ const root = join(import.meta.dirname, "../..");
 
 interface School {
   readonly demo: ChildProcess;
-  readonly said: string;
+  readonly output: string;
   readonly directory: string;
   readonly data: string;
   quoin(...args: string[]): Promise<string>;
@@ -69,27 +69,27 @@ async function startSchool(): Promise<School> {
     assert.equal(code, 0, stderr);
     return stdout;
   };
-  return { demo, said: output, directory, data, quoin };
+  return { demo, output, directory, data, quoin };
 }
 
 let shared: Promise<School> | undefined;
 /** Returns the demo that all tests share, because it generates its history before it starts. */
 const getSharedSchool = (): Promise<School> => (shared ??= startSchool());
 
-const linkOf = ({ said }: School, name: string): string =>
-  new RegExp(`^ +${name} +(\\S+)`, "m").exec(said)?.[1] ?? assert.fail(said);
+const linkOf = ({ output }: School, name: string): string =>
+  new RegExp(`^ +${name} +(\\S+)`, "m").exec(output)?.[1] ?? assert.fail(output);
 
 test("a ready school: two years whose books add up, nine printers, one jammed, and documents that wait", {
   timeout,
 }, async () => {
   const it = await getSharedSchool();
-  assert.match(it.said, /3 pages came out, 1 in colour/);
+  assert.match(it.output, /3 pages came out, 1 in colour/);
   for (const name of ["console", "portal", "kiosk"])
     assert.equal((await fetch(linkOf(it, name))).status, 200);
-  assert.match(it.said, /Only this machine reaches it/);
+  assert.match(it.output, /Only this machine reaches it/);
   assert.match(linkOf(it, "portal"), /^http:\/\/127\.0\.0\.1:/);
 
-  assert.doesNotMatch(it.said, /could not be set up/);
+  assert.doesNotMatch(it.output, /could not be set up/);
   assert.equal((JSON.parse(await it.quoin("ledger", "verify")) as { ok: boolean }).ok, true);
   const rows = (await it.quoin("ledger", "dump"))
     .trim()
@@ -342,7 +342,7 @@ test("a card on the library copier's own panel opens it, and the copy is charged
   const balance = async (): Promise<number> => JSON.parse(await it.quoin("user", "show", "hugo")).balance;
   const before = await balance();
   const { page, picture } = await openWindow(t, await openBrowser(t), { size: "phone" });
-  await page.goto(/its own panel: (\S+)/.exec(it.said)?.[1] ?? assert.fail(it.said));
+  await page.goto(/its own panel: (\S+)/.exec(it.output)?.[1] ?? assert.fail(it.output));
   const { secret } = JSON.parse(await it.quoin("copier", "panel", "set", "copieur-cdi", "--new-secret"));
   await page.getByText("Réglages LDAP").click();
   await page.getByLabel("Password").fill(secret);

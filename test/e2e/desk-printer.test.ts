@@ -55,9 +55,9 @@ test("a desk printer is counted, and a long document is offered a cheaper printe
     SOCKET: computer.at("socket"),
     BACKENDS: computer.at("bin/backend"),
   };
-  const count = (patience: number, ...args: readonly string[]) =>
+  const count = (timeout: number, ...args: readonly string[]) =>
     run("sh", [script, ...args], {
-      env: { PATH: process.env["PATH"], ...places, LONG: "1", PATIENCE: String(patience) },
+      env: { PATH: process.env["PATH"], ...places, LONG: "1", PATIENCE: String(timeout) },
     });
   const print = (...more: readonly string[]) =>
     run("lp", [

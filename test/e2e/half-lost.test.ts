@@ -68,8 +68,8 @@ test("box.json of another box, or of nobody: told, and nothing is changed", asyn
     ["{", /does not say who this box is/],
   ] as const) {
     await writeFile(file, text);
-    const { code, said } = await startExpectingFailure(data);
-    assert.deepEqual([code, words.test(said), said.includes("quoin restore")], [3, true, true], said);
+    const { code, output } = await startExpectingFailure(data);
+    assert.deepEqual([code, words.test(output), output.includes("quoin restore")], [3, true, true], output);
     assert.equal(await readFile(file, "utf8"), text);
   }
   await rm(file);
@@ -80,10 +80,10 @@ test("secrets lost: no start makes new ones in silence; a backup brings the card
   const { data, backup } = await copyStoppedBox(t);
   await rm(join(data, "secrets"), { recursive: true });
   for (const start of [1, 2]) {
-    const { code, said } = await startExpectingFailure(data);
+    const { code, output } = await startExpectingFailure(data);
     assert.equal(code, 3, `start ${start}`);
     for (const word of [join(data, "secrets"), "cards, codes and PINs", "quoin restore"])
-      assert.ok(said.includes(word), said);
+      assert.ok(output.includes(word), output);
   }
   assert.equal((await runQuoin(["restore", backup, "--data", data])).code, 0);
   const box = await restartBoxProcess(t, data);
@@ -94,10 +94,10 @@ test("the store lost beside full books: no start makes an empty one of it; a bac
   const { data, backup } = await copyStoppedBox(t);
   await rm(join(data, "store"), { recursive: true });
   for (const start of [1, 2]) {
-    const { code, said } = await startExpectingFailure(data);
+    const { code, output } = await startExpectingFailure(data);
     assert.equal(code, 3, `start ${start}`);
     for (const word of [join(data, "store"), "the balances stand", "quoin restore"])
-      assert.ok(said.includes(word), said);
+      assert.ok(output.includes(word), output);
   }
   assert.equal((await runQuoin(["restore", backup, "--data", data])).code, 0);
   assert.equal((await fetchUser(await restartBoxProcess(t, data))).balance, 50_000);
@@ -105,8 +105,8 @@ test("the store lost beside full books: no start makes an empty one of it; a bac
 
 test("another currency in the settings relabels nobody's money, and a newer version's state is not misread", async (t) => {
   const { data } = await copyStoppedBox(t);
-  const { code, said } = await startExpectingFailure(data, `${hallConfig}currency: CHF\n`);
-  assert.deepEqual([code, /currency: CHF\b.*\bEUR\b/.test(said)], [3, true], said);
+  const { code, output } = await startExpectingFailure(data, `${hallConfig}currency: CHF\n`);
+  assert.deepEqual([code, /currency: CHF\b.*\bEUR\b/.test(output)], [3, true], output);
   const store = await openEmbeddedStore({ directory: join(data, "store") });
   const meta = JSON.parse((await store.get("/q/meta"))?.value ?? "");
   await store.commit({
@@ -115,7 +115,7 @@ test("another currency in the settings relabels nobody's money, and a newer vers
   });
   await store.close();
   const newer = await startExpectingFailure(data);
-  assert.deepEqual([newer.code, /written by a newer version/.test(newer.said)], [3, true], newer.said);
+  assert.deepEqual([newer.code, /written by a newer version/.test(newer.output)], [3, true], newer.output);
 });
 
 /** Timeout for a restore and a start at every interruption point, on a busy machine. */

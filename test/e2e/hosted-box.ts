@@ -40,17 +40,17 @@ class Host {
   readonly #child: ChildProcess;
   readonly #waiting = new Map<number, (answer: HostAnswer) => void>();
   readonly #ended: Promise<unknown>;
-  #heard = "";
+  #output = "";
   #last = 0;
 
   constructor() {
     this.#child = spawn(process.execPath, [...roomyHeap, hostProgram()], {
       stdio: ["ignore", "ignore", "pipe", "ipc"],
     });
-    killAfterTests(this.#child, () => this.#heard);
+    killAfterTests(this.#child, () => this.#output);
     this.#ended = once(this.#child, "exit");
     this.#child.stderr?.setEncoding("utf8").on("data", (text: string) => {
-      this.#heard = (this.#heard + text).slice(-maxLogLength);
+      this.#output = (this.#output + text).slice(-maxLogLength);
     });
     this.#child.on("message", (answer: HostAnswer) => {
       this.#waiting.get(answer.id)?.(answer);
@@ -62,7 +62,7 @@ class Host {
     return this.#child.exitCode !== null || this.#child.signalCode !== null;
   }
 
-  readonly log = (): string => this.#heard;
+  readonly log = (): string => this.#output;
 
   readonly ask = async (act: HostRequest): Promise<{ readonly ready?: TestBox["ready"] }> => {
     const id = ++this.#last;
@@ -70,7 +70,7 @@ class Host {
     this.#child.send({ ...act, id });
     const ended = this.#ended.then((): HostAnswer => ({ id, refused: "the process of the boxes has ended" }));
     const answer = await Promise.race([answered, ended]);
-    if ("refused" in answer) throw new Error(`${answer.refused}\n${this.#heard}`);
+    if ("refused" in answer) throw new Error(`${answer.refused}\n${this.#output}`);
     return answer;
   };
 }

@@ -38,13 +38,13 @@ test("two booklets with a spiral: ordered on a phone, quoted, accepted, printed 
   const { page, picture, assertAccessible: accessible } = await openPortalAsAmelie(t, box, { size: "phone" });
   await page.getByRole("button", { name: say("fr", "portal.change") }).click();
   await page.getByRole("button", { name: say("fr", "order.to-print-room") }).click();
-  const wish = page.locator("form").filter({ hasText: say("fr", "order.place") });
-  await wish.getByLabel(say("fr", "portal.copies")).fill("2");
-  await wish.getByLabel(say("fr", "orders.binding")).selectOption("Spirale");
-  await wish.getByLabel(say("fr", "orders.note")).fill("Spirale à gauche");
+  const orderForm = page.locator("form").filter({ hasText: say("fr", "order.place") });
+  await orderForm.getByLabel(say("fr", "portal.copies")).fill("2");
+  await orderForm.getByLabel(say("fr", "orders.binding")).selectOption("Spirale");
+  await orderForm.getByLabel(say("fr", "orders.note")).fill("Spirale à gauche");
   await picture("order-wish");
   await accessible();
-  await wish.getByRole("button", { name: say("fr", "order.place") }).click();
+  await orderForm.getByRole("button", { name: say("fr", "order.place") }).click();
   await page.getByText(say("fr", "order.mine.asked")).waitFor();
 
   await desk.page.getByRole("link", { name: "Livret" }).click();

@@ -49,7 +49,7 @@ test("ipptool's ipp-1.1 and get-printer-attributes suites: no FAIL, and more PAS
     formats: ["application/pdf", "image/jpeg", "image/pwg-raster", "image/urf"],
   });
   t.after(() => peer.close());
-  const tell = (who: string, { pass, failed, skip }: Score): void =>
+  const printScore = (who: string, { pass, failed, skip }: Score): void =>
     t.diagnostic(
       `${who}: ${pass} PASS, ${failed.length} FAIL, ${skip} SKIP${failed.length > 0 ? ` (${failed.join("; ")})` : ""}`,
     );
@@ -57,16 +57,16 @@ test("ipptool's ipp-1.1 and get-printer-attributes suites: no FAIL, and more PAS
     runSuite(box.ready.ipp, "ipp-1.1.test"),
     runSuite(peer.uri, "ipp-1.1.test"),
   ]);
-  tell("ipp-1.1, the box", ours);
-  tell("ipp-1.1, ippeveprinter", theirs);
+  printScore("ipp-1.1, the box", ours);
+  printScore("ipp-1.1, ippeveprinter", theirs);
   assert.deepEqual(ours.failed, []);
   assert.ok(ours.pass > theirs.pass, `${ours.pass} and ${theirs.pass}`);
 
   const suite = await writeCorrectedAttributesSuite();
   const attributes = await runSuite(box.ready.ipp, suite);
-  tell("get-printer-attributes-suite, the box", attributes);
+  printScore("get-printer-attributes-suite, the box", attributes);
   const theirAttributes = await runSuite(peer.uri, "get-printer-attributes-suite.test");
-  tell("get-printer-attributes-suite, ippeveprinter", theirAttributes);
+  printScore("get-printer-attributes-suite, ippeveprinter", theirAttributes);
   assert.deepEqual([attributes.failed, attributes.skip], [[], 0]);
   assert.ok(attributes.pass > theirAttributes.pass);
   // One test of CUPS's suite is wrong as shipped, and is expected to fail. It requests the attributes 'all'

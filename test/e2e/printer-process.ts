@@ -19,7 +19,7 @@ export interface PrinterProcess {
   readonly uri: string;
   /** Returns the pages printed and the requests received since the printer started. */
   fetchReport(): Promise<PrinterReport>;
-  tell(act: "jam" | "resume" | "stall" | "forget" | "restart", ...args: readonly unknown[]): Promise<void>;
+  control(act: "jam" | "resume" | "stall" | "forget" | "restart", ...args: readonly unknown[]): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -49,7 +49,7 @@ export async function startPrinterProcess(
   return {
     uri,
     fetchReport: () => ask(),
-    tell: async (act, ...args) => void (await ask(act, args)),
+    control: async (act, ...args) => void (await ask(act, args)),
     stop: async () => {
       child.stdin.end();
       child.kill("SIGTERM");

@@ -58,7 +58,7 @@ test("a jam after its owner has left: after two minutes it is canceled, one side
   skip,
 }, async (t) => {
   // The jam is reported only after she has left, because leaving a stopped print cancels it at once.
-  const quirks: Quirks = { tellsJam: "nowhere" };
+  const quirks: Quirks = { reportsJamIn: "nowhere" };
   const clock = await createJumpingClock(t);
   const { box, printer } = await startHallInOwnProcess(t, {
     box: { env: clock.env },
@@ -72,7 +72,7 @@ test("a jam after its owner has left: after two minutes it is canceled, one side
   await releaseWithCard(box);
   await waitForScreen(box, /Pages printed: 1 of 3/);
   await pressKeys(box, "*");
-  quirks.tellsJam = "printer";
+  quirks.reportsJamIn = "printer";
   await releaseWithCard(box, "B0B0");
   await waitForScreen(
     box,
@@ -206,7 +206,7 @@ for (const lie of miscounts) {
 }
 
 test("a printer that forgets the job it prints: its pages so far are charged, and a person is asked to look", async (t) => {
-  const { box, printer } = await startHall(t, { printer: { quirks: { tellsJam: "nowhere" } } });
+  const { box, printer } = await startHall(t, { printer: { quirks: { reportsJamIn: "nowhere" } } });
   await printJob(box.ready.ipp, buildCalibrationPdf("Essay"));
   await waitForPricedJobs(box, 1);
   // The printer silently halts after one page, so the result does not depend on when the box polls it.

@@ -24,7 +24,7 @@ import { fetchUser, restartBoxProcess, startHall, startHallInOwnProcess } from "
 
 interface Answer {
   readonly status: number;
-  readonly said: { readonly code?: string; readonly detail?: string } & RestoreView;
+  readonly body: { readonly code?: string; readonly detail?: string } & RestoreView;
 }
 
 interface Backup {
@@ -46,7 +46,7 @@ async function uploadBackup(
     },
     body: bytes,
   });
-  return { status: answer.status, said: (await answer.json()) as Answer["said"] };
+  return { status: answer.status, body: (await answer.json()) as Answer["body"] };
 }
 
 async function backup(t: TestContext, box: TestBox): Promise<Backup> {
@@ -93,21 +93,21 @@ test("restored while the box runs: the credit, the people and the certificate of
   await box.quoin("establishment", "Renamed", "--remove-logo");
   await writeFile(join(box.data, "first-run.json"), '{"step":"printer"}');
 
-  const { status, said } = await uploadBackup(box, file);
-  assert.equal(status, 200, JSON.stringify(said));
+  const { status, body } = await uploadBackup(box, file);
+  assert.equal(status, 200, JSON.stringify(body));
   assert.deepEqual(
-    [said.box.same, said.users, said.credit, said.lost.paidIn, said.lost.goesOn, said.confirm, said.currency],
+    [body.box.same, body.users, body.credit, body.lost.paidIn, body.lost.goesOn, body.confirm, body.currency],
     [true, 2, 50_000, 10_000, true, "quoin", "EUR"],
   );
-  assert.equal(said.lost.rows, 3, "the payment, the new person and the new name");
-  assert.ok((said.madeAt ?? 0) > 1_700_000_000_000);
+  assert.equal(body.lost.rows, 3, "the payment, the new person and the new name");
+  assert.ok((body.madeAt ?? 0) > 1_700_000_000_000);
   assert.equal((await fetchUser(box)).balance, 60_000, "nothing was touched");
   const wrong = await box.client
-    .call("POST /api/v1/restore/start", { body: { id: said.id, name: "another" } })
+    .call("POST /api/v1/restore/start", { body: { id: body.id, name: "another" } })
     .catch((error: { problem?: { detail: string } }) => String(error.problem?.detail ?? error));
   assert.match(String(wrong), /type quoin/);
 
-  await restore(box, said);
+  await restore(box, body);
   assert.deepEqual(await fetchUser(box), before.person);
   assert.deepEqual(await readLogo(), storedLogo);
   const pdf = join(box.data, "costs.pdf");
@@ -167,11 +167,11 @@ test("a file that is no whole backup of a box somebody runs: each fault has its 
     [{ bytes, key: unclaimed.key }, /wrong passphrase or key/],
     [unclaimed, /nobody could sign in/],
   ] as const) {
-    const { status, said } = await uploadBackup(box, file);
+    const { status, body } = await uploadBackup(box, file);
     assert.deepEqual(
-      [status, said.code, sentence.test(said.detail ?? "")],
+      [status, body.code, sentence.test(body.detail ?? "")],
       [422, "backup-unusable", true],
-      `${sentence}: ${said.detail}`,
+      `${sentence}: ${body.detail}`,
     );
     assert.ok(!existsSync(join(box.data, "restoring")), "nothing of it stays");
   }
@@ -192,10 +192,10 @@ test("a backup the box cannot start with: the old data is in force again, and th
   const { box } = await startHallInOwnProcess(t);
   await addAdministrator(box);
   await box.quoin("topup", "amelie", "1.00", "--reason", "here");
-  const { said } = await uploadBackup(box, file);
-  assert.deepEqual([said.box.same, said.currency, said.lost.goesOn], [false, "CHF", false]);
+  const { body } = await uploadBackup(box, file);
+  assert.deepEqual([body.box.same, body.currency, body.lost.goesOn], [false, "CHF", false]);
   const before = await box.rows();
-  await restore(box, said);
+  await restore(box, body);
   assert.equal((await fetchUser(box)).balance, 60_000);
   assert.deepEqual(await box.rows(), before);
   const { failure } = await box.client.call("GET /api/v1/restore", {});
@@ -213,7 +213,7 @@ test("a backup the box cannot start with: the old data is in force again, and th
 test("over the pages, whoever is signed in shows their password once more", async (t) => {
   const { box } = await startHall(t);
   await addAdministrator(box);
-  const { said } = await uploadBackup(box, await backup(t, box));
+  const { body } = await uploadBackup(box, await backup(t, box));
   const page = new URL(box.ready.http);
   const headers = { "content-type": "application/json", origin: page.origin };
   const session = await fetch(new URL("/api/v1/session", page), {
@@ -230,7 +230,7 @@ test("over the pages, whoever is signed in shows their password once more", asyn
     fetch(new URL("/api/v1/restore/start", page), {
       method: "POST",
       headers: { ...headers, cookie, "quoin-csrf": csrf },
-      body: JSON.stringify({ id: said.id, name: said.confirm, ...more }),
+      body: JSON.stringify({ id: body.id, name: body.confirm, ...more }),
     });
   assert.equal((await start({})).status, 401);
   assert.equal((await start({ password: "something else" })).status, 401);
@@ -244,9 +244,9 @@ test("over the pages, whoever is signed in shows their password once more", asyn
 test("killed between the decision and the restart: the box starts with the one or the other, whole", async (t) => {
   const { box } = await startHallInOwnProcess(t);
   await addAdministrator(box);
-  const { said } = await uploadBackup(box, await backup(t, box));
+  const { body } = await uploadBackup(box, await backup(t, box));
   await box.quoin("topup", "amelie", "1.00", "--reason", "after the backup");
-  await box.client.call("POST /api/v1/restore/start", { body: { id: said.id, name: said.confirm } });
+  await box.client.call("POST /api/v1/restore/start", { body: { id: body.id, name: body.confirm } });
   await box.kill();
   const life = await restartBoxProcess(t, box.data);
   const { balance } = await fetchUser(life);

@@ -103,10 +103,10 @@ test("16 flipped bytes in the data file: named, kept aside, never served; a back
   const file = join(box.data, "store/store.lmdb");
   await flip(file, placesOf(await readFile(file), '"balance":60000'));
   for (const start of [1, 2]) {
-    const { code, said } = await startExpectingFailure(box.data);
+    const { code, output } = await startExpectingFailure(box.data);
     assert.equal(code, 3, `start ${start}`);
     for (const word of ["damaged", join(box.data, "store/quarantine-1"), "quoin restore"])
-      assert.ok(said.includes(word), said);
+      assert.ok(output.includes(word), output);
   }
   assert.ok(existsSync(join(box.data, "store/quarantine-1/store.lmdb")), "the damaged file is kept");
   const restored = await runQuoin(["restore", backup, "--data", box.data, "--json"]);
@@ -299,9 +299,9 @@ test("SIGTERM while a job prints: the box ends at once, and the next start charg
 
 test("a second daemon on the same data: it ends with 3 and a sentence, and the first works on", async (t) => {
   const { box } = await startHall(t);
-  const { code, said } = await startExpectingFailure(box.data);
+  const { code, output } = await startExpectingFailure(box.data);
   assert.equal(code, 3);
-  assert.match(said, /already running on this data directory/);
+  assert.match(output, /already running on this data directory/);
   assert.equal((await fetchUser(box)).balance, 50_000);
   await printJob(box.ready.ipp, buildCalibrationPdf("Essay"));
   await waitForPricedJob(box);

@@ -54,9 +54,9 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
   const review = new BookReview({ books, rateAt: () => undefined, pause: () => Promise.resolve() });
   return {
     isLookedAt,
-    follow: (tell) => {
-      readers.add(tell);
-      return () => readers.delete(tell);
+    follow: (listener) => {
+      readers.add(listener);
+      return () => readers.delete(listener);
     },
     *dump() {
       for (const row of world.rows) yield JSON.stringify(row);

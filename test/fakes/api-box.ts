@@ -82,7 +82,7 @@ export interface FakeBox {
   /** Adds a held job of two black pages. Without `user`, the job is unclaimed. */
   hold(title: string, user?: UserId, more?: Partial<Job>): Job;
   /** Announces a change of the replicated state to all subscribers. */
-  tell(fact: Fact): void;
+  emit(fact: Fact): void;
   /** Notifies subscribers that a printer's condition has changed. */
   notifyPrintersChanged(): void;
   /** Notifies subscribers that the ledger has caught up to `revision`. */
@@ -142,14 +142,14 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     securityEvents: [],
     cardReading: new CardReading(clock),
     config: undefined as unknown as Config,
-    tell: (fact) => {
-      for (const tell of factListeners) tell(fact);
+    emit: (fact) => {
+      for (const listener of factListeners) listener(fact);
     },
     notifyBooked: (revision) => {
-      for (const tell of readers) tell(revision);
+      for (const listener of readers) listener(revision);
     },
     notifyPrintersChanged: () => {
-      for (const tell of moved) tell();
+      for (const listener of moved) listener();
     },
     printsAtOnce: true,
     cameOut: 0,
@@ -189,9 +189,9 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
       (await sendGuarded(command as Command, async (guarded) => ({ outcome: await propose(guarded) })))
         .outcome as never,
     query: (query) => answerQuery(query as Query<"user"> as never, reader) as never,
-    follow: (tell) => {
-      factListeners.add(tell);
-      return () => factListeners.delete(tell);
+    follow: (listener) => {
+      factListeners.add(listener);
+      return () => factListeners.delete(listener);
     },
     rows: () => [],
     get revision() {

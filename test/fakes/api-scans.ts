@@ -22,7 +22,7 @@ export const noScans: Scanning = {
     act: (_, id) => refuseUnknownScan(id),
     read: (_, id) => refuseUnknownScan(id),
   },
-  trial: async () => ({ problem: "folder-off", told: "" }),
+  trial: async () => ({ problem: "folder-off", response: "" }),
   take: async () => refuse("spool-full"),
   terminal: {
     of: () => undefined,

@@ -12,7 +12,7 @@ export function createFakeTerminals(typed: string[], accounting: Pick<Accounting
   });
   const type = async (what: string): Promise<undefined> => {
     typed.push(what);
-    for (const tell of followers) tell();
+    for (const listener of followers) listener();
     return undefined;
   };
   const known = (terminal: string): boolean =>

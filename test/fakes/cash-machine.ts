@@ -57,12 +57,12 @@ export class CashMachine extends CctalkLine {
 export const newMachine = (): CashMachine => new CashMachine(() => systemClock.monotonic());
 
 export const plugInMachine = (path: string, machine: CashMachine): Promise<PluggedMachine> =>
-  plugInDevice(path, (received, say) => say(machine.hear(received)));
+  plugInDevice(path, (received, say) => say(machine.receive(received)));
 
 /** Resolves once the serial port exists at `path`. */
 export async function plugInDevice(
   path: string,
-  hear: (bytes: Uint8Array, say: (answer: Uint8Array) => void) => void,
+  receive: (bytes: Uint8Array, say: (answer: Uint8Array) => void) => void,
 ): Promise<PluggedMachine> {
   const far = `${path}.far`;
   const end = (link: string): string => `pty,raw,echo=0,link=${link}`;
@@ -77,7 +77,7 @@ export async function plugInDevice(
   const mouth = await open(far, "w");
   const bytes = ears.createReadStream({ autoClose: false });
   bytes.on("data", (received) =>
-    hear(received as Buffer, (answer) => void mouth.write(answer).catch(() => undefined)),
+    receive(received as Buffer, (answer) => void mouth.write(answer).catch(() => undefined)),
   );
   bytes.on("error", () => undefined);
   return {

@@ -9,7 +9,7 @@ interface PluggedDevice {
   readonly found: FoundHidPort;
   readonly features: PcProx | undefined;
   readonly queued: Uint8Array[];
-  open?: { heard(report: Uint8Array): void; gone(fault: DeviceFault): void } | undefined;
+  open?: { received(report: Uint8Array): void; gone(fault: DeviceFault): void } | undefined;
 }
 
 export class HidBus implements Hid {
@@ -39,7 +39,7 @@ export class HidBus implements Hid {
     const plugged = this.#plugged.get(path);
     if (!plugged) throw new Error(`nothing is plugged in at ${path}`);
     for (const report of reports)
-      if (plugged.open) plugged.open.heard(report);
+      if (plugged.open) plugged.open.received(report);
       else plugged.queued.push(report);
   }
 
@@ -70,7 +70,7 @@ export class HidBus implements Hid {
     if (this.fails) throw this.fails;
     const plugged = this.#plugged.get(path);
     if (!plugged) throw new DeviceFault("absent", path);
-    plugged.open = { heard: onReport, gone };
+    plugged.open = { received: onReport, gone };
     for (const report of plugged.queued.splice(0)) onReport(report);
     const features = (): PcProx => {
       if (!plugged.features) throw new Error("this keyboard has no feature reports");

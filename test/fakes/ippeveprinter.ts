@@ -96,12 +96,12 @@ export async function startIppeveprinter(
     children.push(child);
     return new Promise((resolve, reject) => {
       let output = "";
-      const hear = (chunk: Buffer): void => {
+      const onOutput = (chunk: Buffer): void => {
         output += String(chunk).slice(0, 10_000 - output.length);
         if (output.includes(ready)) resolve();
       };
-      child.stdout.on("data", hear);
-      child.stderr.on("data", hear);
+      child.stdout.on("data", onOutput);
+      child.stderr.on("data", onOutput);
       child.once("error", reject);
       child.once("exit", (code) => reject(new Error(`${program} ended with ${code}: ${output}`)));
       if (ready === "") resolve();

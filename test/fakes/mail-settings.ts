@@ -25,8 +25,8 @@ export const noTokens: MailTokens = {
 export function mailboxAt({ port, user, password }: Dovecot): WatchedMailbox {
   const account = { server: "127.0.0.1", port, encryption: "none", user, password } as const;
   const mailToPrint = { ...defaultConfig.mailToPrint, ...account, address: "documents@school.example" };
-  const warn = (...said: readonly unknown[]): never => {
-    throw new Error(JSON.stringify(said));
+  const warn = (...parts: readonly unknown[]): never => {
+    throw new Error(JSON.stringify(parts));
   };
   const config = { ...defaultConfig, mailToPrint };
   return new WatchedMailbox({ config, tokens: noTokens, clock: systemClock, log: { warn } });

@@ -10,7 +10,7 @@ const formatAmount = (cents: number): string => (cents / 100).toFixed(2);
 const parseAmount = (text: string | undefined): number => Math.round(Number(text) * 100);
 
 export abstract class MdbAdapter {
-  readonly heard: string[] = [];
+  readonly received: string[] = [];
   /**
    * Hook that runs before each command line is executed, to simulate an event while the line is in transit.
    */
@@ -19,16 +19,16 @@ export abstract class MdbAdapter {
   #write: (bytes: Uint8Array) => void = () => undefined;
 
   plugIn(path: string): Promise<PluggedMachine> {
-    return plugInDevice(path, (bytes, say) => this.hear(bytes, say));
+    return plugInDevice(path, (bytes, say) => this.receive(bytes, say));
   }
 
   /** Takes the bytes that the box wrote; `write` sends the replies back to the box. */
-  hear(bytes: Uint8Array, write: (bytes: Uint8Array) => void): void {
+  receive(bytes: Uint8Array, write: (bytes: Uint8Array) => void): void {
     this.#write = write;
     const lines = (this.#rest + Buffer.from(bytes).toString("latin1")).split(/\r?\n/);
     this.#rest = lines.pop() ?? "";
     for (const line of lines.filter((each) => each !== "")) {
-      this.heard.push(line);
+      this.received.push(line);
       this.beforeLine(line);
       this.answer(line.split(","));
     }

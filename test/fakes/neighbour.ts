@@ -54,12 +54,12 @@ export async function startNeighbour(t: TestContext): Promise<Neighbour> {
     children.push(child);
     let output = "";
     await new Promise<void>((resolve, reject) => {
-      const hear = (chunk: Buffer): void => {
+      const onOutput = (chunk: Buffer): void => {
         output += String(chunk);
         if (ready.test(output)) resolve();
       };
-      child.stdout.on("data", hear);
-      child.stderr.on("data", hear);
+      child.stdout.on("data", onOutput);
+      child.stderr.on("data", onOutput);
       child.once("error", reject);
       child.once("exit", (code) => reject(new Error(`${program} ended with ${code}: ${output}`)));
     });

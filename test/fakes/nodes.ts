@@ -38,7 +38,7 @@ export interface Nodes extends AsyncDisposable {
   readonly ca: KeyAndCertificate;
   readonly identities: ReadonlyMap<string, NodeIdentity>;
   readonly ledger: Map<string, KnownNode>;
-  readonly said: { readonly event: string; readonly facts: object | undefined }[];
+  readonly logged: { readonly event: string; readonly facts: object | undefined }[];
   peers(node: string): Peers;
   /** Opens a listener with any identity, such as that of a node that is not a member. */
   open(identity: NodeIdentity): Promise<Peers>;
@@ -51,7 +51,7 @@ export async function startNodes(...names: string[]): Promise<Nodes> {
   const ledger = new Map<string, KnownNode>();
   const opened: Peers[] = [];
   const byName = new Map<string, Peers>();
-  const logged: Nodes["said"] = [];
+  const logged: Nodes["logged"] = [];
   const log = {
     info: (event: string, facts?: object) => void logged.push({ event, facts }),
     warn: (event: string, facts?: object) => void logged.push({ event, facts }),
@@ -78,7 +78,7 @@ export async function startNodes(...names: string[]): Promise<Nodes> {
     ca,
     identities,
     ledger,
-    said: logged,
+    logged,
     open,
     peers: (node) => byName.get(node) as Peers,
     [Symbol.asyncDispose]: async () => void (await Promise.all(opened.map((peers) => peers.close()))),

@@ -110,12 +110,12 @@ export async function startOidcProvider(
 
   const answer = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     const url = new URL(request.url ?? "/", "http://localhost");
-    const tell = (status: number, body: object): void =>
+    const respond = (status: number, body: object): void =>
       void response.writeHead(status, { "content-type": "application/json" }).end(JSON.stringify(body));
     const { issuer } = provider;
     switch (url.pathname) {
       case "/.well-known/openid-configuration":
-        return tell(200, {
+        return respond(200, {
           issuer,
           authorization_endpoint: `${issuer}/authorize`,
           token_endpoint: `${issuer}/token`,
@@ -127,16 +127,16 @@ export async function startOidcProvider(
           id_token_signing_alg_values_supported: ["RS256"],
         });
       case "/keys":
-        return tell(200, {
+        return respond(200, {
           keys: [{ ...own.publicKey.export({ format: "jwk" }), kid: "own", alg: "RS256", use: "sig" }],
         });
       case "/authorize":
         return authorize(request, response, url);
       case "/token":
-        return tell(...(await token(request)));
+        return respond(...(await token(request)));
       case "/userinfo": {
         const sub = tokens.get((request.headers.authorization ?? "").replace("Bearer ", ""));
-        return sub === undefined ? tell(401, {}) : tell(200, { sub, ...people[sub] });
+        return sub === undefined ? respond(401, {}) : respond(200, { sub, ...people[sub] });
       }
       default:
         return void response.writeHead(url.pathname === "/logout" ? 200 : 404).end("Logged out");

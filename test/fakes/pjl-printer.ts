@@ -25,7 +25,7 @@ export interface PjlPrinterOptions {
   /** If true, the printer accepts everything and never responds. */
   readonly mute?: boolean;
   /** Kinds of unsolicited status (USTATUS) that the printer never sends. */
-  readonly untold?: readonly ("DEVICE" | "JOB" | "PAGE")[];
+  readonly omittedStatus?: readonly ("DEVICE" | "JOB" | "PAGE")[];
   /**
    * The PAGES value reported at the end of a job: the true total, the pages of one copy, always 0, or none.
    */
@@ -164,15 +164,15 @@ class SimulatedPjlPrinter implements PjlPrinter {
 
   async #side(job: Settings, copy: number, page: number): Promise<void> {
     if (this.#jamAfter !== undefined && this.paper.length >= this.#jamAfter) {
-      this.#tell("DEVICE", this.#status());
+      this.#emit("DEVICE", this.#status());
       await new Promise<void>((resolve) => (this.#mended = resolve));
-      this.#tell("DEVICE", this.#status());
+      this.#emit("DEVICE", this.#status());
     }
     if (this.#options.pageMs) await systemClock.sleep(this.#options.pageMs);
     this.paper.push({ job: job.name, copy, page, duplex: job.duplex, gray: job.gray });
     this.counter += 1;
     this.#waiting -= 1;
-    this.#tell("PAGE", String(++job.out));
+    this.#emit("PAGE", String(++job.out));
   }
 
   #obey(command: string): void {
@@ -183,17 +183,17 @@ class SimulatedPjlPrinter implements PjlPrinter {
     else if (word === "USTATUSOFF") this.#unasked.clear();
     else if (word === "USTATUS") {
       const [kind = "", value] = rest.split("=");
-      if (value === "ON" && !this.#options.untold?.includes(kind as "JOB")) this.#unasked.add(kind);
+      if (value === "ON" && !this.#options.omittedStatus?.includes(kind as "JOB")) this.#unasked.add(kind);
     } else if (word === "JOB") {
       this.#settings = { ...defaultSettings(), name: parseJobName(rest) };
-      this.#tell("JOB", `START\r\nNAME="${parseJobName(rest)}"`);
+      this.#emit("JOB", `START\r\nNAME="${parseJobName(rest)}"`);
     } else if (word === "SET") this.#set(rest);
     else if (word === "SECUREJOB") this.#settings.isLocked = true;
     else if (word === "EOJ") {
       const job = this.#settings;
       this.#settings = defaultSettings();
       this.#tray = this.#tray.then(() =>
-        this.#tell("JOB", `END\r\nNAME="${parseJobName(rest)}"${this.#pages(job)}\r\nRESULT=OK`),
+        this.#emit("JOB", `END\r\nNAME="${parseJobName(rest)}"${this.#pages(job)}\r\nRESULT=OK`),
       );
     }
   }
@@ -230,7 +230,7 @@ class SimulatedPjlPrinter implements PjlPrinter {
     return `CODE=${code}\r\nDISPLAY="${code}"\r\nONLINE=${stands ? "FALSE" : "TRUE"}`;
   }
 
-  #tell(kind: "DEVICE" | "JOB" | "PAGE", text: string): void {
+  #emit(kind: "DEVICE" | "JOB" | "PAGE", text: string): void {
     if (this.#unasked.has(kind)) this.say(`@PJL USTATUS ${kind}\r\n${text}\r\n\f`);
   }
 

@@ -48,7 +48,7 @@ export interface FakePrinterOptions {
   readonly media?: readonly [string, ...string[]];
   /** Loaded paper sizes; not reported if unset. */
   readonly ready?: readonly [string, ...string[]];
-  readonly mostCopies?: number;
+  readonly maxCopies?: number;
   /**
    * Values of `urf-supported`, whose `CP` value is the maximum number of copies of a raster. Recorded
    * Brother, Canon, Epson and HP inkjets report `CP1` here, but 1 to 99 in `copies-supported`. With `CP1`, a
@@ -168,7 +168,7 @@ export function describeFakePrinter(
   format = "",
 ): Group {
   const color = options.color ?? true;
-  const stopped = engine.jammed && quirks.tellsJam !== "nowhere";
+  const stopped = engine.jammed && quirks.reportsJamIn !== "nowhere";
   const created = options.createsJobs === false ? [] : [operations.createJob, operations.sendDocument];
   const sides: Attribute =
     options.duplex === false
@@ -188,7 +188,7 @@ export function describeFakePrinter(
       "document-format-supported",
       ...(options.formats ?? ["application/pdf", "image/jpeg", "image/pwg-raster", "image/urf"]),
     ),
-    range("copies-supported", 1, options.mostCopies ?? 99),
+    range("copies-supported", 1, options.maxCopies ?? 99),
     sides,
     boolean("color-supported", color),
     color

@@ -72,7 +72,7 @@ export interface Quirks {
    * Attribute in which a jam is reported: the job's state, the job's reasons, only the printer's state, or
    * nowhere.
    */
-  tellsJam?: "job" | "reasons" | "printer" | "nowhere";
+  reportsJamIn?: "job" | "reasons" | "printer" | "nowhere";
 }
 
 const sidesPerCopy = (job: FakeJob): number => Math.ceil(selectedPages(job).length / job.ticket.numberUp);
@@ -144,14 +144,14 @@ export function createEngine(options: {
   };
 
   const jam = async (job: FakeJob): Promise<void> => {
-    const tells = options.quirks.tellsJam ?? "job";
+    const jamAttribute = options.quirks.reportsJamIn ?? "job";
     engine.jammed = true;
-    if (tells === "job")
+    if (jamAttribute === "job")
       Object.assign(job, {
         state: "processing-stopped",
         reasons: ["printer-stopped", "resources-are-not-ready"],
       });
-    if (tells === "reasons") job.reasons = ["printer-stopped"];
+    if (jamAttribute === "reasons") job.reasons = ["printer-stopped"];
     await new Promise<void>((resolve) => {
       wake = resolve;
     });

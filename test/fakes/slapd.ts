@@ -206,7 +206,7 @@ const isListening = (port: number): Promise<boolean> =>
     socket.once("connect", () => end(true)).once("error", () => end(false));
   });
 
-const patienceMs = 60_000;
+const maxWaitMs = 60_000;
 const pollMs = 20;
 
 export async function startSlapd(
@@ -262,7 +262,7 @@ export async function startSlapd(
       stdio: "ignore",
     });
     for (let waited = 0; !(await isListening(securePort)); waited += pollMs) {
-      if (waited > patienceMs || server.exitCode !== null) throw new Error("slapd does not start");
+      if (waited > maxWaitMs || server.exitCode !== null) throw new Error("slapd does not start");
       await systemClock.sleep(pollMs);
     }
   };

@@ -25,13 +25,13 @@ export interface FileServer extends AsyncDisposable {
 
 const startMs = 20_000;
 
-/** Starts the server. `mostKiB` is the size of the share's disk. */
+/** Starts the server. `maxKiB` is the size of the share's disk. */
 export async function startFileServer({
   password,
-  mostKiB,
+  maxKiB,
 }: {
   readonly password: string;
-  readonly mostKiB?: number;
+  readonly maxKiB?: number;
 }): Promise<FileServer> {
   const directory = await mkdtemp(join(tmpdir(), "quoin-smbd-"));
   const port = await freePort();
@@ -39,7 +39,7 @@ export async function startFileServer({
   const folder = join(directory, "people");
   const config = join(directory, "smb.conf");
   await mkdir(folder);
-  if (mostKiB !== undefined) runOrThrow("mount", ["-t", "tmpfs", "-o", `size=${mostKiB}k`, "tmpfs", folder]);
+  if (maxKiB !== undefined) runOrThrow("mount", ["-t", "tmpfs", "-o", `size=${maxKiB}k`, "tmpfs", folder]);
   const places = ["pid", "lock", "state", "cache", "private", "ncalrpc"];
   for (const place of places) await mkdir(join(directory, place));
   await writeFile(
@@ -100,7 +100,7 @@ force user = root
     setPassword,
     [Symbol.asyncDispose]: async () => {
       await stop();
-      if (mostKiB !== undefined) runOrThrow("umount", ["-l", folder]);
+      if (maxKiB !== undefined) runOrThrow("umount", ["-l", folder]);
       await rm(directory, { recursive: true, force: true });
     },
   };

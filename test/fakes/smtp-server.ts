@@ -73,7 +73,7 @@ export async function startSmtpServer({
       letter = { from: "", to: [], text: undefined };
       if (state.dropsAnswers) socket.destroy();
       else say("250 kept");
-      for (const tell of waiting) tell();
+      for (const listener of waiting) listener();
     };
     const line = (text: string): void => {
       if (letter.text !== undefined)

@@ -59,9 +59,9 @@ export async function fuzzPanelListener(
   const indexes = Array.from({ length: count }).keys();
   const work = async (): Promise<void> => {
     for (const index of indexes) {
-      const fate = await send(access, generateLdapInput(seed, index), index % 6);
-      if (fate === "answered") counts.answered += 1;
-      if (fate === "stuck") counts.stuck.push(index);
+      const outcome = await send(access, generateLdapInput(seed, index), index % 6);
+      if (outcome === "answered") counts.answered += 1;
+      if (outcome === "stuck") counts.stuck.push(index);
     }
   };
   await Promise.all(Array.from({ length: concurrency }, work));

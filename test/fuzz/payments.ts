@@ -161,16 +161,16 @@ export function fuzzNotifications(seed: number, index: number): boolean {
   const chance = new Chance(seed, index);
   const [provider, notify] = chance.pick([[stripe, stripeEvent] as const, [payzen, payzenForm] as const]);
   const [signature, body] = notify(`QN${String(index).padStart(26, "0")}`, 1 + chance.below(9_999));
-  const hear = (given: string, text: string) =>
+  const receive = (given: string, text: string) =>
     provider.parseNotification(
       { now: () => now },
       { endpoint, password },
       { query: "", signature: given, body: text },
     );
   const change = (text: string): string => Buffer.from(mutateBytes(Buffer.from(text), chance, 2)).toString();
-  const result = hear(change(signature), change(body));
+  const result = receive(change(signature), change(body));
   if (typeof result === "string") return false;
-  const right = hear(signature, body);
+  const right = receive(signature, body);
   if (!isDeepStrictEqual(result, right))
     throw new Error(`believed ${JSON.stringify(result)} instead of ${JSON.stringify(right)}`);
   return true;

@@ -101,14 +101,17 @@ async function fuzzKind(kind: Kind, inputCount: number): Promise<string[]> {
   await once(child, "exit");
   cancel();
   const { inputs, taken, wrong, resident, done } = last;
-  const fate = hung ? "hung" : done ? "done" : "crashed";
+  const outcome = hung ? "hung" : done ? "done" : "crashed";
   const grew = resident - before;
   const rate = perSecond(inputs, systemClock.monotonic() - started);
   console.log(
-    `${inputs} ${kind} · ${taken} taken · wrong ${wrong.length} · ${fate} · memory grew by ${mib(grew)} · ${rate}`,
+    `${inputs} ${kind} · ${taken} taken · wrong ${wrong.length} · ${outcome} · memory grew by ${mib(grew)} · ${rate}`,
   );
   for (const { index, what } of wrong) console.log(`         input ${index}: ${what}`);
-  return [fate !== "done" || wrong.length > 0 ? kind : "", grew > maxGrowthBytes ? `memory of ${kind}` : ""];
+  return [
+    outcome !== "done" || wrong.length > 0 ? kind : "",
+    grew > maxGrowthBytes ? `memory of ${kind}` : "",
+  ];
 }
 
 interface FuzzTarget {

@@ -43,12 +43,12 @@ async function uploadBackup({ box }: School): Promise<void> {
     headers: { ...headers, "content-type": "application/json" },
     body: JSON.stringify({ passphrase }),
   });
-  const brought = await fetch(new URL("/api/v1/restore", box.ready.http), {
+  const uploaded = await fetch(new URL("/api/v1/restore", box.ready.http), {
     method: "POST",
     headers: { ...headers, "quoin-passphrase": encodeURIComponent(passphrase) },
     body: await backup.bytes(),
   });
-  if (!brought.ok) throw new Error(await brought.text());
+  if (!uploaded.ok) throw new Error(await uploaded.text());
 }
 
 const networkForm = (page: Page) => page.locator("form").filter({ has: page.getByRole("radiogroup") });

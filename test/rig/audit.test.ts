@@ -67,24 +67,24 @@ class SampleRun {
   }[] = [{ name: "box1" }, { name: "box2" }];
   readonly movements: [Movement, Movement] = [
     {
-      ...this.#deed(0),
+      ...this.#nextAction(0),
       kind: "top-up",
       id: "act-1-of-rig",
       login: "ann",
       amount: 2_000,
-      told: [{ box: "box1", balance: 2_000, at: 10 }],
+      reported: [{ box: "box1", balance: 2_000, at: 10 }],
     },
     {
-      ...this.#deed(20),
+      ...this.#nextAction(20),
       kind: "adjustment",
       id: "act-2-of-rig",
       login: "ann",
       amount: -500,
-      told: [{ box: "box1", balance: 1_500, at: 30 }],
+      reported: [{ box: "box1", balance: 1_500, at: 30 }],
     },
   ];
   readonly submission: Submission = {
-    ...this.#deed(40),
+    ...this.#nextAction(40),
     kind: "submission",
     id: "act-3-of-rig",
     login: "ann",
@@ -95,11 +95,11 @@ class SampleRun {
   constructor() {
     this.history.movements.push(...this.movements);
     this.history.submissions.push(this.submission);
-    this.history.releases.push({ ...this.#deed(60), kind: "release", id: "act-3-of-rig" });
+    this.history.releases.push({ ...this.#nextAction(60), kind: "release", id: "act-3-of-rig" });
   }
 
-  #deed(beganAt: number) {
-    return { beganAt, endedAt: beganAt + 10, fate: "done" as const, boxes: ["box1"] };
+  #nextAction(beganAt: number) {
+    return { beganAt, endedAt: beganAt + 10, outcome: "done" as const, boxes: ["box1"] };
   }
 
   get found(): SiteFacts {
@@ -145,7 +145,7 @@ test("a true history passes", () => {
 function auditUnbookedCharge(shownAt: string): string[] {
   const sample = new SampleRun();
   sample.rows = sample.rows.map((row) => (row["reason"] === "act-2-of-rig" ? { ...row, box: "id-2" } : row));
-  sample.movements[1].told.splice(0, 1, { box: "box2", balance: 1_500, at: 30 });
+  sample.movements[1].reported.splice(0, 1, { box: "box2", balance: 1_500, at: 30 });
   sample.history.looks.push({
     kind: "look",
     login: "ann",
@@ -153,7 +153,7 @@ function auditUnbookedCharge(shownAt: string): string[] {
     boxes: [shownAt],
     beganAt: 65,
     endedAt: 66,
-    fate: "done",
+    outcome: "done",
   });
   return sample.audit();
 }
@@ -182,18 +182,18 @@ const violationCases: Readonly<
     says: /act-1-of-rig .*once; it stands there 2 times/,
   },
   "a refused payment is booked": {
-    make: (sample) => void (sample.movements[0].fate = "refused"),
+    make: (sample) => void (sample.movements[0].outcome = "refused"),
     says: /act-1-of-rig .*never; it stands there 1 times/,
   },
   "an unknown payment is booked twice": {
     make: (sample) => {
-      sample.movements[0].fate = "unknown";
+      sample.movements[0].outcome = "unknown";
       sample.rows.push({ ...movementRow("act-1-of-rig", 4, 2_000, 2_500), id: "again/0" });
     },
     says: /at most once; it stands there 2 times/,
   },
   "another balance was told than was left": {
-    make: (sample) => void sample.movements[0].told.push({ box: "box2", balance: 7, at: 10 }),
+    make: (sample) => void sample.movements[0].reported.push({ box: "box2", balance: 7, at: 10 }),
     says: /told to leave 2000; box2 told 7/,
   },
   "a row nobody asked for": {
@@ -223,7 +223,7 @@ const violationCases: Readonly<
   "somebody is below nothing": {
     make: (sample) => {
       const amount = -2_600;
-      Object.assign(sample.movements[1], { amount, told: [{ box: "box1", balance: -600 }] });
+      Object.assign(sample.movements[1], { amount, reported: [{ box: "box1", balance: -600 }] });
       sample.rows = [sample.rows[0] as AnyRow, movementRow("act-2-of-rig", 2, amount, -600)];
     },
     says: /should leave nothing below 0; it leaves -600/,
@@ -308,7 +308,7 @@ const violationCases: Readonly<
         boxes: ["box1"],
         beganAt: 50,
         endedAt: 51,
-        fate: "done",
+        outcome: "done",
       }),
     says: /ann was shown 2000 at box1; after row 2 of the account/,
   },

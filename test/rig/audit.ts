@@ -140,7 +140,7 @@ export interface MoneyAudit {
 export function auditMovements({ movements }: History, { boxes: [first] }: SiteFacts): MoneyAudit {
   const byReason = reasonsIn(first ? rowsOf(first) : []);
   const times = movements
-    .filter(({ fate }) => fate === "done")
+    .filter(({ outcome }) => outcome === "done")
     .map(({ id }) => byReason.get(id)?.length ?? 0);
   return {
     acknowledged: times.length,
@@ -166,14 +166,14 @@ function reasonsIn(rows: readonly Row[]): Map<string, MoneyRow[]> {
 function* movementViolations(movements: readonly Movement[], rows: readonly Row[]): Generator<string> {
   const byReason = reasonsIn(rows);
   for (const movement of movements) {
-    const { id, kind, login, amount, fate, told } = movement;
+    const { id, kind, login, amount, outcome, reported } = movement;
     const found = byReason.get(id) ?? [];
     byReason.delete(id);
-    const expected = { done: "once", refused: "never", unknown: "at most once" }[fate];
+    const expected = { done: "once", refused: "never", unknown: "at most once" }[outcome];
     const isRight = { done: found.length === 1, refused: found.length === 0, unknown: found.length <= 1 }[
-      fate
+      outcome
     ];
-    const what = `${id} (${kind} of ${amount} for ${login}, ${fate}, asked at ${movement.boxes.join(", ")})`;
+    const what = `${id} (${kind} of ${amount} for ${login}, ${outcome}, asked at ${movement.boxes.join(", ")})`;
     if (!isRight)
       yield `${what} should stand in the books ${expected}; it stands there ${found.length} times`;
     const [row] = found;
@@ -181,7 +181,7 @@ function* movementViolations(movements: readonly Movement[], rows: readonly Row[
     if (!row || !leg) continue;
     if (row.kind !== kind || row.login !== login || leg.amount !== amount)
       yield `${what} should stand there as asked; it is a ${row.kind} of ${leg.amount} for ${row.login}`;
-    for (const { box, balance, alone } of told)
+    for (const { box, balance, alone } of reported)
       if (!alone && balance !== leg.balance)
         yield `${what} should have been told to leave ${leg.balance}; ${box} told ${balance}`;
   }

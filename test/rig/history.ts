@@ -6,7 +6,7 @@ interface HistoryAct {
   /** Time in ms on the rig's clock. A request with an unknown outcome has no end time. */
   readonly beganAt: number;
   endedAt: number;
-  fate: RequestOutcome;
+  outcome: RequestOutcome;
   /** Boxes that the request was sent to, in order: by name, or by id where a name can pass to another box. */
   readonly boxes: string[];
 }
@@ -21,7 +21,7 @@ export interface Movement extends HistoryAct {
    * The balances that boxes reported in their responses, each with the box and the time. `alone` marks a box
    * that was cut off from the cluster, and so reported only its local view.
    */
-  readonly told: {
+  readonly reported: {
     readonly box: string;
     readonly balance: number;
     readonly at: number;
@@ -73,14 +73,14 @@ export class History {
    * cost.
    */
   get moneyOperations(): number {
-    return [...this.movements, ...this.releases].filter(({ fate }) => fate === "done").length;
+    return [...this.movements, ...this.releases].filter(({ outcome }) => outcome === "done").length;
   }
 
   /** Counts the requests about money or jobs by outcome. */
-  fates(): Readonly<Record<RequestOutcome, number>> {
+  outcomes(): Readonly<Record<RequestOutcome, number>> {
     const counted = { done: 0, refused: 0, unknown: 0 };
-    for (const deeds of [this.movements, this.submissions, this.releases])
-      for (const { fate } of deeds) counted[fate]++;
+    for (const actions of [this.movements, this.submissions, this.releases])
+      for (const { outcome } of actions) counted[outcome]++;
     return counted;
   }
 }
@@ -89,5 +89,5 @@ export class History {
  * Combines the outcomes of attempts with the same idempotency key: done if any was done, else unknown if any
  * was unknown.
  */
-export const combineOutcomes = (fates: readonly RequestOutcome[]): RequestOutcome =>
-  fates.includes("done") ? "done" : fates.includes("unknown") ? "unknown" : "refused";
+export const combineOutcomes = (outcomes: readonly RequestOutcome[]): RequestOutcome =>
+  outcomes.includes("done") ? "done" : outcomes.includes("unknown") ? "unknown" : "refused";

@@ -7,7 +7,7 @@ import { measureOutage } from "./kills.ts";
 
 const buildMovement = (
   beganAt: number,
-  ...responses: Omit<Movement["told"][number], "balance">[]
+  ...responses: Omit<Movement["reported"][number], "balance">[]
 ): Movement => ({
   kind: "top-up",
   id: `act-${beganAt}-of-rig`,
@@ -15,9 +15,9 @@ const buildMovement = (
   amount: 100,
   beganAt,
   endedAt: Number.POSITIVE_INFINITY,
-  fate: "done",
+  outcome: "done",
   boxes: [],
-  told: responses.map((answer) => ({ ...answer, balance: 100 })),
+  reported: responses.map((answer) => ({ ...answer, balance: 100 })),
 });
 
 test("money moves again with the first answer of another box to somebody who came after the kill", () => {

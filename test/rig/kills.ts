@@ -21,7 +21,7 @@ export function measureOutage(
 ): number | undefined {
   const answers = movements
     .filter(({ beganAt }) => beganAt >= killedAt)
-    .flatMap(({ told }) => told)
+    .flatMap(({ reported }) => reported)
     .filter(({ box, alone }) => box !== killed && !alone);
   return answers.length === 0 ? undefined : Math.min(...answers.map(({ at }) => at)) - killedAt;
 }

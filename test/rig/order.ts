@@ -71,7 +71,7 @@ function* inOrder(placed: readonly OrderedRow[]): Generator<string> {
       yield `${movement.id} began ${formatMs(movement.beganAt - earliestEnd.endedAt)} after ${earliestEnd.id} was answered and should come after it in ${movement.login}'s account; it comes before`;
     // Top-ups and adjustments that a disconnected box accepted reach the ledger only after it reconnects, so
     // they may come late.
-    const isLate = movement.told.length > 0 && movement.told.every(({ alone }) => alone);
+    const isLate = movement.reported.length > 0 && movement.reported.every(({ alone }) => alone);
     if (!isLate && movement.endedAt < (earliestEnd?.endedAt ?? Number.POSITIVE_INFINITY))
       earliestEnd = movement;
   }
@@ -84,13 +84,11 @@ function* current(
 ): Generator<string> {
   if (alone) return;
   const at = boxes[0] ?? "";
-  const least = answered.before(at, beganAt);
-  const begun = placed
-    .slice(Math.max(0, least - 1))
-    .filter((one) => one.n >= least && one.beganAt <= endedAt);
-  const seen = [...(least === 0 ? [0] : []), ...begun.map((one) => one.balance)];
+  const min = answered.before(at, beganAt);
+  const begun = placed.slice(Math.max(0, min - 1)).filter((one) => one.n >= min && one.beganAt <= endedAt);
+  const seen = [...(min === 0 ? [0] : []), ...begun.map((one) => one.balance)];
   if (seen.includes(balance) || possibleBalances(at, seen, begun).has(balance)) return;
-  yield `${login} was shown ${balance} at ${at}; after row ${least} of the account, answered there before, it should be one of ${seen.slice(-5).join(", ")}`;
+  yield `${login} was shown ${balance} at ${at}; after row ${min} of the account, answered there before, it should be one of ${seen.slice(-5).join(", ")}`;
 }
 
 /**
@@ -110,7 +108,9 @@ function possibleBalances(
     const behind = begun.slice(i + begun.length - seen.length + 1);
     let sums = new Set([balance]);
     const isItsOwn = (one: OrderedRow): boolean =>
-      one.movement ? one.movement.told.some((answer) => answer.alone && answer.box === box) : one.box === box;
+      one.movement
+        ? one.movement.reported.some((answer) => answer.alone && answer.box === box)
+        : one.box === box;
     for (const { amount } of behind.filter(isItsOwn))
       sums = new Set([...sums, ...[...sums].map((sum) => sum + amount)]);
     for (const sum of sums) shown.add(sum);
@@ -132,9 +132,9 @@ class AnsweredRows {
     const inTime = placed.toSorted((a, b) => (a.movement?.endedAt ?? 0) - (b.movement?.endedAt ?? 0));
     for (const { n, movement } of inTime) {
       if (!movement) continue;
-      const { beganAt, endedAt, told } = movement;
+      const { beganAt, endedAt, reported } = movement;
       for (const box of new Set(
-        told.filter(({ at, alone }) => !alone && at - beganAt < copyLagsMs).map((answer) => answer.box),
+        reported.filter(({ at, alone }) => !alone && at - beganAt < copyLagsMs).map((answer) => answer.box),
       )) {
         const answers = this.#byBox.get(box) ?? [];
         this.#byBox.set(box, answers);

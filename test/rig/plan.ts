@@ -63,13 +63,13 @@ export function* planFaults(
   for (;;) {
     for (const kind of shuffle(chance, kinds)) {
       const box = chance.below(boxes);
-      const [least, more] = durationsMs[kind];
+      const [min, more] = durationsMs[kind];
       yield {
         kind,
         box,
         other: (box + 1 + chance.below(boxes - 1)) % boxes,
         afterMs: gapMs[0] + chance.below(gapMs[1]),
-        lastsMs: least + chance.below(more + 1),
+        lastsMs: min + chance.below(more + 1),
       };
     }
   }

@@ -26,7 +26,7 @@ export function* printViolations(
   );
   const paidFor = Map.groupBy(rows.filter(isMoneyRow), ({ job }) => job ?? "");
   const releasesById = Map.groupBy(
-    history.releases.filter(({ fate }) => fate !== "refused"),
+    history.releases.filter(({ outcome }) => outcome !== "refused"),
     ({ id }) => id,
   );
   const waiting = new Set(found.boxes[0]?.jobs.map(({ title }) => title));
@@ -53,7 +53,7 @@ export function* printViolations(
       [...jobs].flatMap((job) => paidFor.get(job) ?? []),
     );
   }
-  const taken = history.submissions.filter(({ fate }) => fate === "done").length;
+  const taken = history.submissions.filter(({ outcome }) => outcome === "done").length;
   if (taken >= manyDocuments && found.paper.length === 0)
     yield `of ${taken} documents some should have been printed; there is no paper`;
   for (const [title, paper] of sides) yield `${paper.length} sides of ${title} came out; nobody sent it`;
@@ -71,16 +71,16 @@ function bySubmission(paper: readonly PaperEntry[]): Map<string, PaperEntry[]> {
 }
 
 function* keptOnce(
-  { id, fate, boxes }: Submission,
+  { id, outcome, boxes }: Submission,
   ended: readonly JobRow[],
   waits: boolean,
 ): Generator<string> {
-  const where = `document ${id} (${fate}, at ${boxes[0]})`;
-  if (fate === "done" && !waits && ended.length === 0)
+  const where = `document ${id} (${outcome}, at ${boxes[0]})`;
+  if (outcome === "done" && !waits && ended.length === 0)
     yield `${where} should wait or have ended; nobody knows it`;
   if (ended.length > 1 || (waits && ended.length > 0))
     yield `${where} should end once; it ended ${ended.length} times${waits ? " and still waits" : ""}`;
-  if (fate === "refused" && (waits || ended.length > 0))
+  if (outcome === "refused" && (waits || ended.length > 0))
     yield `${where} should be nowhere; it ${waits ? "waits" : "ended"}`;
 }
 

@@ -10,7 +10,7 @@ import { defined } from "../../daemon/domain/defined.ts";
 export type RequestOutcome = "done" | "refused" | "unknown";
 
 export interface Answer {
-  readonly fate: RequestOutcome;
+  readonly outcome: RequestOutcome;
   /** The response body, if there was one. */
   readonly body?: Record<string, unknown>;
   /** Code of the refusal, the fault or the socket error. */
@@ -54,7 +54,7 @@ export function sendRigRequest({
   return new Promise((resolve) => {
     const lost = (error: NodeJS.ErrnoException): void =>
       resolve({
-        fate: notReached.has(error.code ?? "") ? "refused" : "unknown",
+        outcome: notReached.has(error.code ?? "") ? "refused" : "unknown",
         code: error.code ?? error.message,
       });
     const sent = request(
@@ -74,9 +74,13 @@ export function sendRigRequest({
 
 function classifyResponse(status: number, text: string): Answer {
   const body = JSON.parse(text) as Record<string, unknown>;
-  if (status < 400) return { fate: "done", body };
+  if (status < 400) return { outcome: "done", body };
   const code = String(body["code"]);
-  return { fate: body["kind"] === "refusal" || nothingWritten.has(code) ? "refused" : "unknown", code, body };
+  return {
+    outcome: body["kind"] === "refusal" || nothingWritten.has(code) ? "refused" : "unknown",
+    code,
+    body,
+  };
 }
 
 async function textOf(response: IncomingMessage): Promise<string> {

@@ -49,8 +49,8 @@ const boxes = Number(values.boxes);
 const seed =
   values.seed === undefined ? Buffer.from(systemRandom.bytes(4)).readUInt32BE() : Number(values.seed);
 const isCount = (value: string | undefined): boolean => value === undefined || Number(value) > 0;
-const isInRange = (value: string, least: number, most: number): boolean =>
-  Number.isInteger(Number(value)) && Number(value) >= least && Number(value) <= most;
+const isInRange = (value: string, min: number, max: number): boolean =>
+  Number.isInteger(Number(value)) && Number(value) >= min && Number(value) <= max;
 if (
   !(minutes > 0) ||
   !isCount(values.kills) ||
@@ -108,7 +108,7 @@ if (values.logs !== undefined) await saveLogs(values.logs, result);
 process.exit(result.violations.length > 0 ? 1 : 0);
 
 function report({ history, faults, violations, standing }: SoakResult): void {
-  const { done, refused, unknown } = history.fates();
+  const { done, refused, unknown } = history.outcomes();
   const { movements, submissions, releases, looks } = history;
   console.log(
     `operations ${history.operations}: ${done} done, ${refused} refused, ${unknown} unknown, ${looks.length} looks`,

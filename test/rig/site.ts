@@ -130,8 +130,8 @@ export class Site implements AsyncDisposable {
     await this.waitUntilConnected();
     for (const [i, { name }] of this.stations.entries()) {
       const isBack = async () => {
-        const { fate, body } = await this.sendRequest(i, "GET", "outage");
-        return fate === "done" && body?.["since"] === undefined;
+        const { outcome, body } = await this.sendRequest(i, "GET", "outage");
+        return outcome === "done" && body?.["since"] === undefined;
       };
       await until(isBack, `${name} is no longer cut off`);
     }
@@ -168,7 +168,7 @@ export class Site implements AsyncDisposable {
         ...(once ? { once } : {}),
       });
       why = `${answer.code}: ${answer.body?.["detail"]}`;
-      return answer.fate === "done" && answer.body;
+      return answer.outcome === "done" && answer.body;
     }, what).catch((error: Error) => {
       throw new Error(`${error.message} (${why})`, { cause: error });
     });

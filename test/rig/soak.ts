@@ -56,8 +56,8 @@ export async function runSoak(
   const day = new AbortController();
   const over = day.signal;
   const beganAt = systemClock.monotonic();
-  const tell = (): void => {
-    const { done, refused, unknown } = history.fates();
+  const report = (): void => {
+    const { done, refused, unknown } = history.outcomes();
     const count = [...faults.values()].reduce((sum, n) => sum + n, 0);
     say(
       `${formatElapsed(systemClock.monotonic() - beganAt)}  ${history.operations} operations (${done} done, ${refused} refused, ${unknown} unknown), ${count} faults`,
@@ -70,7 +70,7 @@ export async function runSoak(
   const progress = (async () => {
     while (!over.aborted) {
       await systemClock.sleep(progressEveryMs, over).catch(() => undefined);
-      tell();
+      report();
     }
   })();
   const wrong: string[] = [];

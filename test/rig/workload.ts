@@ -73,23 +73,23 @@ export async function moveMoney(
     ...order,
     beganAt: now,
     endedAt: Number.POSITIVE_INFINITY,
-    fate: "unknown",
+    outcome: "unknown",
     boxes: [],
-    told: [],
+    reported: [],
   };
   history.movements.push(movement);
-  const fates: RequestOutcome[] = [];
+  const outcomes: RequestOutcome[] = [];
   for (const turn of turns) {
     const attempts = turn.map(async (i) => {
       const { name: box } = site.at(i);
       movement.boxes.push(box);
-      const { fate, body } = await site.sendRequest(i, "POST", `users/${login}/${kind}s`, {
+      const { outcome, body } = await site.sendRequest(i, "POST", `users/${login}/${kind}s`, {
         once: id,
         body: { amount, reason: id },
       });
-      fates.push(fate);
-      if (fate === "done")
-        movement.told.push({
+      outcomes.push(outcome);
+      if (outcome === "done")
+        movement.reported.push({
           box,
           balance: Number(body?.["balance"]),
           at: systemClock.monotonic(),
@@ -97,10 +97,10 @@ export async function moveMoney(
         });
     });
     await Promise.all(attempts);
-    if (fates.includes("done")) break;
+    if (outcomes.includes("done")) break;
   }
-  movement.fate = combineOutcomes(fates);
-  if (movement.fate !== "unknown") movement.endedAt = systemClock.monotonic();
+  movement.outcome = combineOutcomes(outcomes);
+  if (movement.outcome !== "unknown") movement.endedAt = systemClock.monotonic();
   return movement;
 }
 
@@ -153,7 +153,7 @@ export class Workload {
     const at = this.#findRunningBox(nearest);
     if (at === undefined) return systemClock.sleep(allDownPauseMs);
     const others = this.#pickAttempts(chance, at);
-    const cents = (most: number): number => (1 + chance.below(most)) * 100;
+    const cents = (max: number): number => (1 + chance.below(max)) * 100;
     if (dice < 42) await this.#move({ kind: "top-up", login, amount: cents(40) }, others);
     else if (dice < 68) await this.#move({ kind: "adjustment", login, amount: -cents(40) }, others);
     else if (dice < 72) await this.#everywhereAtOnce({ kind: "top-up", login, amount: cents(40) });
@@ -206,8 +206,8 @@ export class Workload {
   async #look(login: string, at: number): Promise<number | undefined> {
     const before = await this.#site.isAlone(at);
     const beganAt = systemClock.monotonic();
-    const { fate, body } = await this.#site.sendRequest(at, "GET", `users/${login}`);
-    if (fate !== "done") return undefined;
+    const { outcome, body } = await this.#site.sendRequest(at, "GET", `users/${login}`);
+    if (outcome !== "done") return undefined;
     const balance = Number(body?.["balance"]);
     const boxes = [this.#site.at(at).name];
     const look = {
@@ -217,7 +217,7 @@ export class Workload {
       boxes,
       beganAt,
       endedAt: systemClock.monotonic(),
-      fate,
+      outcome,
     };
     this.#history.looks.push({ ...look, alone: before || (await this.#site.isAlone(at)) });
     return balance;
@@ -241,14 +241,14 @@ export class Workload {
       const number = await printJob(ipp, this.#documents[pages - 1] as Uint8Array, login, submission.id);
       this.#history.submissions.push({
         ...submission,
-        fate: "done",
+        outcome: "done",
         number,
         endedAt: systemClock.monotonic(),
       });
     } catch (error) {
       this.#history.submissions.push({
         ...submission,
-        fate: error instanceof PrintRefused ? "refused" : "unknown",
+        outcome: error instanceof PrintRefused ? "refused" : "unknown",
       });
     }
   }
@@ -281,7 +281,7 @@ export class Workload {
       boxes: [name],
       beganAt,
       endedAt: systemClock.monotonic(),
-      fate: answer.fate,
+      outcome: answer.outcome,
     });
     return answer;
   }

@@ -25,12 +25,12 @@ export function fileReport(
     ...(failures.length > 0 ? [`${failures.length} failed`] : []),
     ...(skipped > 0 ? [`${skipped} skipped`] : []),
   ];
-  const untold = errors.length === 0 ? failures.map((failure) => `✖ ${failure}`) : errors;
+  const unreported = errors.length === 0 ? failures.map((failure) => `✖ ${failure}`) : errors;
   const summary = `${failures.length === 0 ? "✔" : "✖"} ${file} (${[...counts, ...times].join(", ")})`;
   const isShown = failures.length > 0 || file.includes("/sweeps/");
   const wrote =
     isShown && output.trim() !== "" ? ["  its process wrote:", indent(output.slice(-shownCharacters))] : [];
-  return `${[...untold, summary, ...wrote].join("\n")}\n`;
+  return `${[...unreported, summary, ...wrote].join("\n")}\n`;
 }
 
 const formatSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;

@@ -13,7 +13,7 @@ import { heavyFirst } from "./weights.ts";
 const runAndTotal = async (...args: Parameters<typeof runTests>) => totals(await runTests(...args));
 
 const begin = 'import { describe, test } from "node:test";\n';
-const tellsProcess = `import { writeFileSync } from "node:fs";\n${begin}test("one", () => writeFileSync("process-" + process.pid, ""));\n`;
+const recordsProcess = `import { writeFileSync } from "node:fs";\n${begin}test("one", () => writeFileSync("process-" + process.pid, ""));\n`;
 const files = {
   "test/passes.test.ts": `${begin}test("one", () => {});\ndescribe("two", () => test("inner", () => {}));\n`,
   "test/skips.test.ts": `${begin}test("no tool", { skip: "needs gs" }, () => {});\ndescribe("all", { skip: "needs root" }, () => test("inner", () => {}));\n`,
@@ -80,7 +80,7 @@ test("when the time is over nothing begins, and says so", async (t) => {
 
 test("files share a process and each is counted by itself; where one ends it, the others go on in a new one", async (t) => {
   const many = Object.fromEntries(
-    Array.from({ length: 18 }, (_, i) => [`test/many/${i + 10}.test.ts`, tellsProcess]),
+    Array.from({ length: 18 }, (_, i) => [`test/many/${i + 10}.test.ts`, recordsProcess]),
   );
   const root = createScratchTree(t, {
     ...many,
@@ -97,11 +97,11 @@ test("files share a process and each is counted by itself; where one ends it, th
 });
 
 test("a file that fails leaves its process to no other file", async (t) => {
-  const fails = `${tellsProcess}test("bad", () => { throw new Error("boom"); });\n`;
+  const fails = `${recordsProcess}test("bad", () => { throw new Error("boom"); });\n`;
   const root = createScratchTree(t, {
-    "a.test.ts": tellsProcess,
+    "a.test.ts": recordsProcess,
     "b.test.ts": fails,
-    "c.test.ts": tellsProcess,
+    "c.test.ts": recordsProcess,
   });
   const { passed, failures } = await runAndTotal(root, ["a.test.ts", "b.test.ts", "c.test.ts"], {
     filesTogether: 3,
@@ -215,7 +215,7 @@ test("a program past its time is ended, with everything it started", async (t) =
 });
 
 test("a process that begins later takes the files that wait", async (t) => {
-  const root = createScratchTree(t, { "a.test.ts": tellsProcess, "b.test.ts": tellsProcess });
+  const root = createScratchTree(t, { "a.test.ts": recordsProcess, "b.test.ts": recordsProcess });
   const leave = Promise.withResolvers<void>();
   const options = { filesTogether: 2, concurrency: 0, oneMoreAfter: leave.promise };
   const ran = runAndTotal(root, ["a.test.ts", "b.test.ts"], options);

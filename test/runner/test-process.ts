@@ -55,15 +55,15 @@ export class TestProcess {
     const { child, ended, takeOutput } = this.#running;
     const records: TestRecord[] = [];
     const over = Promise.withResolvers<ProcessEnd>();
-    const hear = (record: TestRecord): void => {
+    const onRecord = (record: TestRecord): void => {
       if (record.file !== file) return;
       records.push(record);
       if (record.kind === "file") over.resolve({ code: record.code, output: takeOutput(), late: false });
     };
-    child.on("message", hear);
+    child.on("message", onRecord);
     this.#send(file, timeoutMs);
     const end = await Promise.race([over.promise, ended]);
-    child.off("message", hear);
+    child.off("message", onRecord);
     return { file, records, end };
   }
 

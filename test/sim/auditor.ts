@@ -19,7 +19,7 @@ export interface PromisedPayment {
   readonly user: UserId;
   readonly amount: number;
   /** "unknown": the box crashed or lost its store before it responded. */
-  fate: "unknown" | "paid" | "refused";
+  outcome: "unknown" | "paid" | "refused";
 }
 
 /** What the simulation knew at the moment when a user asked to print a held job. */
@@ -55,7 +55,7 @@ export class Auditor {
   /** Returns the sum of the user's acknowledged payments. */
   surelyPaid(user: UserId): number {
     return [...this.payments.values()]
-      .filter((payment) => payment.user === user && payment.fate === "paid")
+      .filter((payment) => payment.user === user && payment.outcome === "paid")
       .reduce((sum, { amount }) => sum + amount, 0);
   }
 
@@ -111,10 +111,10 @@ export class Auditor {
       const there = rows.filter((row) => row.id === `${id}/0`).length;
       if (
         there > 1 ||
-        (payment.fate === "paid" && there !== 1) ||
-        (payment.fate === "refused" && there !== 0)
+        (payment.outcome === "paid" && there !== 1) ||
+        (payment.outcome === "refused" && there !== 0)
       )
-        yield `payment ${id} was ${payment.fate} and stands ${there} times`;
+        yield `payment ${id} was ${payment.outcome} and stands ${there} times`;
     }
   }
 
@@ -151,11 +151,11 @@ export class Auditor {
     const waiting = Map.groupBy(recordsUnder(durable, "/q/job/"), ({ value }) => (value as Job).title);
     const ended = Map.groupBy(jobRows(rows), (row) => this.#titleOf(row));
     for (const [title, sent] of this.sent) {
-      const { fate, canceled } = sent;
+      const { outcome, canceled } = sent;
       const waits = waiting.get(title)?.length ?? 0;
       const ends = (ended.get(title) ?? []).filter(({ restJob }) => restJob === undefined);
-      if (waits + ends.length > 1 || (fate === "taken" && waits + ends.length === 0))
-        yield `job ${title} was ${fate}, waits ${waits} times and ended ${ends.length} times`;
+      if (waits + ends.length > 1 || (outcome === "taken" && waits + ends.length === 0))
+        yield `job ${title} was ${outcome}, waits ${waits} times and ended ${ends.length} times`;
       if (
         printsAutomatically(sent) &&
         !sent.given &&
@@ -268,9 +268,9 @@ export class Auditor {
     for (const [title, references] of attempts) {
       const sent = this.sent.get(title);
       if (sent) yield* checkSheetsOf(sent, printer, "under way");
-      const most = sent ? sent.asked + (printsAutomatically(sent) ? 1 : 0) : 0;
-      if (references.size > most)
-        yield `job ${title}: sent to the printer ${references.size} times, asked for ${most} times`;
+      const max = sent ? sent.asked + (printsAutomatically(sent) ? 1 : 0) : 0;
+      if (references.size > max)
+        yield `job ${title}: sent to the printer ${references.size} times, asked for ${max} times`;
     }
     const byReference = Map.groupBy(printer.jobs.values(), (job) => job.reference);
     for (const [reference, jobs] of byReference)

@@ -51,7 +51,7 @@ export class SimBox {
   readonly #intake: Intake;
   readonly #recovery: Recovery;
   readonly #disk: Disk;
-  readonly #fate: (id: JobId) => LeftoverState;
+  readonly #lookUpState: (id: JobId) => LeftoverState;
   readonly #clock: Clock;
   readonly #resume: () => void;
 
@@ -63,8 +63,8 @@ export class SimBox {
     this.#clock = clock;
     const device = printer.device(this.life, async (name) => void (await step(name)));
     const soil: BugContext = { disk, clock, sendAgain: createResend(device, disk) };
-    const bend = <T>(bent: ((part: T, soil: BugContext) => T) | undefined, part: T): T =>
-      bent?.(part, soil) ?? part;
+    const bend = <T>(applyBug: ((part: T, soil: BugContext) => T) | undefined, part: T): T =>
+      applyBug?.(part, soil) ?? part;
     const store = new SimStore(disk.keys, (when) => step(`commit-${when}`));
     const commit = bend(bug.commit, store.commit.bind(store));
     const decide = bend(bug.decide, decideOnKeys);
@@ -80,7 +80,7 @@ export class SimBox {
     // retries, but must never cause wrong results.
     const desk = executor();
     this.pay = bend(bug.pay, (command) => desk.propose(command));
-    this.#fate = bend(bug.fate, (id) => this.#fateOf(id));
+    this.#lookUpState = bend(bug.lookUpState, (id) => this.#stateOf(id));
 
     const { accounting } = this;
     const spool = bend(bug.spool, simSpool(disk, step));
@@ -134,7 +134,7 @@ export class SimBox {
 
   /** Starts the same components and timers as `daemon/box.ts`. */
   async start(): Promise<void> {
-    await this.#intake.recover(this.#fate);
+    await this.#intake.recover(this.#lookUpState);
     this.#resume();
     const pass = (): void => {
       void this.#recovery.pass().then(() => this.#arrivals.round());
@@ -164,7 +164,7 @@ export class SimBox {
     };
   }
 
-  #fateOf(id: JobId): LeftoverState {
+  #stateOf(id: JobId): LeftoverState {
     if (findLivePart(this.accounting, id)) return "live";
     return recordsUnder(this.#disk.keys, `/k/row/job.${id}/`).next().value ? "ended" : "unknown";
   }

@@ -37,7 +37,7 @@ interface Bug {
   readonly spool?: (spool: SimSpool, soil: BugContext) => SimSpool;
   readonly decide?: (decide: Decide) => Decide;
   readonly commit?: (commit: Commit, soil: BugContext) => Commit;
-  readonly fate?: (fate: (id: JobId) => LeftoverState) => (id: JobId) => LeftoverState;
+  readonly lookUpState?: (lookUpState: (id: JobId) => LeftoverState) => (id: JobId) => LeftoverState;
   readonly recall?: (recall: RecoveryDeps["recall"], soil: BugContext) => RecoveryDeps["recall"];
   readonly resume?: (resume: () => void) => () => void;
   readonly release?: (release: Releases["release"]) => Releases["release"];
@@ -93,7 +93,7 @@ export const plants = {
   },
   "SENDING is not durable": { spool: (spool) => ({ ...spool, sending: async () => {} }) },
   "the end of a job is forgotten": {
-    fate: (fate) => (id) => (fate(id) === "ended" ? "unknown" : fate(id)),
+    lookUpState: (lookUpState) => (id) => (lookUpState(id) === "ended" ? "unknown" : lookUpState(id)),
     // Also hide the newly written ledger rows (the store's outbox) from the accept-job command. Otherwise the
     // command would see the job's ledger row there, and notice that the job has already ended.
     decide: (decide) => (command, read, stamp) => {
@@ -103,7 +103,7 @@ export const plants = {
     },
   },
   "recovery drops an acknowledged document": {
-    fate: (fate) => (id) => (fate(id) === "unknown" ? "ended" : fate(id)),
+    lookUpState: (lookUpState) => (id) => (lookUpState(id) === "unknown" ? "ended" : lookUpState(id)),
   },
   "what was not looked into before the crash never is": { resume: () => () => {} },
   "recovery voids whatever was sent": { spool: (spool) => ({ ...spool, deliveryOf: async () => undefined }) },

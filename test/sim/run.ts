@@ -82,11 +82,11 @@ const releasesOfEach = seeds < seedsForAllSteps ? 1 : 3;
 let enumerated = 0;
 for (const quirk of quirks) {
   for (let seed = 1; seed <= releasesOfEach; seed++) {
-    const calm = new BoxSimulation({ seed, quirk, deeds: 12, crashAtStep: 0 });
+    const calm = new BoxSimulation({ seed, quirk, actions: 12, crashAtStep: 0 });
     await calm.run();
     for (let step = 1; step <= calm.steps; step++) {
       count(
-        await new BoxSimulation({ seed, quirk, deeds: 12, crashAtStep: step }).run(),
+        await new BoxSimulation({ seed, quirk, actions: 12, crashAtStep: step }).run(),
         `SimLife({ seed: ${seed}, quirk: "${quirk}", deeds: 12, crashAtStep: ${step} })`,
       );
       enumerated += 1;

@@ -19,7 +19,7 @@ export interface SentDocument {
   /** Amount that the user had certainly paid in when the job was sent. */
   readonly paidBefore: number;
   /** "unknown": the box crashed before it responded. */
-  fate: "unknown" | "taken";
+  outcome: "unknown" | "taken";
   /** Number of releases that users requested. */
   asked: number;
   /** "asked": a cancel was requested but got no response. */

@@ -42,7 +42,7 @@ const commitMs = 20;
 
 export interface SimulationOptions {
   readonly seed: number;
-  readonly deeds?: number;
+  readonly actions?: number;
   /** Crashes once, at exactly this step number; everything else stays random. */
   readonly crashAtStep?: number;
   readonly quirk?: Quirk;
@@ -101,7 +101,7 @@ export class BoxSimulation {
     await this.#setUp();
     this.#mayCrash = true;
     this.#calm = this.#options.crashAtStep !== undefined;
-    for (let i = 0; i < (this.#options.deeds ?? 24) && this.#violations.length === 0; i++) {
+    for (let i = 0; i < (this.#options.actions ?? 24) && this.#violations.length === 0; i++) {
       if (this.#box.life.alive) this.#workload.runRandomAction();
       await this.#time.pass(this.#chance.below(4_000));
       this.#check(this.#auditor.checkInvariants(this.#seen()));

@@ -52,13 +52,13 @@ export class Workload {
   pay(user: UserId, amount: number): void {
     const { chance, time, auditor } = this.#world;
     const id = `c-${this.#serial++}` as CommandId;
-    const payment: PromisedPayment = { user, amount, fate: "unknown" };
+    const payment: PromisedPayment = { user, amount, outcome: "unknown" };
     auditor.payments.set(id, payment);
     const once = (): void => {
       const box = this.#world.box();
       box.pay({ name: "top-up", by, id, user, amount: money(amount), reason: "cash" }).then(
         (answer) => {
-          if (box.life.alive) payment.fate = isRefusal(answer) ? "refused" : "paid";
+          if (box.life.alive) payment.outcome = isRefusal(answer) ? "refused" : "paid";
         },
         () => {},
       );
@@ -81,7 +81,7 @@ export class Workload {
       strength,
       pages,
       paidBefore,
-      fate: "unknown",
+      outcome: "unknown",
       asked: 0,
       canceled: "no",
     };
@@ -98,7 +98,7 @@ export class Workload {
     box.submit({ queue, sender, title, ticket: plainTicket, heldByClient: false }, pages).then(
       (answer) => {
         if (!box.life.alive || isRefusal(answer)) return;
-        sent.fate = "taken";
+        sent.outcome = "taken";
         auditor.recordTitle(answer.id, title);
       },
       () => {},

@@ -26,7 +26,7 @@ export async function openCoinLine(folder: string): Promise<CoinLine> {
   const path = join(folder, "coins");
   await rm(path, { force: true });
   const server = createServer((line) => {
-    line.on("data", (received) => void line.write(machine.hear(received as Buffer)));
+    line.on("data", (received) => void line.write(machine.receive(received as Buffer)));
     line.on("error", () => line.destroy());
   });
   server.listen(path);

@@ -38,8 +38,8 @@ test("an amount is read as people type it, and what follows is the reason", () =
     "recharger 1042 5": topUp("1042", 50_000),
     "  recharger   amelie   5  ": topUp("amelie", 50_000),
   };
-  for (const [typed, wish] of Object.entries(cases))
-    assert.deepEqual(parseCommand(french, typed), wish, typed);
+  for (const [typed, command] of Object.entries(cases))
+    assert.deepEqual(parseCommand(french, typed), command, typed);
   assert.deepEqual(parseCommand(english, "top up amelie 5 cash desk"), topUp("amelie", 50_000, "cash desk"));
 });
 
@@ -80,8 +80,8 @@ test("what is missing, or is no amount or number, is named", () => {
     "supprimer 10 42": "number-wrong",
   };
   for (const [typed, what] of Object.entries(lacks)) {
-    const wish = parseCommand(french, typed);
-    assert.equal(wish && "lacks" in wish && wish.lacks, what, typed);
+    const command = parseCommand(french, typed);
+    assert.equal(command && "lacks" in command && command.lacks, what, typed);
   }
 });
 

@@ -13,7 +13,7 @@ import { buildWording, sanitizeText, translateReasons, type Wording } from "./wo
 
 export interface JobWording extends Wording {
   readonly problem: (problem: Problem) => string;
-  readonly told: (message: ScreenOf<"told">["message"]) => string;
+  readonly describeMessage: (message: ScreenOf<"told">["message"]) => string;
   /** Formats the number of pages and copies. Empty while they are unknown. */
   readonly amount: (row: ListRow) => string;
   readonly ink: (row: ListRow) => string;
@@ -68,7 +68,7 @@ function buildJobWording(words: Words, currency: string): JobWording {
       "fault" in problem
         ? faultSentence(language, problem.fault)
         : refusalSentence(language, problem, currency),
-    told: (message) =>
+    describeMessage: (message) =>
       messageSentence(
         language,
         message,

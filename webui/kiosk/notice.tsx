@@ -38,7 +38,7 @@ export function NoticeScreen({ screen }: { readonly screen: ScreenOf<"notice"> }
  * Shows the user's messages one at a time. A message that needs confirming reappears until it is confirmed.
  */
 export function MessageScreen({ screen }: { readonly screen: ScreenOf<"told"> }) {
-  const { say, told } = useJobWording();
+  const { say, describeMessage } = useJobWording();
   const { message, place, of } = screen;
   // Ignore a failure: the box will simply show the message again.
   const markRead = (): void =>
@@ -50,7 +50,7 @@ export function MessageScreen({ screen }: { readonly screen: ScreenOf<"told"> })
         <IconInfoCircle aria-hidden className={css.emblem} data-tone="card" />
         {of > 1 && <p className={css.text}>{say("told.of", { place, of })}</p>}
         <Heading key={message.id} quiet>
-          {told(message)}
+          {describeMessage(message)}
         </Heading>
       </ScreenBody>
       <ButtonBar>

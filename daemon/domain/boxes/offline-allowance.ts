@@ -64,8 +64,8 @@ export const outstandingAllowance = ({
  * pages, and larger if more jobs are waiting, but never takes most of the user's credit.
  */
 export const allowancePolicy = {
-  least: money(currencyUnit),
-  most: money(5 * currencyUnit),
+  min: money(currencyUnit),
+  max: money(5 * currencyUnit),
   /** The share of a user's credit that may be spent at the box, in permille. */
   share: 250,
 } as const;
@@ -83,19 +83,19 @@ interface AllowanceNeed {
  */
 export function computeAllowanceIncrease(
   { free, there, wanted }: AllowanceNeed,
-  most: Money = allowancePolicy.most,
+  max: Money = allowancePolicy.max,
 ): Money {
-  const { least, share: sharePermille } = allowancePolicy;
-  const target = Math.max(least, Math.min(wanted, most, applyPermille(money(free + there), sharePermille)));
+  const { min, share: sharePermille } = allowancePolicy;
+  const target = Math.max(min, Math.min(wanted, max, applyPermille(money(free + there), sharePermille)));
   return money(Math.max(0, Math.min(free, target - there)));
 }
 
 /** Many people share a budget, so a box gets more of it than of one person's credit, within the same share. */
-const budgetAllowancePolicy = { usual: money(10 * currencyUnit), most: money(100 * currencyUnit) } as const;
+const budgetAllowancePolicy = { usual: money(10 * currencyUnit), max: money(100 * currencyUnit) } as const;
 
 /** As `computeAllowanceIncrease`, for a budget. `wanted` also counts the box's use of it in the last hours. */
 export const computeBudgetAllowanceIncrease = (need: AllowanceNeed): Money =>
   computeAllowanceIncrease(
     { ...need, wanted: money(Math.max(need.wanted, budgetAllowancePolicy.usual)) },
-    budgetAllowancePolicy.most,
+    budgetAllowancePolicy.max,
   );

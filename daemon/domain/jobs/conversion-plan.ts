@@ -118,7 +118,7 @@ export interface PrintPlan {
   /**
    * The print options that are sent to the printer, without those that the conversion has already applied.
    */
-  readonly told: Ticket;
+  readonly printerTicket: Ticket;
   /** The conversion to run. If absent, the printer gets the original document. */
   readonly making?: ConversionSpec;
   /** The media type of the document that is sent, spelled as the printer spells it. */
@@ -157,7 +157,7 @@ export function planPrint(
   const [first, ...rest] = listMissingFeatures(request);
   if (first === undefined) {
     const converted = gainsByConversion(request) ? planConversion(request, engines) : undefined;
-    return checkCollation(converted ?? { ticket, told: ticket, format }, capabilities);
+    return checkCollation(converted ?? { ticket, printerTicket: ticket, format }, capabilities);
   }
   const [lack, ...others] = [first, ...rest].filter((feature) => !canConversionProvide(feature, request));
   if (lack !== undefined) return { lacks: chooseTarget(request) ? [lack, ...others] : [first, ...rest] };
@@ -219,7 +219,7 @@ export function planConversion(
     return undefined;
   return {
     ticket,
-    told: buildPrinterTicket(conversion, ticket, facts, capabilities),
+    printerTicket: buildPrinterTicket(conversion, ticket, facts, capabilities),
     making: conversion,
     format: findFormatSpelling(conversion.target, capabilities) ?? conversion.target,
   };
@@ -227,8 +227,8 @@ export function planConversion(
 
 /** Rejects a plan for uncollated copies that would have to be split into several jobs. */
 export function checkCollation(plan: PrintPlan, capabilities: Capabilities): PrintPlan | MissingFeatures {
-  const { told, format } = plan;
-  return told.uncollated && told.copies > maxCopiesOf(capabilities, format)
+  const { printerTicket, format } = plan;
+  return printerTicket.uncollated && printerTicket.copies > maxCopiesOf(capabilities, format)
     ? { lacks: ["multiple-document-handling"] }
     : plan;
 }
@@ -256,7 +256,7 @@ function planPassThrough(
   const copies = copiesOf(facts, ticket);
   return {
     ticket,
-    told: {
+    printerTicket: {
       ...ticket,
       copies: copies > capabilities.copies ? 1 : copies,
       sides: capabilities.duplex ? ticket.sides : "one-sided",

@@ -25,7 +25,7 @@ export function planStampedPrint(
   if (!engines.includes("watermarks") || passThroughFormats.includes(format)) return undefined;
   const plan = planConversion({ ticket, facts, format, able: withoutLayouts(capabilities) }, engines);
   if (!plan?.making || "lacks" in checkCollation(plan, capabilities)) return undefined;
-  return { ...plan, making: plan.making, told: withoutCropping(plan.told) };
+  return { ...plan, making: plan.making, printerTicket: withoutCropping(plan.printerTicket) };
 }
 
 const withoutLayouts = (capabilities: Capabilities): Capabilities => ({

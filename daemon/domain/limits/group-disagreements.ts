@@ -48,7 +48,7 @@ export interface Disagreement {
 interface Stance {
   readonly rank: number;
   /** Two groups agree if this is the same. */
-  readonly says: string;
+  readonly comparisonKey: string;
 }
 
 interface Question extends Pick<Disagreement, "about" | "function"> {
@@ -63,7 +63,7 @@ const rankOfNever = 2;
 const toRightStance = (tick: Tick | undefined): Stance | undefined =>
   tick === undefined
     ? undefined
-    : { rank: tick === "never" ? rankOfNever : Number(tick), says: `${tick === true}` };
+    : { rank: tick === "never" ? rankOfNever : Number(tick), comparisonKey: `${tick === true}` };
 
 /** More than any limit of a quota, since one that offers wins over all that only cap. */
 const rankOfOffer = 2e13;
@@ -72,7 +72,7 @@ function toQuotaStance(quota: Quota | undefined, unit: QuotaUnit): Stance | unde
   const limit = quota?.limits[unit];
   if (!quota || limit === undefined) return undefined;
   const rank = (quota.offered ? rankOfOffer : 0) + limit / typicalDaysInSpan[quota.span];
-  return { rank, says: `${rank}` };
+  return { rank, comparisonKey: `${rank}` };
 }
 
 /** Lists what groups can disagree on. A right is one question for each printer if it varies by printer. */
@@ -96,12 +96,12 @@ function* listQuestions(settings: AllSettings, printers: readonly GroupedPrinter
     yield { about: "quota", stances: collect(({ quota }) => toQuotaStance(quota, unit)) };
   yield {
     about: "payer",
-    stances: collect(({ payer }) => payer && { rank: generosityOf(payer), says: payer.pays }),
+    stances: collect(({ payer }) => payer && { rank: generosityOf(payer), comparisonKey: payer.pays }),
   };
   for (const price of new Set(settings.values().flatMap(({ shares }) => shares?.keys() ?? []))) {
     const stances = collect(({ shares }) => {
       const permille = shares?.get(price);
-      return permille === undefined ? undefined : { rank: -permille, says: `${permille}` };
+      return permille === undefined ? undefined : { rank: -permille, comparisonKey: `${permille}` };
     });
     yield { about: "price", stances };
   }
@@ -112,7 +112,7 @@ export type MembersByGroup = ReadonlyMap<string, readonly Members[]>;
 
 /** Lists the people who can get two answers: they are in a group that does not say what most groups say. */
 function* listDissenters({ stances }: Question, members: MembersByGroup): Generator<Members> {
-  const camps = [...Map.groupBy(stances, ([, { says }]) => says).values()].sort(
+  const camps = [...Map.groupBy(stances, ([, { comparisonKey }]) => comparisonKey).values()].sort(
     (a, b) => b.length - a.length,
   );
   const seen = new Set<Members>();
@@ -144,7 +144,7 @@ function* countWins(question: Question, members: MembersByGroup): LongWork<Reado
     }
     if (voices.length < 2) continue;
     const [winner, best] = voices.reduce((a, b) => (b[1].rank > a[1].rank ? b : a));
-    const losers = voices.filter(([, { says }]) => says !== best.says);
+    const losers = voices.filter(([, { comparisonKey }]) => comparisonKey !== best.comparisonKey);
     if (losers.length === 0) continue;
     const wins = winsByGroup.get(winner) ?? { over: new Map(), people: 0, isDoubled: false };
     winsByGroup.set(winner, wins);
@@ -173,7 +173,7 @@ export function* findDisagreements(
     // Most printers have the same rights as another printer, so skip the questions that were already checked.
     const text = JSON.stringify([
       subject,
-      [...stances].map(([group, { rank, says }]) => `${group} ${rank} ${says}`),
+      [...stances].map(([group, { rank, comparisonKey }]) => `${group} ${rank} ${comparisonKey}`),
     ]);
     if (asked.has(text)) continue;
     asked.add(text);

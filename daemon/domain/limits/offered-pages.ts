@@ -106,13 +106,13 @@ export function chooseOfferedSides(sequence: SideSequence, room: OfferRoom): Off
   for (;;) {
     const all = measureUpTo(count);
     if (fits(all)) return { ...all, ...defined({ needed }) };
-    let beyond = count;
-    while (beyond - fitting > 1) {
-      const half = Math.floor((fitting + beyond) / 2);
+    let upperBound = count;
+    while (upperBound - fitting > 1) {
+      const half = Math.floor((fitting + upperBound) / 2);
       if (fits(measureUpTo(half))) fitting = half;
-      else beyond = half;
+      else upperBound = half;
     }
-    const { use } = measureUpTo(beyond);
+    const { use } = measureUpTo(upperBound);
     const earlier = needed ?? noUse;
     needed = mapUse((measure) => Math.max(earlier[measure], use[measure]));
     const place = order ? findNextSide(order, fitting).place : fitting % sides.length;

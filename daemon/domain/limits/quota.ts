@@ -230,7 +230,7 @@ export const limitsIn = (quota: Quota): readonly UserLimit[] =>
  * How many pages of a quota are set aside for a box: enough for a few documents, but never most of what is
  * left.
  */
-const pageAllowancePolicy = { least: 10, most: 100, share: 250 } as const;
+const pageAllowancePolicy = { min: 10, max: 100, share: 250 } as const;
 
 /**
  * Returns how much to add to a box's quota allowance. `there` is its current allowance, `free` the quota not
@@ -243,7 +243,7 @@ export function computeQuotaAllowanceIncrease(
   const isMoney = parseQuotaAccountId(id)?.unit === "amount";
   const [minAllowance, maxAllowance] = isMoney
     ? [currencyUnit, 5 * currencyUnit]
-    : [pageAllowancePolicy.least, pageAllowancePolicy.most];
+    : [pageAllowancePolicy.min, pageAllowancePolicy.max];
   const target = Math.max(
     minAllowance,
     Math.min(maxAllowance, applyPermille(money(free + there), pageAllowancePolicy.share)),

@@ -57,10 +57,10 @@ const withoutPages = (all: RefundedPages, part: RefundedPages): RefundedPages =>
   colorPages: all.colorPages - part.colorPages,
 });
 
-/** Limits the colour pages and the black pages of `wanted`, each to those of `most`. */
-function limitPages(wanted: RefundedPages, most: RefundedPages): RefundedPages {
-  const colorPages = Math.min(wanted.colorPages, most.colorPages);
-  const monoPages = Math.min(wanted.pages - wanted.colorPages, most.pages - most.colorPages);
+/** Limits the colour pages and the black pages of `wanted`, each to those of `max`. */
+function limitPages(wanted: RefundedPages, max: RefundedPages): RefundedPages {
+  const colorPages = Math.min(wanted.colorPages, max.colorPages);
+  const monoPages = Math.min(wanted.pages - wanted.colorPages, max.pages - max.colorPages);
   return { pages: colorPages + monoPages, colorPages };
 }
 

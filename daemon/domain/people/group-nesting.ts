@@ -86,9 +86,9 @@ export function findNestingProblem(
     levels.set(folded, count);
     return count;
   };
-  let most = 0;
-  for (const group of groups) most = Math.max(most, countLevels(group));
-  return most === Number.POSITIVE_INFINITY ? "circle" : most > maxGroupLevels ? "deep" : undefined;
+  let deepest = 0;
+  for (const group of groups) deepest = Math.max(deepest, countLevels(group));
+  return deepest === Number.POSITIVE_INFINITY ? "circle" : deepest > maxGroupLevels ? "deep" : undefined;
 }
 
 /** Lists the groups of `groups` that `others` lacks. */

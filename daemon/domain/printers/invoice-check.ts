@@ -159,7 +159,7 @@ function countStillIncluded(
   const since = includedPeriodOn(terms, invoice.from).from;
   const before = countClicks(all.filter(({ day }) => day >= since && day <= invoice.from));
   const perPeriod = terms[`${kind}Included`];
-  const left = Math.max(0, perPeriod - (before ? countLeast(before, kind, device) : 0));
+  const left = Math.max(0, perPeriod - (before ? countLowerBound(before, kind, device) : 0));
   const renewed = perPeriod * (splitByIncludedPeriod(terms, invoice).length - 1);
   return Math.max(share, left + renewed);
 }
@@ -223,7 +223,7 @@ function checkClicks<Reading extends MeterReading>(
     const literal = judged.terms.a3 === "two" ? { ...device, mayPrintA3: false } : byCounter;
     const onCounter = checkCounter(kind, billed, invoice, literal, asRead);
     // Called only to add its doubts, so that the result says that A3 sides may explain the excess.
-    if (read && onCounter.excess > 0) countMost(read, kind, judged, asRead);
+    if (read && onCounter.excess > 0) countUpperBound(read, kind, judged, asRead);
     // If the counter alone covers the billed clicks, doubts about A3 do not matter and are not collected.
     const isSettled = outer && (onCounter.verdict === "agrees" || onCounter.verdict === "under");
     const proven = checkCounter(
@@ -314,13 +314,13 @@ function countSecondClicks(
   return (kind === "total" ? undefined : counters[`${kind}Large`]) ?? (device.mayPrintA3 ? undefined : 0);
 }
 
-function countLeast(counters: MeterCounters, kind: CounterKind, device: CheckedDevice): number {
+function countLowerBound(counters: MeterCounters, kind: CounterKind, device: CheckedDevice): number {
   const sides =
     readCounter(counters, kind) ?? (kind === "black" && !device.mayPrintColor ? counters.total : 0);
   return sides + (countSecondClicks(counters, kind, device) ?? 0);
 }
 
-function countMost(
+function countUpperBound(
   counters: MeterCounters,
   kind: CounterKind,
   device: CheckedDevice,
@@ -339,8 +339,8 @@ function countMost(
   if (second === undefined) doubts.add("no-a3");
   // Some makes keep both counts, and the dealer's setting need not reach the Printer MIB's counter.
   const isUnstated = device.terms.a3 === "unstated";
-  const untold = (isUnstated || first?.source === "standard") && device.mayPrintA3 ? sides : 0;
-  const large = (kind === "total" ? undefined : counters[`${kind}Large`]) ?? untold;
+  const uncertainSides = (isUnstated || first?.source === "standard") && device.mayPrintA3 ? sides : 0;
+  const large = (kind === "total" ? undefined : counters[`${kind}Large`]) ?? uncertainSides;
   const unsure = isUnstated || device.terms.a3 === "two-in-counter" ? large : 0;
   if (unsure > 0) doubts.add(isUnstated ? "a3-unstated" : "a3-once");
   return sides + (second ?? sides) + unsure;
@@ -356,19 +356,19 @@ function checkCounter(
   const { inner, outer, widened, first, doubts } = evidence;
   const kinds: readonly ClickKind[] = kind === "total" ? clickKinds : [kind];
   const included = kinds.reduce((sum, each) => sum + evidence.included[each], 0);
-  const least = inner ? countLeast(inner, kind, device) : 0;
-  const most = outer && countMost(outer, kind, device, evidence);
+  const least = inner ? countLowerBound(inner, kind, device) : 0;
+  const most = outer && countUpperBound(outer, kind, device, evidence);
   const counted = { kind, billed, least, ...defined({ most }), included, excess: 0, amount: zero };
   if (billed <= least) return { ...counted, verdict: billed < least ? "under" : "agrees" };
   if (most === undefined || !first || !widened) return { ...counted, verdict: "unproven" };
   if (billed <= most) return { ...counted, verdict: least >= billed * provenShare ? "agrees" : "unproven" };
 
   // An old index below our first reading means that the invoice catches up on pages from before its period.
-  const earlier = oldIndex === undefined ? 0 : Math.max(0, countLeast(first, kind, device) - oldIndex);
+  const earlier = oldIndex === undefined ? 0 : Math.max(0, countLowerBound(first, kind, device) - oldIndex);
   if (earlier > 0) doubts.add("earlier-index");
   const excess = billed - most - earlier;
   if (excess <= 0) return { ...counted, verdict: "unproven" };
-  const isNear = billed - earlier <= countMost(widened, kind, device, { first, doubts: new Set() });
+  const isNear = billed - earlier <= countUpperBound(widened, kind, device, { first, doubts: new Set() });
   const minimum = kinds.reduce((sum, each) => sum + countIncluded(device.terms, each, invoice), 0);
   if (isNear || billed === minimum) {
     doubts.add(isNear ? "reading-time" : "minimum");

@@ -89,7 +89,7 @@ export interface CountedClicks<Reading = MeterReading> extends MeterCounters {
   /** With any of these, the clicks are a lower bound. */
   readonly breaks: readonly MeterBreak<Reading>[];
   /** The counters that some reading lacks, and that are therefore absent here. */
-  readonly untold: readonly DetailCounter[];
+  readonly missingCounters: readonly DetailCounter[];
 }
 
 /** More than a copier of 100 pages a minute makes in sixteen hours. */
@@ -150,12 +150,14 @@ export function countClicks<Reading extends MeterReading>(
   const steps = listMeterSteps(readings);
   const sum = (name: keyof MeterCounters): number =>
     steps.reduce((all, step) => all + ("clicks" in step ? (step.clicks[name] ?? 0) : 0), 0);
-  const untold = detailCounters.filter((name) => readings.some((reading) => reading[name] === undefined));
-  const told = detailCounters.filter((name) => !untold.includes(name));
+  const missingCounters = detailCounters.filter((name) =>
+    readings.some((reading) => reading[name] === undefined),
+  );
+  const reported = detailCounters.filter((name) => !missingCounters.includes(name));
   return {
     total: sum("total"),
-    ...Object.fromEntries(told.map((name) => [name, sum(name)])),
+    ...Object.fromEntries(reported.map((name) => [name, sum(name)])),
     breaks: steps.filter((step) => "cause" in step),
-    untold,
+    missingCounters,
   };
 }

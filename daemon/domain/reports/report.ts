@@ -139,12 +139,12 @@ export interface SumsQuery {
   /** Ignore ledger rows after this `seq`. By default all rows count. */
   readonly upTo?: number;
   /** Maximum number of lines; those with the most pages come first. Unlimited if absent. */
-  readonly most?: number;
+  readonly maxLines?: number;
   /** Number of lines to skip, for paging. Use the same `upTo` for all pages. */
   readonly skip?: number;
   /** Puts the lines that cost most first, instead of those with the most pages. */
   readonly order?: "cost";
-  /** Returns only the lines with these keys. The total still covers all lines. Not for use with `most`. */
+  /** Returns only the lines with these keys. The total still covers all lines. Not for use with `maxLines`. */
   readonly keys?: readonly string[];
 }
 

@@ -190,7 +190,9 @@ export function createSharedBackupFolder({
       if (!account) return { problem: "folder-missing" };
       const open = (): AsyncIterable<Uint8Array> => createReadStream(file);
       const outcome = await deliverToFolder(account, { name, id: box, bytes, sha256, open }, clock);
-      return "name" in outcome ? outcome : { problem: outcome.problem as BackupProblem, told: outcome.told };
+      return "name" in outcome
+        ? outcome
+        : { problem: outcome.problem as BackupProblem, told: outcome.response };
     },
     async fetch({ name }, to) {
       if (!account) return { problem: "folder-missing" };

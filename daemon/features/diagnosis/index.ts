@@ -85,7 +85,7 @@ function watchStatus(core: StartupCore, needs: DiagnosisNeeds): DiagnosisService
     breaches,
     loop,
     spool: printing.spool,
-    spoolMost: config.spool.maxBytes,
+    maxSpoolBytes: config.spool.maxBytes,
     damagedKeys: () => findDamagedKeys(core),
     unreadable: printing.unreadable,
     selfTest: startTrialSelfTest({ updates, selfTest: printing.selfTest, log: log.child("updates") }),

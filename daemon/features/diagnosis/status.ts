@@ -21,7 +21,7 @@ export interface StatusParts {
   readonly keeper: Pick<Keeper, "behind" | "problem">;
   readonly verifier: Pick<Verifier, "last">;
   readonly spool: Pick<Spool, "usage">;
-  readonly spoolMost: number;
+  readonly maxSpoolBytes: number;
   readonly damagedKeys: () => readonly string[];
   readonly unreadable: () => number;
   readonly selfTest: () => Promise<BoxStatus["selfTest"]>;
@@ -84,7 +84,7 @@ export function createStatusReader(parts: StatusParts): () => Promise<BoxStatus>
       books: buildLedgerStatus(parts),
       damagedKeys: parts.damagedKeys(),
       unreadable: parts.unreadable(),
-      spool: { jobs: spool.files, bytes: spool.bytes, most: parts.spoolMost, free: spool.freeBytes },
+      spool: { jobs: spool.files, bytes: spool.bytes, most: parts.maxSpoolBytes, free: spool.freeBytes },
       printers: parts.monitor.conditions(),
       devices: parts.devices(),
       memoryBytes: memoryBytes(),

@@ -61,12 +61,12 @@ export async function readInbox(
     keep(["blocked", scoped.scope?.reach], () => listBlocked(scoped)),
   );
   const isUrgent = (task: TaskView): boolean => task.kind === "finding" && task.finding.level === "needs";
-  const mayMend = (task: TaskView): boolean =>
+  const mayResolve = (task: TaskView): boolean =>
     (task.kind === "blocked" && task.obstacle === "budget") || hasPermission(me, "prices.change");
   const lists = [
     await read("printers.see", listBrokenPrinters),
     findings.filter(isUrgent),
-    blocked.filter(mayMend),
+    blocked.filter(mayResolve),
     await read("settings.change", listApprovals),
     await read("console.open", (scoped) => listPrintApprovals(scoped, me)),
     await read("money.refund", listRefunds),

@@ -22,13 +22,14 @@ export async function listJobs(context: JobsContext, query: JobsQuery, language:
   const { held, unclaimed, ended, review, state, printer, from = 0, to = Number.MAX_SAFE_INTEGER } = query;
   const { waitsFor } = query;
   if (waitsFor && (ended || review || state)) return { jobs: [], total: 0 };
-  const whose = owner ? { user: owner.id } : {};
-  if (ended || review || state) return listEndedJobs(context, query, { ...whose, review: review ?? false });
+  const ownerFilter = owner ? { user: owner.id } : {};
+  if (ended || review || state)
+    return listEndedJobs(context, query, { ...ownerFilter, review: review ?? false });
   const found = context.accounting
     .query({
       name: "jobs",
       ...defined({ held, unclaimed, waitsFor }),
-      ...whose,
+      ...ownerFilter,
     })
     .filter((job) => unclaimed || waitsFor || !(isHeld(job) && isUnowned(job)))
     .filter(({ createdAt, printer: at }) => createdAt >= from && createdAt < to && (printer ?? at) === at);

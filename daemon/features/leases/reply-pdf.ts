@@ -152,8 +152,8 @@ function layOutProof(request: ReplyRequest): Content[] {
 }
 
 function layOutReadings({ language, zone }: ReplyRequest, readings: readonly ChainedReading[]): Content {
-  const told = detailCounters.filter((name) => readings.some((reading) => reading[name] !== undefined));
-  const counters = [...told, "total"] as const;
+  const reported = detailCounters.filter((name) => readings.some((reading) => reading[name] !== undefined));
+  const counters = [...reported, "total"] as const;
   const heads = (["at", ...counters, "row", "hash"] as const).map((name) =>
     say(language, `lease.column.${name}`),
   );

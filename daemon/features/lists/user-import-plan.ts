@@ -198,8 +198,8 @@ function parsePersonRow(
   const { email } = texts;
   if (email !== undefined && !/^[^\s@]+@[^\s@]+$/.test(email)) return refuseRow("bad-email", email);
   const cards = allCells("card").map((card) => card.replace(/\s+/g, ""));
-  const spoilt = cards.find(isScientificNotation);
-  if (spoilt !== undefined) return refuseRow("spoilt-card", spoilt);
+  const roundedCard = cards.find(isScientificNotation);
+  if (roundedCard !== undefined) return refuseRow("spoilt-card", roundedCard);
   const badCard = cards.find((card) => !/^[\x21-\x7e]{4,64}$/.test(card));
   if (badCard !== undefined) return refuseRow("bad-card", badCard);
   const code = firstCell("code")?.replace(/\s+/g, "");

@@ -17,8 +17,8 @@ export async function testNameLookup(name: string, server: string | undefined): 
         ? (await lookup(name, { all: true })).map(({ address }) => address)
         : await resolveAt(server, name);
     return addresses.length > 0
-      ? { ok: true, said: "name-found", facts: { name, address: addresses.slice(0, 3).join(", ") } }
-      : { ok: false, said: "name-unknown", facts: { name } };
+      ? { ok: true, code: "name-found", facts: { name, address: addresses.slice(0, 3).join(", ") } }
+      : { ok: false, code: "name-unknown", facts: { name } };
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     const silent =
@@ -27,7 +27,7 @@ export async function testNameLookup(name: string, server: string | undefined): 
       code === "EAI_AGAIN" ||
       code === "ESERVFAIL" ||
       code === "EREFUSED";
-    return { ok: false, said: silent ? "name-silent" : "name-unknown", facts: { name } };
+    return { ok: false, code: silent ? "name-silent" : "name-unknown", facts: { name } };
   }
 }
 
@@ -36,13 +36,13 @@ export async function testNameLookup(name: string, server: string | undefined): 
  */
 export async function testBoxName(name: string, hosts: readonly string[]): Promise<NetworkTestResult> {
   const found = await lookup(name, { all: true }).catch(() => undefined);
-  if (found === undefined) return { ok: false, said: "name-unknown", facts: { name } };
+  if (found === undefined) return { ok: false, code: "name-unknown", facts: { name } };
   const boxAddresses = new Set(await Promise.all(hosts.map(resolveAddress)));
   const addresses = found.map(({ address }) => address);
   const ok = addresses.some((address) => boxAddresses.has(address));
   return {
     ok,
-    said: ok ? "name-of-box" : "name-elsewhere",
+    code: ok ? "name-of-box" : "name-elsewhere",
     facts: { name, address: addresses.slice(0, 3).join(", ") },
   };
 }
@@ -64,15 +64,15 @@ export async function testTimeServer(server: string, clock: Clock): Promise<Netw
   const { host, port } = parseHostAndPort(server, 123);
   const facts = { server };
   const address = await resolveAddress(host);
-  if (address === undefined) return { ok: false, said: "host-unknown", facts: { name: host } };
+  if (address === undefined) return { ok: false, code: "host-unknown", facts: { name: host } };
   const answer = await queryTimeServer(address, port, clock, timeoutMs).catch(() => undefined);
-  if (answer === undefined) return { ok: false, said: "time-silent", facts };
+  if (answer === undefined) return { ok: false, code: "time-silent", facts };
   if ("wrong" in answer)
-    return { ok: false, said: answer.wrong === "refuses" ? "time-refuses" : "time-unsynchronised", facts };
+    return { ok: false, code: answer.wrong === "refuses" ? "time-refuses" : "time-unsynchronised", facts };
   const { offsetMs } = answer;
   return {
     ok: true,
-    said: Math.abs(offsetMs) <= maxClockOffsetMs ? "time-right" : "time-off",
+    code: Math.abs(offsetMs) <= maxClockOffsetMs ? "time-right" : "time-off",
     facts: { ...facts, offset: offsetMs },
   };
 }
@@ -85,7 +85,7 @@ export async function testProxy(proxy: string, target: string, clock: Clock): Pr
   const { host, port } = parseHostAndPort(proxy.replace(/^https?:\/\//i, "").replace(/\/.*$/s, ""), 80);
   const facts = { proxy: `${host}:${port}` };
   if ((await resolveAddress(host)) === undefined)
-    return { ok: false, said: "host-unknown", facts: { name: host } };
+    return { ok: false, code: "host-unknown", facts: { name: host } };
   const status = await new Promise<number | undefined>((resolve) => {
     const proxyRequest = request({
       host,
@@ -102,12 +102,12 @@ export async function testProxy(proxy: string, target: string, clock: Clock): Pr
     proxyRequest.once("error", () => resolve(undefined));
     proxyRequest.end();
   });
-  if (status === undefined) return { ok: false, said: "proxy-silent", facts };
-  if (status === 407) return { ok: false, said: "proxy-password", facts };
+  if (status === undefined) return { ok: false, code: "proxy-silent", facts };
+  if (status === 407) return { ok: false, code: "proxy-password", facts };
   // A real proxy returns 502 or 504 for unreachable pages; an ordinary web server returns 400, 405 or 501.
   if (status === 400 || status === 405 || status === 501)
-    return { ok: false, said: "proxy-refuses", facts: { ...facts, status: String(status) } };
-  return { ok: true, said: "proxy-answers", facts };
+    return { ok: false, code: "proxy-refuses", facts: { ...facts, status: String(status) } };
+  return { ok: true, code: "proxy-answers", facts };
 }
 
 const resolveAddress = (host: string): Promise<string | undefined> =>

@@ -11,8 +11,8 @@ import { commonNameOf } from "./certificates/bundle.ts";
 import type { ClockView, networkRoutes } from "./routes/network.ts";
 import type { NetworkContext } from "./service.ts";
 
-export function describeTestResult(language: Language, { said, facts = {} }: NetworkTestResult): string {
-  if (said !== "time-off") return fill(language, `network.test.${said}`, facts);
+export function describeTestResult(language: Language, { code, facts = {} }: NetworkTestResult): string {
+  if (code !== "time-off") return fill(language, `network.test.${code}`, facts);
   // A positive offset means that the server's clock is ahead of this box's.
   const offsetMs = Number(facts["offset"] ?? 0);
   const key: Key = offsetMs > 0 ? "network.test.time-behind" : "network.test.time-ahead";

@@ -21,7 +21,7 @@ export async function inspectTrialPage(
   inspect: PrintersService["inspect"],
   document: AsyncIterable<Uint8Array>,
 ) {
-  const file = await holdDocument(document, { mostBytes: maxTrialBytes, directory: undefined });
+  const file = await holdDocument(document, { maxBytes: maxTrialBytes, directory: undefined });
   if (isRefusal(file)) return file;
   try {
     const { format, isEmpty } = await recognizeDocument(streamHeldDocument(file));

@@ -30,7 +30,7 @@ export interface Printers
    * Queries a newly set up printer and records its capabilities. Whichever TLS certificate the printer
    * presents now is trusted. If the query fails, throws a `Fault` with the code "printer-failed".
    */
-  readonly probe: PrinterMonitor["probeAnew"];
+  readonly probe: PrinterMonitor["probeAndTrust"];
   /**
    * Prints test pages to learn how the printer counts pages, such as copies and blank backs, and records the
    * result.
@@ -95,7 +95,7 @@ export function createPrinterAccess({ data, clock, random, log }: Core, printing
     readMeter: (name, signal) => monitor.readMeter(name, signal),
     openPorts: (printer) => findOtherOpenPorts(printer, printing.guard, clock),
     counted: (device) => pages.of(device),
-    probe: (name) => monitor.probeAnew(name),
+    probe: (name) => monitor.probeAndTrust(name),
     calibrate: (name) => monitor.calibrate(name, delivery),
     testPage: (name, by) => printTestPage({ delivery, clock, random, log: log.child("printers") }, name, by),
     follow,

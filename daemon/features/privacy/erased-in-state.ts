@@ -55,18 +55,18 @@ export async function eraseFromState(
   accounting: Pick<BoxAccounting, "amend" | "query">,
   erased: ErasedPeople,
   undatedAt: number,
-  breathe: () => Promise<void>,
+  yieldTurn: () => Promise<void>,
 ): Promise<void> {
   for (const prefix of recordsWithNames)
-    await accounting.amend(prefix, (record) => withoutNames(record, erased, undatedAt), breathe);
+    await accounting.amend(prefix, (record) => withoutNames(record, erased, undatedAt), yieldTurn);
   if (undatedAt <= erased.latest)
     for (const prefix of describedRecords)
       await accounting.amend(
         prefix,
         (record) => withoutNamesInDescription(record, erased, undatedAt),
-        breathe,
+        yieldTurn,
       );
-  await accounting.amend("/q/unit/", (unit) => withoutErasedHead(unit, erased), breathe);
+  await accounting.amend("/q/unit/", (unit) => withoutErasedHead(unit, erased), yieldTurn);
   await accounting.amend("/q/large-acts", (acts) =>
     Object.fromEntries(Object.entries(acts).map(([id, act]) => [id, withoutErasedInAct(act, erased)])),
   );
@@ -81,19 +81,19 @@ export async function eraseFromState(
         "user" in order && erased.has(order.user, order.at)
           ? undefined
           : { ...withoutNames(order, erased, undatedAt), id: order.id },
-      breathe,
+      yieldTurn,
     );
   for (const prefix of ["/q/rules", "/q/rules-before/", "/q/rule-part/"] as const)
     await accounting.amend(
       prefix,
       (book) => withoutErasedInRules(book, erased, book.at ?? undatedAt),
-      breathe,
+      yieldTurn,
     );
   await accounting.amend(
     "/k/receipt/",
     (record, id) =>
       isRequestOfErased(accounting, id, erased, record.at) ? undefined : withoutErasedRequest(record, erased),
-    breathe,
+    yieldTurn,
   );
 }
 

@@ -31,7 +31,7 @@ const scanBatchSize = 200;
 /** Removes the closed user accounts whose retention period is over, and returns how many were removed. */
 export async function removeLeavers(parts: LeaverParts): Promise<number> {
   const { accounting, box, clock } = parts;
-  const breathe = (): Promise<void> => clock.sleep(0);
+  const yieldTurn = (): Promise<void> => clock.sleep(0);
   let removed = 0;
   await forEachConcurrently(await findLeavers(parts), async ({ id, sources = [] }) => {
     const linked = sources.map((source) => deriveUserId(source.name, source.id));
@@ -44,12 +44,12 @@ export async function removeLeavers(parts: LeaverParts): Promise<number> {
     if (!isRefusal(outcome) && outcome.removed) removed += 1;
   });
   const isGone = (id: UserId): boolean => accounting.query({ name: "user", id }) === undefined;
-  await accounting.trim("/q/token/", ({ user }) => isGone(user), breathe);
-  await accounting.trim("/q/linked/", isGone, breathe);
-  await accounting.trim("/q/delegation/", ({ from, to }) => isGone(from) || isGone(to), breathe);
+  await accounting.trim("/q/token/", ({ user }) => isGone(user), yieldTurn);
+  await accounting.trim("/q/linked/", isGone, yieldTurn);
+  await accounting.trim("/q/delegation/", ({ from, to }) => isGone(from) || isGone(to), yieldTurn);
   const isSpent = (lent: Allowance): boolean =>
     isUserAccount(lent.account) && outstandingAllowance(lent) === 0 && isGone(ownerOf(lent.account));
-  await accounting.trim("/q/allowance/", isSpent, breathe);
+  await accounting.trim("/q/allowance/", isSpent, yieldTurn);
   return removed;
 }
 
@@ -100,7 +100,7 @@ const oldestContactTime = (accounting: LeaverParts["accounting"], box: BoxId): n
  */
 async function findBusyUsers(
   accounting: LeaverParts["accounting"],
-  breathe: () => Promise<void>,
+  yieldTurn: () => Promise<void>,
 ): Promise<ReadonlySet<UserId>> {
   const busy = new Set<UserId>([
     ...accounting.query({ name: "orders" }).flatMap((order) => (isOpenOrder(order) ? [order.user] : [])),
@@ -109,7 +109,7 @@ async function findBusyUsers(
       .query({ name: "refund-requests" })
       .flatMap(({ decision, user }) => (decision ? [] : [user])),
   ]);
-  for await (const rows of accounting.outbox(scanBatchSize, breathe))
+  for await (const rows of accounting.outbox(scanBatchSize, yieldTurn))
     for (const { row } of rows) if ("user" in row && row.user !== undefined) busy.add(row.user);
   return busy;
 }

@@ -206,11 +206,11 @@ async function buildJobTable(
   // For some reports, the ledger query itself can limit the number of report rows. That does not work for a
   // report that compares periods or lists printers without jobs, which needs all its rows first.
   const isCut = isPaged(parts.name);
-  const maxRows = Math.min(limit, definition.most ?? limit);
+  const maxRows = Math.min(limit, definition.maxLines ?? limit);
   const result = await core.books.report({
     ...sumsQuery,
     by,
-    ...(isCut && maxRows < Number.MAX_SAFE_INTEGER ? { most: maxRows, ...defined({ skip }) } : {}),
+    ...(isCut && maxRows < Number.MAX_SAFE_INTEGER ? { maxLines: maxRows, ...defined({ skip }) } : {}),
   });
   const before =
     definition.compares &&

@@ -64,8 +64,8 @@ export async function buildCostTable(
 ): Promise<ReportTable> {
   const { by, language, period, limit = maxLines } = parts;
   const today = dayAt(core.clock.now(), core.zone);
-  const most = Math.min(limit, maxLines);
-  const result = await core.books.report({ ...filter, from, to, by, most, order: "cost" });
+  const lineLimit = Math.min(limit, maxLines);
+  const result = await core.books.report({ ...filter, from, to, by, maxLines: lineLimit, order: "cost" });
   const trend = await computeCostTrend(core, period, filter);
   const budgets = await readBudgets(core, parts, filter, today);
   const listed = new Set(result.lines.map(({ key }) => key));

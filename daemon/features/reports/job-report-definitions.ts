@@ -50,7 +50,7 @@ export interface ReportDefinition {
   /** Set if the report also needs the previous period. */
   readonly compares?: true;
   /** The most lines to show. The rest are summed into one line. */
-  readonly most?: number;
+  readonly maxLines?: number;
   /** Show only printers with fewer pages than this, including unused ones. */
   readonly fewerThan?: number;
   /** The notes printed below the table. */
@@ -241,7 +241,7 @@ export const jobReportDefinitions: Readonly<Record<JobReportName, ReportDefiniti
     columns: [total, pagesBefore, change, changeShare, charged, chargedBefore],
     bars: [total],
   },
-  "largest-users": { by: "user", ...volume, most: 20 },
+  "largest-users": { by: "user", ...volume, maxLines: 20 },
   "rarely-used": {
     by: "printer",
     columns: [total, jobs, charged, lastPrint],

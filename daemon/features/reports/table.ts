@@ -154,8 +154,8 @@ export function* buildJobReportTable(parts: JobTableParts): LongWork<ReportTable
     ...row("", name, sums, previous),
     isRest: true,
   });
-  const { most = lines.length } = definition;
-  const left = lines.slice(most);
+  const { maxLines = lines.length } = definition;
+  const left = lines.slice(maxLines);
   const others = result.others ?? { n: left.length, sums: left.reduce<ReportSums>(addSums, noSums) };
   return {
     title: say(language, `report.${parts.name}`),
@@ -172,7 +172,7 @@ export function* buildJobReportTable(parts: JobTableParts): LongWork<ReportTable
       })),
     ],
     rows: [
-      ...(yield* mapInSteps(lines.slice(0, most), (line) =>
+      ...(yield* mapInSteps(lines.slice(0, maxLines), (line) =>
         row(
           line.key,
           line.key === "" ? say(language, "report.none") : nameOf(line.key),
@@ -186,7 +186,7 @@ export function* buildJobReportTable(parts: JobTableParts): LongWork<ReportTable
         : []),
       ...(isReportLineShown(late) ? [restRow(say(language, "report.late"), late)] : []),
     ],
-    ...(result.others && definition.most === undefined ? { left: result.others.n } : {}),
+    ...(result.others && definition.maxLines === undefined ? { left: result.others.n } : {}),
     total: row("", say(language, "report.total"), all, beforeAll),
     bars: definition.bars.map((column) => definition.columns.indexOf(column)),
     notes: [

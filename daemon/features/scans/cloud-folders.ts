@@ -65,13 +65,13 @@ export class CloudFolders {
     this.#trials.push({ user, at: now });
     const outcome = await this.#write(user, folder, buildTrialFile(language, String(clock.now())));
     return "problem" in outcome
-      ? refuse("scan-not-delivered", { detail: outcome.problem, told: outcome.told })
+      ? refuse("scan-not-delivered", { detail: outcome.problem, told: outcome.response })
       : undefined;
   }
 
   async deliver(user: UserId, file: FolderFile, signal: AbortSignal): Promise<FolderOutcome> {
     const { cloud } = scanPreferencesOf(this.#parts.accounting, user);
-    return cloud ? this.#write(user, cloud, file, signal) : { problem: "cloud-off", told: "" };
+    return cloud ? this.#write(user, cloud, file, signal) : { problem: "cloud-off", response: "" };
   }
 
   async #write(
@@ -82,10 +82,10 @@ export class CloudFolders {
   ): Promise<FolderOutcome> {
     const { secrets, http } = this.#parts;
     const place = this.#locate(user, folder);
-    if (typeof place === "string") return { problem: place, told: "" };
+    if (typeof place === "string") return { problem: place, response: "" };
     const password = secrets.unseal(place.secret);
     if (password === undefined)
-      return { problem: "cloud-password", told: "the kept password cannot be opened" };
+      return { problem: "cloud-password", response: "the kept password cannot be opened" };
     return deliverToWebdav(http, { url: place.url, login: place.login, password }, file, signal);
   }
 

@@ -52,7 +52,7 @@ export const handlers: Handlers<typeof routes, ScansContext> = {
     const outcome = await context.scans.trial(user, folder);
     return "name" in outcome
       ? { name: outcome.name }
-      : refuse("scan-not-delivered", { detail: outcome.problem, told: outcome.told });
+      : refuse("scan-not-delivered", { detail: outcome.problem, told: outcome.response });
   },
 
   "GET /api/v1/scans": (context) => ({

@@ -150,7 +150,7 @@ export class RecognitionQueue {
           await this.#yieldToPrinting();
         },
       });
-      if ("failure" in report) throw new NotRecognized(report.failure, report.told);
+      if ("failure" in report) throw new NotRecognized(report.failure, report.detail);
       const { mailBytes } = accounting.query({ name: "scanning" });
       if (store.get(id)?.to === "mail" && scan.bytes <= mailBytes && report.bytes > mailBytes)
         throw new NotRecognized("too-large", "it would no longer fit in a mail");
@@ -170,7 +170,7 @@ export class RecognitionQueue {
   async #yieldToPrinting(): Promise<void> {
     const { printingIdle, clock } = this.#parts;
     const over = new AbortController();
-    const patience = clock.sleep(maxYieldMs, AbortSignal.any([over.signal, this.#closing.signal]));
-    await Promise.race([printingIdle(), patience]).finally(() => over.abort());
+    const yieldTimeout = clock.sleep(maxYieldMs, AbortSignal.any([over.signal, this.#closing.signal]));
+    await Promise.race([printingIdle(), yieldTimeout]).finally(() => over.abort());
   }
 }

@@ -63,7 +63,7 @@ const serverProblems: ReadonlySet<ScanProblem> = new Set<ScanProblem>([
 /** Stands for all file servers, where a failure concerns the account or the box. */
 const everyServer = "*";
 
-type Failure = { readonly problem: ScanProblem; readonly told: string };
+type Failure = { readonly problem: ScanProblem; readonly response: string };
 
 export class ScanDeliveries {
   readonly #parts: ScanDeliveriesParts;
@@ -117,7 +117,7 @@ export class ScanDeliveries {
         .catch((error: unknown) =>
           this.#recordFailure(scan, {
             problem: `${scan.to === "folder" || scan.to === "cloud" ? scan.to : "mail"}-failed`,
-            told: String(error),
+            response: String(error),
           }),
         )
         .catch((error: unknown) =>
@@ -178,12 +178,12 @@ export class ScanDeliveries {
     return current?.to !== to || current?.mailTo !== mailTo;
   }
 
-  async #recordFailure(scan: Scan, { problem, told }: Failure): Promise<void> {
+  async #recordFailure(scan: Scan, { problem, response }: Failure): Promise<void> {
     const { id, to, tries = 0 } = scan;
     const { accounting, clock, store, log } = this.#parts;
     const pause = longRetryDelaysMs[problem] ?? retryDelaysMs[Math.min(tries, retryDelaysMs.length - 1)] ?? 0;
     const until = clock.now() + pause;
-    log.warn("a scan was not delivered", { scan: id, problem, told });
+    log.warn("a scan was not delivered", { scan: id, problem, told: response });
     const { version, folder } = accounting.query({ name: "scanning" });
     // Home folders have quotas of their own, so a full one says nothing about the others.
     const isOwnQuota = problem === "folder-full" && folder !== undefined && isHomePath(folder.path);
@@ -218,29 +218,29 @@ export class ScanDeliveries {
     const file = { name, id: scan.id, bytes: scan.bytes, open: () => store.read(scan.id) };
     if (scan.to === "cloud") return clouds.deliver(user.id, file, this.#closing.signal);
     const { folder } = accounting.query({ name: "scanning" });
-    return folder ? this.#toFolder(folder, user, file) : { problem: "folder-off", told: "" };
+    return folder ? this.#toFolder(folder, user, file) : { problem: "folder-off", response: "" };
   }
 
   async #toFolder(folder: ScanFolder, user: User, file: FolderFile): Promise<FolderOutcome> {
     const place = findScanFolder(folder, user);
-    if (typeof place === "string") return { problem: place, told: "" };
+    if (typeof place === "string") return { problem: place, response: "" };
     const password = folder.secret === undefined ? "" : this.#parts.secrets.unseal(folder.secret);
     if (password === undefined)
-      return { problem: "folder-password", told: "the kept password cannot be opened" };
+      return { problem: "folder-password", response: "the kept password cannot be opened" };
     return deliverToFolder({ ...place, user: folder.user, password }, file, this.#parts.clock);
   }
 
   async #deliverAsMail(scan: Scan, user: User): Promise<FolderOutcome> {
     const { accounting, mailer, store } = this.#parts;
-    if (!mailer.isSetUp) return { problem: "mail-off", told: "" };
+    if (!mailer.isSetUp) return { problem: "mail-off", response: "" };
     const faxTo = scan.to === "fax" ? scan.faxTo : undefined;
     const { mailTo } = scan;
     if (mailTo !== undefined && !isRecipientAllowed(accounting.query({ name: "scanning" }), mailTo))
-      return { problem: "recipient-denied", told: "" };
+      return { problem: "recipient-denied", response: "" };
     const to = faxTo ?? mailTo ?? user.email;
-    if (!to) return { problem: "mail-missing", told: "" };
+    if (!to) return { problem: "mail-missing", response: "" };
     if (scan.bytes > accounting.query({ name: "scanning" }).mailBytes)
-      return { problem: "mail-large", told: "" };
+      return { problem: "mail-large", response: "" };
     const pieces: Uint8Array[] = [];
     for await (const piece of store.read(scan.id)) pieces.push(piece);
     const language = this.#languageOf(user);
@@ -265,9 +265,10 @@ export class ScanDeliveries {
       attachments: [{ name, type: scan.format, data: Buffer.concat(pieces).toString("base64") }],
     });
     if (!failure) return { name: to };
-    if (failure.isFinal && mailTo !== undefined) return { problem: "recipient-refused", told: failure.told };
+    if (failure.isFinal && mailTo !== undefined)
+      return { problem: "recipient-refused", response: failure.told };
     const finalProblem = faxTo === undefined ? "mail-missing" : "fax-refused";
-    return { problem: failure.isFinal ? finalProblem : "mail-failed", told: failure.told };
+    return { problem: failure.isFinal ? finalProblem : "mail-failed", response: failure.told };
   }
 }
 

@@ -31,7 +31,7 @@ export interface ScansParts extends Omit<ScanDeliveriesParts, "accounting">, Rec
   readonly box: BoxId;
   readonly store: ScanStore;
   readonly accounting: Pick<Accounting, "query">;
-  readonly visits: Pick<TerminalSessionLog, "lately" | "follow">;
+  readonly visits: Pick<TerminalSessionLog, "listRecentUsers" | "follow">;
   /** Inspects a document to count its pages. */
   readonly inspect: (
     format: DocumentFormat,
@@ -74,7 +74,7 @@ export interface IncomingScan {
   /** The users signed in at the scanner when it began sending. Defaults to those signed in now. */
   readonly near?: readonly UserId[];
   /** Called after the document ends. Returns its page count and, if it was cut off, the reason. */
-  readonly told?: () => { readonly pages: number; readonly cutReason: CutReason | undefined };
+  readonly readSummary?: () => { readonly pages: number; readonly cutReason: CutReason | undefined };
 }
 
 /**
@@ -142,10 +142,12 @@ export class Scans {
     const terminal = this.scanner(scanner)?.terminal;
     const { visits, accounting, box } = this.#parts;
     if (isPanelElsewhere(accounting, scanner, box)) return [];
-    const atTerminal = terminal === undefined ? [] : visits.lately(terminal, attributionWindowMs);
+    const atTerminal = terminal === undefined ? [] : visits.listRecentUsers(terminal, attributionWindowMs);
     // At a copier that is not locked, a stranger's scan could go to somebody who has left its panel.
     if (atTerminal.length === 0 && !isCopierLocked(accounting, scanner)) return [];
-    return [...new Set([...visits.lately(panelPlaceOf(scanner), attributionWindowMs), ...atTerminal])];
+    return [
+      ...new Set([...visits.listRecentUsers(panelPlaceOf(scanner), attributionWindowMs), ...atTerminal]),
+    ];
   }
 
   /** Receives a scan and resolves once it is on disk. Counting and delivery follow in the background. */
@@ -156,7 +158,7 @@ export class Scans {
     owner,
     faxTo,
     isHeld,
-    told,
+    readSummary,
     ...incoming
   }: IncomingScan): Promise<Scan | Refusal> {
     const { store } = this.#parts;
@@ -174,7 +176,7 @@ export class Scans {
       return received;
     }
     const { format, isWhole } = received;
-    const { pages, cutReason } = told?.() ?? {
+    const { pages, cutReason } = readSummary?.() ?? {
       pages: undefined,
       cutReason: isWhole ? undefined : ("transfer" as const),
     };

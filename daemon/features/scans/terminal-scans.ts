@@ -189,7 +189,7 @@ export class TerminalScans {
       owner: user,
       to,
       isHeld: true,
-      told: () => ({ pages, cutReason }),
+      readSummary: () => ({ pages, cutReason }),
     });
     return isRefusal(stored) && stored.refused === "document-empty" ? explainEmptyScan(cutReason) : stored;
   }

@@ -38,7 +38,7 @@ const problemsByStatus: Readonly<Record<number, ScanProblem>> = {
 
 const toFailure = (method: string, { status }: Answer): FolderOutcome => ({
   problem: problemsByStatus[status] ?? (status < 400 ? "cloud-missing" : "cloud-failed"),
-  told: `${method}: ${status}`,
+  response: `${method}: ${status}`,
 });
 
 /**
@@ -74,8 +74,8 @@ export async function deliverToWebdav(
     return outcome;
   } catch (error) {
     const code = String((error as { readonly code?: unknown }).code);
-    if (code === "ERR_IP_BLOCKED") return { problem: "cloud-server", told: code };
-    return { problem: /CERT|SIGNATURE/.test(code) ? "cloud-certificate" : "cloud-away", told: code };
+    if (code === "ERR_IP_BLOCKED") return { problem: "cloud-server", response: code };
+    return { problem: /CERT|SIGNATURE/.test(code) ? "cloud-certificate" : "cloud-away", response: code };
   }
 }
 
@@ -105,7 +105,7 @@ async function upload(
   const storedBytes = Number(stored.headers["content-length"] ?? bytes);
   return storedBytes === bytes
     ? undefined
-    : { problem: "cloud-failed", told: `${storedBytes} of ${bytes} bytes` };
+    : { problem: "cloud-failed", response: `${storedBytes} of ${bytes} bytes` };
 }
 
 async function moveToFreeName(
@@ -126,5 +126,5 @@ async function moveToFreeName(
     if (moved.status === 201 || moved.status === 204) return { name };
     if (moved.status !== 412) return toFailure("MOVE", moved);
   }
-  return { problem: "cloud-failed", told: "every name is taken" };
+  return { problem: "cloud-failed", response: "every name is taken" };
 }

@@ -56,10 +56,10 @@ export const wrongCardSecretMs = 1_500;
 
 const addressSource = (address: string): TurnSource => ({
   name: `address ${addressGroupOf(address)}`,
-  mostWaiting: 256,
+  maxWaiting: 256,
 });
-const knownBrowsersSource = ({ id }: User): TurnSource => ({ name: `user ${id}`, mostWaiting: 32 });
-const terminalSource = (terminal: string): TurnSource => ({ name: `terminal ${terminal}`, mostWaiting: 4 });
+const knownBrowsersSource = ({ id }: User): TurnSource => ({ name: `user ${id}`, maxWaiting: 32 });
+const terminalSource = (terminal: string): TurnSource => ({ name: `terminal ${terminal}`, maxWaiting: 4 });
 
 const wayOf = (place: string): "copier" | "terminal" => (isPanelPlace(place) ? "copier" : "terminal");
 

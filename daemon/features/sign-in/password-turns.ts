@@ -9,7 +9,7 @@ import { Fault } from "../../runtime/faults.ts";
 const maxRunning = 6;
 const maxRunningPerSource = 4;
 /** Beyond this many waiting checks, only a source that has none waiting may add one. */
-const maxWaiting = 1_024;
+const maxWaitingInAll = 1_024;
 /** A slowed source has one check at a time, and waits this long after each wrong one. */
 export const slowedPauseMs = 1_000;
 /** The most sources whose wrong tries are remembered. The one that has been quiet longest is forgotten. */
@@ -18,7 +18,7 @@ const maxRememberedSources = 10_000;
 export interface TurnSource {
   readonly name: string;
   /** How many of its checks may wait. */
-  readonly mostWaiting: number;
+  readonly maxWaiting: number;
 }
 
 interface Line {
@@ -42,9 +42,9 @@ export class PasswordTurns {
 
   /** Runs `check` when the source's turn comes. Throws the Fault overloaded if its line is full. */
   async run<T>(source: TurnSource, check: () => Promise<T>, isWrong: (outcome: T) => boolean): Promise<T> {
-    const { name, mostWaiting } = source;
+    const { name, maxWaiting } = source;
     const line = this.#lines.get(name) ?? { waiting: [], running: 0 };
-    if (line.waiting.length >= (this.#waiting < maxWaiting ? mostWaiting : 1))
+    if (line.waiting.length >= (this.#waiting < maxWaitingInAll ? maxWaiting : 1))
       throw new Fault("overloaded", "too many sign-ins at once", { retry: "later" });
     this.#lines.set(name, line);
     await new Promise<void>((start) => {

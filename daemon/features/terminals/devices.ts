@@ -81,7 +81,7 @@ export class BoxDevices implements Terminals {
       timers: clock,
       closed,
       pcscSocket: readEnvironment().pcscSocket,
-      hearing: {
+      events: {
         text: (device, text) => this.#learners.take(this.#terminalOf(device), text),
         card: (device, number) => {
           this.#recordActivity(device, "heardAt");

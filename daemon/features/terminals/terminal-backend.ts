@@ -184,12 +184,13 @@ export function createTerminalService({
       (await binding.confirm(user, message, by)) ??
       accounting.execute({ name: "confirm-message", user, message, by }),
     userCredit: (user) => accounting.query({ name: "user-credit", user }),
-    release: async ({ said, at, ...request }) => {
+    release: async ({ jobAnswer, at, ...request }) => {
       const printer = accounting.query({ name: "printer", printer: request.printer });
       if (printer?.pinNeeded && verifiedUsers.get(at.terminal) !== at.user)
         return refuse("pin-needed", { name: displayName(printer) });
       const changeOutcome =
-        said && (await accounting.execute({ name: "change-job", by: request.by, job: request.job, ...said }));
+        jobAnswer &&
+        (await accounting.execute({ name: "change-job", by: request.by, job: request.job, ...jobAnswer }));
       return isRefusal(changeOutcome) ? changeOutcome : releases.release(request);
     },
     refused: (request, refusal) => releases.refused(request, refusal),

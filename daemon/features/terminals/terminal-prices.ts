@@ -60,10 +60,10 @@ function toPriceAnswer(explanation: Explanation): PriceAnswer {
   const black = refusal?.refused.startsWith("rule-approv")
     ? ways.find(({ way }) => way === "black")
     : undefined;
-  const told =
+  const shownRefusal =
     refusal && black ? { ...refusal, with: { ...refusal.with, inBlack: black.quote.total } } : refusal;
   return {
-    answer: quote && (!refusal || canBePaid) ? quote : (told as Refusal),
+    answer: quote && (!refusal || canBePaid) ? quote : (shownRefusal as Refusal),
     ...defined({ credit, isCounted }),
     ...(refusal && ways.length > 0 ? { ways } : {}),
   };

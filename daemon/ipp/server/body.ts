@@ -11,7 +11,7 @@ export interface PaceLimits {
    * The minimum average speed of an upload, counting only the time spent waiting for the client's data. A
    * slower client ties up capacity that other clients need.
    */
-  readonly leastBytesPerSecond: number;
+  readonly minBytesPerSecond: number;
   /**
    * The minimum upload speed is enforced only after the server has waited this long for the client's data.
    */
@@ -167,8 +167,8 @@ export class Body implements AsyncIterable<Uint8Array> {
     if (this.#bytes > maxTrackedBytes) this.#received = [];
     else this.#received.push(chunk);
     this.#waitedMs += waitedMs;
-    const { judgedAfterMs, leastBytesPerSecond } = this.#limits;
-    if (this.#waitedMs > judgedAfterMs && this.#bytes < (this.#waitedMs / 1000) * leastBytesPerSecond) {
+    const { judgedAfterMs, minBytesPerSecond } = this.#limits;
+    if (this.#waitedMs > judgedAfterMs && this.#bytes < (this.#waitedMs / 1000) * minBytesPerSecond) {
       this.#request.destroy();
       throw new ClientGone("the client sends too slowly");
     }

@@ -75,7 +75,7 @@ export const defaultIppLimits: IppLimits = {
   // The idle timeout is long because print servers and phones send each page as they render it. An old device
   // can take a minute or more to render a poster.
   idleMs: 120_000,
-  leastBytesPerSecond: 512,
+  minBytesPerSecond: 512,
   judgedAfterMs: 180_000,
   drain: { withinMs: 30_000, quietMs: 1_000 },
   answerMs: 60_000,

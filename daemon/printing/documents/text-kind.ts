@@ -57,7 +57,7 @@ const openxml = "application/vnd.openxmlformats-officedocument";
  * Office documents that are a single XML file, by the type that they declare (ODF 1.3 part 3 §3.1.2, Office
  * 2003's processing instruction).
  */
-const flatXmlFormats: readonly (readonly [said: RegExp, format: DocumentFormat])[] = [
+const flatXmlFormats: readonly (readonly [pattern: RegExp, format: DocumentFormat])[] = [
   [
     /<office:document\s[^>]*office:mimetype="application\/vnd\.oasis\.opendocument\.text"/,
     `${opendocument}.text`,

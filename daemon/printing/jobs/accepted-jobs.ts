@@ -103,11 +103,11 @@ export class Arrivals {
     this.#deps = deps;
     this.#batches = new CommitBatches(deps.clock);
     this.#actor = { kind: "box", name: deps.box };
-    const waiting = { mostWaiting: Number.POSITIVE_INFINITY, patienceMs: 0 };
+    const waiting = { maxWaiting: Number.POSITIVE_INFINITY, maxPauseMs: 0 };
     this.#inspectionQueue = createBoundedQueue({
       name: "documents",
       clock: deps.clock,
-      mostRunning: maxConcurrentInspections,
+      maxRunning: maxConcurrentInspections,
       ...waiting,
     });
   }
@@ -377,7 +377,7 @@ export class Arrivals {
       : undefined;
     if (!job || !mayAutoPrint(this.#deps, job) || this.#stopped) return;
     if (settled?.reasons?.includes("watermark-failed") && !running.job.unsent)
-      await this.#tellOwner(job, refuse("watermark-unavailable"));
+      await this.#notifyOwner(job, refuse("watermark-unavailable"));
     const avoid = [...tried, running.reservation.printer];
     if (this.#hasReachablePrinter(job, avoid)) await this.#autoRelease(job, false, avoid);
     // Mark the job as stalled only if the printer caused the failure. A stalled job holds up the documents
@@ -407,10 +407,10 @@ export class Arrivals {
     // Do that only on the first attempt.
     const isExpected = job.holdUntil !== undefined || job.approvals !== undefined;
     const isAwaited = isSenderWaiting || (isExpected && this.#retries.get(job.id)?.times === 1);
-    if (isAwaited) await this.#tellOwner(job, running);
+    if (isAwaited) await this.#notifyOwner(job, running);
   }
 
-  async #tellOwner({ id, title, sender: { user } }: Job, refusal: Refusal): Promise<void> {
+  async #notifyOwner({ id, title, sender: { user } }: Job, refusal: Refusal): Promise<void> {
     if (user === undefined) return;
     const notice = { user, job: id, title, refusal };
     await this.#withRetry(() =>

@@ -27,7 +27,7 @@ export interface DocumentReplicasDeps {
    * Copies are accepted only while the spool stays below this size; the rest is reserved for this box's own
    * clients.
    */
-  readonly mostBytes: number;
+  readonly maxBytes: number;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -128,10 +128,10 @@ export class DocumentReplicas {
    * never gets recorded is destroyed by the retention sweep.
    */
   async #fetchAndRecord(id: JobId, from: BoxId): Promise<void> {
-    const { accounting, documents, spool, mostBytes, log } = this.#deps;
+    const { accounting, documents, spool, maxBytes, log } = this.#deps;
     const job = accounting.query({ name: "job", id });
     if (job?.spoolBox !== from || !isHeld(job)) return;
-    if (spool.usage().bytes + (job.document?.bytes ?? 0) > mostBytes)
+    if (spool.usage().bytes + (job.document?.bytes ?? 0) > maxBytes)
       return log.warn("no room for a second copy", { job: id, from });
     if (!spool.has(firstPartOf(id))) await documents.take(job, from, { copy: "1" }, this.#stop.signal);
     const result = await accounting.execute({ name: "keep-copy", job: id, by: this.#actor });

@@ -17,19 +17,19 @@ export interface IntakeLimits {
    * The maximum number of open jobs, that is, jobs that a client has created but not finished sending. Each
    * uses a file and a timer. A client needs one at a time; a print server needs one for each of its clients.
    */
-  readonly mostOpenJobs: number;
-  readonly mostOpenJobsEach: number;
+  readonly maxOpenJobs: number;
+  readonly maxOpenJobsEach: number;
   /** Maximum concurrent uploads, each of which holds up to 0.6 MB of memory. */
-  readonly mostIncoming: number;
-  readonly mostIncomingEach: number;
+  readonly maxIncoming: number;
+  readonly maxIncomingEach: number;
 }
 
 export const defaultLimits: IntakeLimits = {
   openJobMs: 240_000,
-  mostOpenJobs: 1000,
-  mostOpenJobsEach: 100,
-  mostIncoming: 128,
-  mostIncomingEach: 32,
+  maxOpenJobs: 1000,
+  maxOpenJobsEach: 100,
+  maxIncoming: 128,
+  maxIncomingEach: 32,
 };
 
 /** Runs an upload if the limits on concurrent uploads admit it. Throws Fault: overloaded. */

@@ -103,8 +103,8 @@ export class Intake {
     this.#storage = { ...deps, fresh: this.#fresh };
     const limits = { ...defaultLimits, ...deps.limits };
     this.#limits = limits;
-    this.#openSlots = new SlotLimiter(limits.mostOpenJobsEach, limits.mostOpenJobs);
-    this.#uploadSlots = new SlotLimiter(limits.mostIncomingEach, limits.mostIncoming);
+    this.#openSlots = new SlotLimiter(limits.maxOpenJobsEach, limits.maxOpenJobs);
+    this.#uploadSlots = new SlotLimiter(limits.maxIncomingEach, limits.maxIncoming);
   }
 
   /**

@@ -20,9 +20,9 @@ export function createPagePictures(spool: Spool, inspection: Inspection, clock: 
   const queue = createBoundedQueue({
     name: "page pictures",
     clock,
-    mostRunning: 1,
-    mostWaiting: 200,
-    patienceMs: 0,
+    maxRunning: 1,
+    maxWaiting: 200,
+    maxPauseMs: 0,
   });
   const canRender = ({ id, document }: Job): boolean =>
     document?.format === "application/pdf" &&

@@ -115,7 +115,7 @@ export class RemoteDocuments {
   }
 
   /** Serves lookups of a job's state to boxes that have no ledger of their own. */
-  serveFates(lookUpState: (id: JobId) => LeftoverState): void {
+  serveJobStates(lookUpState: (id: JobId) => LeftoverState): void {
     this.#deps.peers.serve(jobStatePath, async ({ query }) => ({
       body: { fate: lookUpState(query.get("job") as JobId) },
     }));
@@ -125,7 +125,7 @@ export class RemoteDocuments {
    * Asks each of `voters` (the boxes that store the ledger) in turn for a job's state; `unsure` if none
    * responds.
    */
-  async fateAt(voters: readonly string[], id: JobId): Promise<LeftoverState> {
+  async fetchJobState(voters: readonly string[], id: JobId): Promise<LeftoverState> {
     const { peers, clock } = this.#deps;
     for (const voter of voters) {
       try {
@@ -215,9 +215,9 @@ export class RemoteDocuments {
       createBoundedQueue({
         name: "downloads",
         clock: this.#deps.clock,
-        mostRunning: maxConcurrentDownloads,
-        mostWaiting: Number.POSITIVE_INFINITY,
-        patienceMs: 0,
+        maxRunning: maxConcurrentDownloads,
+        maxWaiting: Number.POSITIVE_INFINITY,
+        maxPauseMs: 0,
       });
     this.#downloadQueues.set(box, queue);
     return queue;

@@ -46,12 +46,14 @@ export async function recoverSpool(
   const { voters, clock, log, shutdown } = deps;
   await sweepScratch(deps.data);
   if (documents) await destroyForeignDocuments(deps, spool);
-  if (!documents || !voters) documents?.serveFates((id) => findLeftoverState(deps, id));
+  if (!documents || !voters) documents?.serveJobStates((id) => findLeftoverState(deps, id));
   const unsure = new Set<JobId>();
   const lookUpState = async (id: JobId): Promise<LeftoverState> => {
     const localState = findLeftoverState(deps, id);
     const state =
-      localState === "unknown" && documents && voters ? await documents.fateAt(voters(), id) : localState;
+      localState === "unknown" && documents && voters
+        ? await documents.fetchJobState(voters(), id)
+        : localState;
     if (state === "unsure") unsure.add(id);
     else unsure.delete(id);
     return state;

@@ -19,7 +19,7 @@ export interface DeliveryLimits {
   /** Extra time for each impression: the slowest inkjet in photo mode takes 20 s. */
   readonly perImpressionMs: number;
   /** The overall time limit, however large the job. Beyond it an operator must look at the printer. */
-  readonly mostMs: number;
+  readonly maxMs: number;
 }
 
 /** Stopping is offered after 2 minutes; after 5 the job is canceled. */
@@ -28,7 +28,7 @@ export const defaultDeliveryLimits: DeliveryLimits = {
   cancelAfterMs: 300_000,
   baseMs: 15 * 60_000,
   perImpressionMs: 20_000,
-  mostMs: 6 * 3_600_000,
+  maxMs: 6 * 3_600_000,
 };
 
 /** The state of one delivery that the policy needs. Times are monotonic ms. */
@@ -54,7 +54,7 @@ export const startDeliveryWatch = (
   limits: DeliveryLimits,
 ): DeliveryWatch => ({
   startedAt: now,
-  limitMs: Math.min(limits.mostMs, limits.baseMs + expected.impressions * limits.perImpressionMs),
+  limitMs: Math.min(limits.maxMs, limits.baseMs + expected.impressions * limits.perImpressionMs),
   offered: false,
   left: false,
 });

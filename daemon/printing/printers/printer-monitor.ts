@@ -149,7 +149,7 @@ export class PrinterMonitor {
    * Probes a printer after an operator has configured it, trusting its current certificate even if that has
    * changed.
    */
-  async probeAnew(name: PrinterName): Promise<Capabilities | Refusal> {
+  async probeAndTrust(name: PrinterName): Promise<Capabilities | Refusal> {
     const authority = authorityOf(this.addressOf(name));
     if (authority !== undefined) await this.#deps.trust.forget(authority);
     // Drop the cached driver, so that an SNMP agent that refused us is retried at once with the new settings.

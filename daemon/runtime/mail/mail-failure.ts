@@ -29,15 +29,20 @@ export interface MailFailure {
   readonly isFinal: boolean;
 }
 
-const maxToldLength = 300;
+const maxResponseLength = 300;
 
 /** A failure that is not the fault of one mail, and so is never final. */
 export class MailError extends Error {
   readonly failure: MailFailure;
 
-  constructor(problem: MailProblem, told = "", cloud?: CloudProblem) {
-    super(`${problem}: ${told}`);
-    this.failure = { problem, told: told.slice(0, maxToldLength), isFinal: false, ...(cloud && { cloud }) };
+  constructor(problem: MailProblem, response = "", cloud?: CloudProblem) {
+    super(`${problem}: ${response}`);
+    this.failure = {
+      problem,
+      told: response.slice(0, maxResponseLength),
+      isFinal: false,
+      ...(cloud && { cloud }),
+    };
   }
 }
 

@@ -167,10 +167,14 @@ const accountProblems: readonly (readonly [RegExp, MailProblem])[] = [
 
 /** Classifies an SMTP error. It is final only if the server refuses this very mail permanently (5xx). */
 function toMailFailure(error: SmtpError): MailFailure {
-  const told = (error.response ?? error.message).slice(0, 300);
-  const problem = accountProblems.find(([pattern]) => pattern.test(told))?.[1] ?? classify(error);
+  const response = (error.response ?? error.message).slice(0, 300);
+  const problem = accountProblems.find(([pattern]) => pattern.test(response))?.[1] ?? classify(error);
   const isPermanent = error.responseCode === undefined || error.responseCode >= 500;
-  return { problem, told, isFinal: isPermanent && (problem === "address" || problem === "rejected") };
+  return {
+    problem,
+    told: response,
+    isFinal: isPermanent && (problem === "address" || problem === "rejected"),
+  };
 }
 
 function classify({ code, command, responseCode = 0, message }: SmtpError): MailProblem {

@@ -34,7 +34,7 @@ export interface FolderFile {
 
 export type FolderOutcome =
   | { readonly name: string }
-  | { readonly problem: ScanProblem; readonly told: string };
+  | { readonly problem: ScanProblem; readonly response: string };
 
 /** Kills smbclient after this long without progress, as when a server hangs mid-transfer. */
 const idleTimeoutMs = 60_000;
@@ -53,7 +53,7 @@ export async function deliverToFolder(
   clock: Clock,
 ): Promise<FolderOutcome> {
   const program = await findProgram("smbclient");
-  if (program === undefined) return { problem: "folder-program", told: "" };
+  if (program === undefined) return { problem: "folder-program", response: "" };
   const run = (commands: readonly string[], document?: () => AsyncIterable<Uint8Array>): Promise<string> =>
     runClient({ program, account, commands, clock, document });
   const partial = `.quoin-${file.id}.part`;
@@ -71,7 +71,7 @@ export async function deliverToFolder(
   }
   if (file.sha256 !== undefined && (await hashRemoteFile(account, partial, clock)) !== file.sha256) {
     await run([`del "${partial}"`]);
-    return { problem: "folder-failed", told: "what was read back differs from what was written" };
+    return { problem: "folder-failed", response: "what was read back differs from what was written" };
   }
   for (let n = 1; n <= maxSameNameFiles; n++) {
     const name = n === 1 ? file.name : file.name.replace(/(\.\w+)?$/, ` (${n})$1`);
@@ -83,7 +83,7 @@ export async function deliverToFolder(
       : toFailure(renamed);
   }
   await run([`del "${partial}"`]);
-  return { problem: "folder-failed", told: `${maxSameNameFiles} files are called ${file.name}` };
+  return { problem: "folder-failed", response: `${maxSameNameFiles} files are called ${file.name}` };
 }
 
 async function hashRemoteFile(account: SharedFolderAccess, name: string, clock: Clock): Promise<string> {
@@ -184,14 +184,14 @@ const failures: readonly (readonly [words: RegExp, problem: ScanProblem])[] = [
   ],
 ];
 
-function toFailure(output: string): { readonly problem: ScanProblem; readonly told: string } {
+function toFailure(output: string): { readonly problem: ScanProblem; readonly response: string } {
   const message =
     output.split("\n").find((line) => /NT_STATUS|no answer/.test(line)) ??
     output.trim().split("\n").at(-1) ??
     "";
   return {
     problem: failures.find(([pattern]) => pattern.test(output))?.[1] ?? "folder-failed",
-    told: message.slice(0, 300),
+    response: message.slice(0, 300),
   };
 }
 

@@ -46,7 +46,7 @@ export class CctalkBus {
   }
 
   /** Receives bytes from the serial line. */
-  readonly hear = (bytes: Uint8Array): void => this.#onBytes(bytes);
+  readonly receive = (bytes: Uint8Array): void => this.#onBytes(bytes);
 
   /**
    * Sends a request, by default with up to three tries. After a BUSY reply it waits and resends, because the

@@ -76,7 +76,7 @@ interface Opening {
 export async function openCctalk({ port, options, report, timers }: Opening): Promise<Closable> {
   const { acceptor, validator, validatorCheck, country, sitePin: pin } = options;
   const line = await port.open({ baudRate: 9600, dataBits: 8, parity: "none", stopBits: 1 }, (bytes) =>
-    bus.hear(bytes),
+    bus.receive(bytes),
   );
   const bus = new CctalkBus(timers, (bytes) => line.write(bytes));
   let position: CashPosition = report.position() ?? {};

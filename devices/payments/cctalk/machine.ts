@@ -56,7 +56,7 @@ abstract class MoneyDevice {
     this.events = [event, ...this.events].slice(0, eventBufferSize);
   }
 
-  protected told(): readonly number[] {
+  protected eventBuffer(): readonly number[] {
     return [this.counter, ...this.events.flat()];
   }
 }
@@ -75,7 +75,7 @@ class Acceptor extends MoneyDevice {
   }
 
   protected answerOwnCommand(header: number, [position = 0]: Uint8Array): readonly number[] | undefined {
-    if (header === 229) return this.told();
+    if (header === 229) return this.eventBuffer();
     if (header !== 184) return undefined;
     const cents = coins[position - 1];
     return asciiBytes(cents === undefined ? "......" : `EU${String(cents).padStart(3, "0")}A`);
@@ -94,7 +94,7 @@ class Validator extends MoneyDevice {
   }
 
   protected answerOwnCommand(header: number, data: Uint8Array): readonly number[] | undefined {
-    if (header === 159) return this.told();
+    if (header === 159) return this.eventBuffer();
     if (header === 156) return [100, 0, 2];
     if (header === 153) return [];
     if (header === 157) {

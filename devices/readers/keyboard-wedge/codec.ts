@@ -16,10 +16,10 @@ export interface TypingState {
   readonly down: PressedKeys;
   readonly text: string;
   /** Whether the text is invalid: too long, or containing keys that no card produces. */
-  readonly spoilt: boolean;
+  readonly isInvalid: boolean;
 }
 
-export const nothingTyped: TypingState = { down: nothingDown, text: "", spoilt: false };
+export const nothingTyped: TypingState = { down: nothingDown, text: "", isInvalid: false };
 
 /** The longest card we know is a magnetic track of 107 characters. */
 export const maxTypedCharacters = 128;
@@ -33,31 +33,31 @@ export interface TypedTexts {
 /** Adds the key presses of one report to the text so far; Enter and Tab end a text. */
 export function applyKeyReport(before: TypingState, report: Uint8Array, layout: Layout): TypedTexts {
   const { down, presses } = findKeyPresses(before.down, report);
-  let { text, spoilt } = before;
+  let { text, isInvalid } = before;
   const texts: (string | undefined)[] = [];
   for (const press of presses) {
     if (terminatorKeys.has(press.usage)) {
-      if (spoilt || text !== "") texts.push(spoilt ? undefined : text);
+      if (isInvalid || text !== "") texts.push(isInvalid ? undefined : text);
       text = "";
-      spoilt = false;
+      isInvalid = false;
       continue;
     }
     if (lockKeys.has(press.usage)) continue;
     const character = letterOf(press, layout);
-    if (character === undefined || text.length >= maxTypedCharacters) spoilt = true;
+    if (character === undefined || text.length >= maxTypedCharacters) isInvalid = true;
     else text += character;
   }
-  return { typing: { down, text, spoilt }, texts };
+  return { typing: { down, text, isInvalid }, texts };
 }
 
 /** Ends the text after a pause, for readers that send no final key. */
-export const endTextOnSilence = ({ down, text, spoilt }: TypingState): TypedTexts => ({
-  typing: { down, text: "", spoilt: false },
-  texts: spoilt ? [undefined] : text === "" ? [] : [text],
+export const endTextOnSilence = ({ down, text, isInvalid }: TypingState): TypedTexts => ({
+  typing: { down, text: "", isInvalid: false },
+  texts: isInvalid ? [undefined] : text === "" ? [] : [text],
 });
 
 /** Says whether a text has been started but not ended. */
-export const isTyping = ({ text, spoilt }: TypingState): boolean => spoilt || text !== "";
+export const isTyping = ({ text, isInvalid }: TypingState): boolean => isInvalid || text !== "";
 
 const terminatorKeys: ReadonlySet<number> = new Set([0x28, 0x58, 0x2b]);
 /** Lock keys, which are ignored: some readers toggle caps lock or num lock around a number. */

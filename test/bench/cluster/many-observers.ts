@@ -88,7 +88,7 @@ async function measureFollowing(boxes: Boxes, members: readonly Member[]): Promi
   });
   const ended = Promise.allSettled(following);
   await waitQuietPeriod();
-  let most = 0;
+  let max = 0;
   for (let n = 0; n < observerLoad.changes; n++) {
     const reason = `heard-${n}`;
     sent.set(reason, systemClock.monotonic());
@@ -98,7 +98,7 @@ async function measureFollowing(boxes: Boxes, members: readonly Member[]): Promi
       body: { amount: money(100), reason },
     };
     await boxes.at(0).client.call("POST /api/v1/users/{login}/top-ups", paid);
-    most = Math.max(most, (await readResidentMemory(boxes, followedVoter)).daemon);
+    max = Math.max(max, (await readResidentMemory(boxes, followedVoter)).daemon);
     await systemClock.sleep(observerLoad.everyMs);
   }
   const all = observerLoad.changes * members.length;
@@ -120,7 +120,7 @@ async function measureFollowing(boxes: Boxes, members: readonly Member[]): Promi
     },
     figureAtMost(
       `${name}, resident`,
-      Math.max(0, most - before),
+      Math.max(0, max - before),
       "MB",
       64,
       "at most; its most, more than before they came",

@@ -63,7 +63,9 @@ export async function measureResponseTimes({ boxes, people: known }: Site): Prom
 async function findLargestMemory(boxes: Boxes): Promise<ResidentMemory> {
   await waitQuietPeriod();
   const all = await Promise.all([...boxes.all.keys()].map((i) => readResidentMemory(boxes, i)));
-  return all.reduce((most, one) => (one.daemon + one.etcd > most.daemon + most.etcd ? one : most));
+  return all.reduce((largest, one) =>
+    one.daemon + one.etcd > largest.daemon + largest.etcd ? one : largest,
+  );
 }
 
 const formatMemory = ({ daemon, etcd }: ResidentMemory): string =>

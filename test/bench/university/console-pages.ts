@@ -192,15 +192,9 @@ function formatCost(cost: PageCost): string {
 function summarizeCosts(costs: readonly PageCost[]): Figure[] {
   const largest = counted.map((key) => {
     const values = costs.map((cost) => cost[key]);
-    const most = Math.max(...values);
-    const note = `at most; ${costs[values.indexOf(most)]?.address}; median ${median(values)}`;
-    return figureAtMost(
-      `${bounds[key].name}, most of ${costs.length} pages`,
-      most,
-      "",
-      bounds[key].max,
-      note,
-    );
+    const max = Math.max(...values);
+    const note = `at most; ${costs[values.indexOf(max)]?.address}; median ${median(values)}`;
+    return figureAtMost(`${bounds[key].name}, most of ${costs.length} pages`, max, "", bounds[key].max, note);
   });
   const failed = costs.filter(({ failures }) => failures.length > 0).length;
   const ratio = failed > 0 ? Number.POSITIVE_INFINITY : 0;

@@ -201,8 +201,8 @@ describe("querying the ledger", () => {
     some.addPrintedJob("ann", 500, "Essay", undefined, { activity: "P-2026" });
     some.addPrintedJob("bob", 500, "Letter to Ann");
     const kept = booksOf(some.rows);
-    const titles = (search: string, whose = {}) =>
-      findEndedJobs(kept.file, { ...whose, search, limit: 9 }).jobs.map(({ title }) => title);
+    const titles = (search: string, ownerFilter = {}) =>
+      findEndedJobs(kept.file, { ...ownerFilter, search, limit: 9 }).jobs.map(({ title }) => title);
     assert.deepEqual(
       [titles("p-2026"), titles("ann essay"), titles("ann")],
       [["Essay"], ["Essay"], ["Letter to Ann", "Essay"]],

@@ -32,7 +32,7 @@ function booksOf(rows: readonly Row[], pieces: readonly number[] = [rows.length]
 
 describe("ledger verification reports the first inconsistency", () => {
   /** Corrupts a valid ledger with direct SQL. */
-  const spoilt = (...sql: string[]): string => {
+  const corrupt = (...sql: string[]): string => {
     const books = booksOf(new Ledger().fill(30).rows);
     for (const one of sql) books.file.database.exec(one);
     const verdict = books.verify();
@@ -53,44 +53,44 @@ describe("ledger verification reports the first inconsistency", () => {
 
   test("verification detects a changed, removed, inserted or swapped ledger row", () => {
     assert.match(
-      spoilt(`UPDATE row SET json = replace(json, '50000', '60000') WHERE seq = 1`),
+      corrupt(`UPDATE row SET json = replace(json, '50000', '60000') WHERE seq = 1`),
       /^Row 1 \(topup-0\/0\): it does not match its hash/,
     );
     assert.match(
-      spoilt(`UPDATE row SET json = replace(json, 'completed', 'aborted') WHERE seq = 2`),
+      corrupt(`UPDATE row SET json = replace(json, 'completed', 'aborted') WHERE seq = 2`),
       /^Row 2 /,
     );
-    assert.match(spoilt("DELETE FROM row WHERE seq = 9"), /^Row 9 is missing; after row 8 comes row 10 \(/);
+    assert.match(corrupt("DELETE FROM row WHERE seq = 9"), /^Row 9 is missing; after row 8 comes row 10 \(/);
     assert.match(
-      spoilt(
+      corrupt(
         "UPDATE row SET seq = -1 WHERE seq = 4; UPDATE row SET seq = 4 WHERE seq = 5; UPDATE row SET seq = 5 WHERE seq = -1",
       ),
       /^Row 4 /,
     );
     assert.match(
-      spoilt("UPDATE row SET id = 'other/0' WHERE seq = 3"),
+      corrupt("UPDATE row SET id = 'other/0' WHERE seq = 3"),
       /^Row 3 \(other\/0\): it says it is row settle\./,
     );
   });
 
   test("verification detects columns that differ from their row, and an incomplete index", () => {
     assert.match(
-      spoilt("UPDATE row SET reservation = 'another' WHERE seq = 3"),
+      corrupt("UPDATE row SET reservation = 'another' WHERE seq = 3"),
       /^Row 3 .*its columns say something else than its text/,
     );
     assert.match(
-      spoilt("UPDATE row SET kind = 'refund' WHERE seq = 1"),
+      corrupt("UPDATE row SET kind = 'refund' WHERE seq = 1"),
       /^Row 1 .*its columns say something else/,
     );
   });
 
   test("verification detects postings that differ from their ledger rows", () => {
     assert.match(
-      spoilt("UPDATE leg SET amount = amount + 1 WHERE account = 'cash' AND seq = 1"),
+      corrupt("UPDATE leg SET amount = amount + 1 WHERE account = 'cash' AND seq = 1"),
       /^Account cash: its rows add up to -\d+ in money, the table of legs to -\d+\.$/,
     );
     assert.match(
-      spoilt("DELETE FROM leg WHERE account = 'user.u0'"),
+      corrupt("DELETE FROM leg WHERE account = 'user.u0'"),
       /^Account user\.u0: its rows are missing/,
     );
   });

@@ -43,9 +43,9 @@ const keeperOf = (
     get rowsWaiting() {
       return accounting.rowsWaiting;
     },
-    outbox: (atOnce, breathe) => accounting.outbox(atOnce, breathe),
+    outbox: (atOnce, yieldTurn) => accounting.outbox(atOnce, yieldTurn),
     trimRows: (rows) => accounting.trimRows(rows),
-    follow: (tell) => accounting.follow(tell),
+    follow: (listener) => accounting.follow(listener),
     ...bend.outbox,
   };
   const file = Object.assign(Object.create(books.file) as BooksFile, {

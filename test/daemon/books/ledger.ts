@@ -80,8 +80,8 @@ export class Ledger {
     return this.#move("refund", act, user, amount, revenueAccount, { reason: "came out blank" });
   }
 
-  audit(act: string, deed = `audit.${this.#acts++}`): void {
-    this.rows.push({ kind: "audit", id: rowId(deed, 0), at: this.#time(), by, box, act, subject: "pages" });
+  audit(act: string, actId = `audit.${this.#acts++}`): void {
+    this.rows.push({ kind: "audit", id: rowId(actId, 0), at: this.#time(), by, box, act, subject: "pages" });
   }
 
   /** Adds at least `count` rows, spread over `users` users. */

@@ -133,11 +133,10 @@ test("a report filtered by people and departments includes only their prints", (
     { department: "Maths", mono: 4 },
     { mono: 8 },
   );
-  const pagesOf = (whose: Pick<SumsQuery, "users" | "departments">) =>
-    computeReport(books, { by: "department", from: 0, to: 100, ...whose }).lines.map(({ key, mono }) => [
-      key,
-      mono,
-    ]);
+  const pagesOf = (ownerFilter: Pick<SumsQuery, "users" | "departments">) =>
+    computeReport(books, { by: "department", from: 0, to: 100, ...ownerFilter }).lines.map(
+      ({ key, mono }) => [key, mono],
+    );
   assert.deepEqual(pagesOf({ users: [], departments: ["Maths"] }), [["Maths", 5]]);
   assert.deepEqual(pagesOf({ users: ["u2" as UserId], departments: ["Maths"] }), [
     ["Lettres", 2],

@@ -74,11 +74,15 @@ test("the cluster status shows each voter's store size against its limit", () =>
     NonNullable<ClusterViewParts["storage"]>,
     NonNullable<ClusterViewParts["storage"]>,
   ];
-  const heardWith = {
+  const reportedWith = {
     ...neighbourStatus(100),
     health: { revision: 100, version: "1.0.0", undrained: 0, executor: false, store: hall },
   };
-  const views = buildView(boxes, { hall: heardWith, attic: neighbourStatus(100) }, { storage: here }).boxes;
+  const views = buildView(
+    boxes,
+    { hall: reportedWith, attic: neighbourStatus(100) },
+    { storage: here },
+  ).boxes;
   assert.deepEqual(
     views.map(({ name, storage }) => [name, storage]),
     [

@@ -113,8 +113,8 @@ test("a non-voting box replicates the ledger without delaying voters, and catche
   const voter = await startReplica(site, "voter");
   await place.topUp("c-1", 100);
   await voter.keeper.settled();
-  await voter.together.tell();
-  await voter.together.tell();
+  await voter.together.reportProgress();
+  await voter.together.reportProgress();
   assert.equal(countOutboxRows(place), 0, "all that vote have them");
 
   const observer = await startReplica(site, "observer");

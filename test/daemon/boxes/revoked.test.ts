@@ -20,11 +20,11 @@ test("a box removed while the revocation list is being written still ends up on 
   await makeDirectory(join(data, "cluster"));
   const boxes: BoxRecord[] = [];
   const errors: unknown[] = [];
-  let tell: Parameters<Accounting["follow"]>[0] = () => undefined;
+  let emit: Parameters<Accounting["follow"]>[0] = () => undefined;
   const accounting = {
     query: () => boxes,
-    follow: (listener: typeof tell) => {
-      tell = listener;
+    follow: (listener: typeof emit) => {
+      emit = listener;
       return () => undefined;
     },
   } as unknown as Accounting;
@@ -42,7 +42,7 @@ test("a box removed while the revocation list is being written still ends up on 
         serials: [`0${n.toString(16).padStart(3, "0")}`],
         removed: { at: 0, reason: "test" },
       } as unknown as BoxRecord);
-      tell({ kind: "boxes", revision: n });
+      emit({ kind: "boxes", revision: n });
       await Promise.resolve();
     }
     await kept();

@@ -62,17 +62,17 @@ test("only the leader raises the cluster's feature level, timed by its own clock
 });
 
 test("an outdated box exits with a message when it learns that the cluster was upgraded", () => {
-  let tell: (changes: RevisionChanges) => void = () => undefined;
+  let emit: (changes: RevisionChanges) => void = () => undefined;
   const failed: string[] = [];
-  const follow = (listener: typeof tell): (() => void) => {
-    tell = listener;
+  const follow = (listener: typeof emit): (() => void) => {
+    emit = listener;
     return () => undefined;
   };
   shutDownWhenOutdated({ follow }, ({ message }) => failed.push(message));
-  const hears = (level: number): void =>
-    tell({ revision: 1, changes: [{ key: "/q/meta", value: JSON.stringify({ level }) }] } as RevisionChanges);
-  hears(ownFeatureLevel);
+  const announceLevel = (level: number): void =>
+    emit({ revision: 1, changes: [{ key: "/q/meta", value: JSON.stringify({ level }) }] } as RevisionChanges);
+  announceLevel(ownFeatureLevel);
   assert.deepEqual(failed, []);
-  hears(ownFeatureLevel + 1);
+  announceLevel(ownFeatureLevel + 1);
   assert.match(failed.join(), /written by a newer version.*Upgrade this box/);
 });

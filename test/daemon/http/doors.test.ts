@@ -55,13 +55,13 @@ test("every route admits exactly the callers in the permission matrix", async ()
   for (const [route, allowed] of Object.entries(matrix)) {
     const [method = "", path = ""] = route.split(" ");
     for (const [role, open] of Object.entries(doors)) {
-      const door = opened.get(role) ?? (await open());
+      const endpoint = opened.get(role) ?? (await open());
       // This route signs the caller out, so the session cannot be reused.
       if (route === "DELETE /api/v1/session") opened.delete(role);
-      else opened.set(role, door);
+      else opened.set(role, endpoint);
       const before = proposed();
       const response = await requestApi(
-        door,
+        endpoint,
         method,
         path.replace(/\{\w+\}/g, "nobody"),
         method === "GET" || method === "DELETE" ? { leave: true } : { body: {} },

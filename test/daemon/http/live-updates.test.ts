@@ -19,7 +19,7 @@ type Web = Exclude<Endpoint, { socketPath: string }>;
 interface LiveClient {
   readonly socket: WebSocket;
   /** The state revision numbers that the box has announced over this WebSocket so far. */
-  readonly told: number[];
+  readonly revisions: number[];
   next(): Promise<number>;
 }
 
@@ -41,13 +41,13 @@ async function listen(
   ]);
   return {
     socket,
-    told: revisions,
+    revisions,
     next: async () => JSON.parse(String((await once(socket, "message"))[0])).revision,
   };
 }
 
 const rowsOf = (it: ServedBox, ...users: string[]): void =>
-  it.box.tell({
+  it.box.emit({
     kind: "rows",
     revision: it.box.world.revision,
     users: new Set(users.map((login) => `u-${login}` as UserId)),
@@ -57,21 +57,21 @@ test("users get live updates about themselves, and only administrators get those
   await using it = await startFurnishedApi();
   const ben = await listen(t, await signInBrowser(it, "ben"));
   assert.deepEqual(
-    ben.told,
+    ben.revisions,
     [it.box.world.revision],
     "first where the box stands: what was seen there is not out of date",
   );
   const boss = await listen(t, await signInBrowser(it, "boss", ["administrator"]));
   rowsOf(it, "cleo");
   await boss.next();
-  assert.equal(ben.told.length, 1);
+  assert.equal(ben.revisions.length, 1);
   const pending = [ben.next(), boss.next()];
   rowsOf(it, "ben");
   rowsOf(it, "ben");
   assert.deepEqual(await Promise.all(pending), [it.box.world.revision, it.box.world.revision]);
-  it.box.tell({ kind: "config", revision: it.box.world.revision });
+  it.box.emit({ kind: "config", revision: it.box.world.revision });
   await ben.next();
-  assert.equal(ben.told.length, 3, "two at once are told once; prices concern everybody");
+  assert.equal(ben.revisions.length, 3, "two at once are told once; prices concern everybody");
 });
 
 test("a page gets a second live update once the new row has reached the ledger", async (t) => {
@@ -81,11 +81,11 @@ test("a page gets a second live update once the new row has reached the ledger",
   rowsOf(it, "ben");
   await ben.next();
   it.box.notifyBooked(revision - 1);
-  it.box.tell({ kind: "config", revision });
+  it.box.emit({ kind: "config", revision });
   await ben.next();
   it.box.notifyBooked(revision);
   await ben.next();
-  assert.equal(ben.told.length, 4);
+  assert.equal(ben.revisions.length, 4);
 });
 
 test("live updates are refused without a session, from other origins and at other URLs", async (t) => {

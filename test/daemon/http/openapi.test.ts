@@ -31,9 +31,9 @@ test("the served OpenAPI 3.1 document is valid, and the validator would catch an
     [true, undefined],
     JSON.stringify(validation.errors),
   );
-  const spoilt = structuredClone(json);
-  spoilt.paths["/api/v1/users"].get.parameters[0].in = "somewhere";
-  assert.equal((await new Validator().validate(spoilt)).valid, false);
+  const corrupted = structuredClone(json);
+  corrupted.paths["/api/v1/users"].get.parameters[0].in = "somewhere";
+  assert.equal((await new Validator().validate(corrupted)).valid, false);
 });
 
 test("the OpenAPI document lists each route once, with a tag, summary, callers and a unique id", () => {
@@ -160,11 +160,11 @@ test("the credentials that OpenAPI documents for a route work, and partial ones 
   assert.deepEqual(schemesOf("POST /api/v1/kiosk/keys"), ["kiosk+page", "kioskOverTls+page"]);
   assert.deepEqual(schemesOf("POST /api/v1/session"), []);
   const schemes = document.components.securitySchemes as Record<string, { name?: string }>;
-  for (const [door, scheme, path] of [
+  for (const [endpoint, scheme, path] of [
     [await signInBrowser(it, "bernard", ["administrator"]), "session", "/api/v1/users"],
     [await bindScreen(it, "hall"), "kiosk", "/api/v1/kiosk/keys"],
   ] as const) {
-    const { headers = {}, url } = door as { url: string; headers?: Record<string, string> };
+    const { headers = {}, url } = endpoint as { url: string; headers?: Record<string, string> };
     assert.ok(headers["cookie"]?.startsWith(`${schemes[scheme]?.name}=`));
     const page = schemes["page"]?.name ?? "";
     const send = (shown: Record<string, string>): Promise<{ status: number; json: { code: string } }> =>

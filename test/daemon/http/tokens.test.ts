@@ -34,16 +34,20 @@ test("a token with the wrong length, from another box or sent twice is refused",
 test("wrong tokens get a network throttled, but requests with a valid token or none are not", () => {
   const clock = { ...systemClock, now: () => now };
   let now = 1_000_000_000_000;
-  const door = new TokenVerifier("right", { clock, recordSecurityEvent: () => undefined });
+  const verifier = new TokenVerifier("right", { clock, recordSecurityEvent: () => undefined });
   for (let i = 0; i < wrongTokenLimit.most; i++)
-    assert.deepEqual(door.authenticate("Bearer wrong", `2001:db8::${i + 1}`), { kind: "anonymous" });
+    assert.deepEqual(verifier.authenticate("Bearer wrong", `2001:db8::${i + 1}`), { kind: "anonymous" });
   const address = "2001:0db8:0:0:ffff::1";
-  assert.deepEqual(door.authenticate("Bearer wrong", address), { until: now + wrongTokenLimit.withinMs });
-  assert.deepEqual(door.authenticate("Bearer right", address), { kind: "operator" });
-  assert.deepEqual(door.authenticate(undefined, address), { kind: "anonymous" }, "a browser has no token");
-  assert.deepEqual(door.authenticate("Bearer wrong", "2001:db8:0:1::1"), { kind: "anonymous" });
+  assert.deepEqual(verifier.authenticate("Bearer wrong", address), { until: now + wrongTokenLimit.withinMs });
+  assert.deepEqual(verifier.authenticate("Bearer right", address), { kind: "operator" });
+  assert.deepEqual(
+    verifier.authenticate(undefined, address),
+    { kind: "anonymous" },
+    "a browser has no token",
+  );
+  assert.deepEqual(verifier.authenticate("Bearer wrong", "2001:db8:0:1::1"), { kind: "anonymous" });
   now += wrongTokenLimit.withinMs;
-  assert.deepEqual(door.authenticate("Bearer wrong", address), { kind: "anonymous" });
+  assert.deepEqual(verifier.authenticate("Bearer wrong", address), { kind: "anonymous" });
 });
 
 test("the twenty-first wrong token over HTTP is throttled", async () => {

@@ -137,7 +137,7 @@ test("a stalled or very slow IPP upload is dropped and creates no job", async (c
     idleMs: 150,
     attributesMs: 300,
     judgedAfterMs: 400,
-    leastBytesPerSecond: 1000,
+    minBytesPerSecond: 1000,
   });
   const silent = await sendRaw(port, head(1_000_000), print, pdf);
   const early = await sendRaw(port, head(1_000), print.subarray(0, 30));

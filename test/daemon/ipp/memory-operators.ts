@@ -16,7 +16,7 @@ interface MemoryOperators extends Pick<PrintService, "change"> {
   readonly identified: QueueName[];
   readonly did: { readonly act: string; readonly by: Actor }[];
   readonly jobs: Map<number, { readonly job: Job; readonly endedAt?: number }>;
-  tell(news: ServiceEvent): void;
+  emit(news: ServiceEvent): void;
 }
 
 export const memoryOperators = (service: MemoryOperators): OperatorService => ({
@@ -25,7 +25,7 @@ export const memoryOperators = (service: MemoryOperators): OperatorService => ({
     const at = service.queues.findIndex(({ name }) => name === queue.name);
     const changed: Queue = { ...queue, ...change };
     service.queues[at] = changed;
-    service.tell({ kind: "queues" });
+    service.emit({ kind: "queues" });
     return changed;
   },
   refreshCapabilities: (queue) => void service.identified.push(queue.name),

@@ -232,13 +232,13 @@ export class MemoryService implements PrintService {
     return this.#printOrHold(kept);
   }
 
-  follow(tell: (news: ServiceEvent) => void): () => void {
-    this.followers.add(tell);
-    return () => this.followers.delete(tell);
+  follow(listener: (news: ServiceEvent) => void): () => void {
+    this.followers.add(listener);
+    return () => this.followers.delete(listener);
   }
 
-  tell(news: ServiceEvent): void {
-    for (const tell of this.followers) tell(news);
+  emit(news: ServiceEvent): void {
+    for (const listener of this.followers) listener(news);
   }
 
   conditions({ printers }: Queue): readonly PrinterCondition[] {
@@ -333,7 +333,7 @@ export class MemoryService implements PrintService {
 
   #changed(kept: MemoryJob): Job {
     kept.job = { ...kept.job, state: kept.state, reasons: kept.reasons };
-    this.tell({ kind: "job", number: kept.job.number });
+    this.emit({ kind: "job", number: kept.job.number });
     return kept.job;
   }
 

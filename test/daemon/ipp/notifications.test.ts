@@ -60,7 +60,7 @@ async function send(
   ...subscriptions: readonly (readonly Attribute[])[]
 ): Promise<Message> {
   const message = buildIppRequest(ippRequest);
-  const groups = [...message.groups, ...subscriptions.map((wish) => group(tags.subscription, wish))];
+  const groups = [...message.groups, ...subscriptions.map((template) => group(tags.subscription, template))];
   const { body } = await post(port, ippRequest, [
     encode({ ...message, groups }),
     ...(ippRequest.document instanceof Uint8Array ? [ippRequest.document] : []),
@@ -154,13 +154,13 @@ test("all subscribers get timestamped events when a printer stops and resumes", 
   assert.ok(name);
   clock.advance(5_000);
   service.conditionOf.set(name, { name, state: "stopped", reasons: ["media-jam-error"] });
-  service.tell({ kind: "printers" });
+  service.emit({ kind: "printers" });
   const at = Math.floor(clock.now() / 1000);
   clock.advance(5_000);
   const looked = await sendIpp(port, { code: operations.getPrinterAttributes, printer });
   assert.equal(numberOf(groupsOf(looked.message, tags.printer)[0], "printer-state-change-time"), at);
   service.conditionOf.delete(name);
-  service.tell({ kind: "printers" });
+  service.emit({ kind: "printers" });
   const result = await pollEvents(here, id);
   assert.deepEqual(eventsOf(result), ["printer-stopped", "printer-state-changed"]);
   assert.deepEqual(
@@ -171,8 +171,8 @@ test("all subscribers get timestamped events when a printer stops and resumes", 
 
 test("a subscription created with a job ends with that job", async (context) => {
   const here = await setUp(context);
-  const wish = [ippget, keyword("notify-events", "job-completed")];
-  const made = await send(here.port, { code: operations.printJob, document: pdf }, wish);
+  const template = [ippget, keyword("notify-events", "job-completed")];
+  const made = await send(here.port, { code: operations.printJob, document: pdf }, template);
   const target = [integer("job-id", numberOf(groupsOf(made, tags.job)[0], "job-id") ?? 0)];
   const id = subscriptionIn(made);
   assert.equal((await pollEvents(here, id)).status, statuses.ok);
@@ -180,7 +180,7 @@ test("a subscription created with a job ends with that job", async (context) => 
   const result = await pollEvents(here, id);
   assert.deepEqual([result.status, eventsOf(result)], [statuses.okEventsComplete, ["job-completed"]]);
   const strange = { code: operations.createJobSubscriptions, operation: target, from: "127.0.0.9" };
-  assert.equal((await send(here.port, strange, wish)).code, statuses.notAuthorized);
+  assert.equal((await send(here.port, strange, template)).code, statuses.notAuthorized);
 });
 
 test("an IPP subscription is pull-only, private to its creator, and expires unless renewed", async (context) => {
@@ -260,13 +260,15 @@ test("IPP subscriptions survive a restart, which is reported with a new sequence
 
   const first = await life();
   const userData = attribute("notify-user-data", tags.octetString, Buffer.from([0, 255]));
-  const wish = [
+  const template = [
     ippget,
     keyword("notify-events", "printer-state-changed", "job-created"),
     userData,
     integer("notify-lease-duration", 600),
   ];
-  const id = subscriptionIn(await send(first.port, { code: operations.createPrinterSubscriptions }, wish));
+  const id = subscriptionIn(
+    await send(first.port, { code: operations.createPrinterSubscriptions }, template),
+  );
   const short = [ippget, integer("notify-lease-duration", 60)];
   const gone = subscriptionIn(await send(first.port, { code: operations.createPrinterSubscriptions }, short));
   const sent = await send(first.port, { code: operations.printJob, document: pdf }, [ippget]);

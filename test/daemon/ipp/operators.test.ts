@@ -46,7 +46,7 @@ async function setUp(context: { after(end: () => Promise<void>): void }) {
     sendIpp(port, { code, ...signedIn("boss"), ...more });
   const fetchPrinterAttributes = async () =>
     groupOf((await act(operations.getPrinterAttributes)).message, tags.printer);
-  return { service, port, act, events, told: fetchPrinterAttributes };
+  return { service, port, act, events, fetchPrinterAttributes };
 }
 
 test("only a forbidden IPP operation is logged as a security event", async (context) => {
@@ -60,7 +60,7 @@ test("only a forbidden IPP operation is logged as a security event", async (cont
 });
 
 test("a queue is paused, held, closed and opened again by administrators, and says so to everybody", async (context) => {
-  const { act, told: fetchPrinterAttributes, service } = await setUp(context);
+  const { act, fetchPrinterAttributes, service } = await setUp(context);
   const standing = async () => {
     const now = await fetchPrinterAttributes();
     return [
@@ -89,7 +89,7 @@ test("a queue is paused, held, closed and opened again by administrators, and sa
 });
 
 test("Set-Printer-Attributes changes descriptive texts and reports attributes that it cannot set", async (context) => {
-  const { port, told: fetchPrinterAttributes } = await setUp(context);
+  const { port, fetchPrinterAttributes } = await setUp(context);
   const set = async (...attributes: readonly Attribute[]) => {
     const asking = { code: operations.setPrinterAttributes, ...signedIn("boss") };
     const message = buildIppRequest(asking);
@@ -128,7 +128,7 @@ test("Set-Printer-Attributes changes descriptive texts and reports attributes th
 });
 
 test("the sender can reprint a job as a new one, if printed documents are retained", async (context) => {
-  const { service, act, told: fetchPrinterAttributes } = await setUp(context);
+  const { service, act, fetchPrinterAttributes } = await setUp(context);
   const first = jobIdOf(await act(operations.printJob, { document: pdf, ...signedIn("ann") }));
   const again = (more: Partial<IppRequest> = {}) =>
     act(operations.resubmitJob, {

@@ -11,7 +11,8 @@ export const basic = (login: string, password: string): Record<string, string> =
 
 export async function startServer(context: { after(end: () => Promise<void>): void }) {
   const service = new MemoryService();
-  for (const least of ["named", "proven", "none"] as const) service.addQueue(least, { leastStrength: least });
+  for (const minStrength of ["named", "proven", "none"] as const)
+    service.addQueue(minStrength, { leastStrength: minStrength });
   service.tokens.set(token, service.addUser("ann"));
   service.addUser("bob");
   return {

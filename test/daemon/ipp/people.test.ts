@@ -63,16 +63,19 @@ test("a job belongs to whoever has the portal open on its device, unless it name
 test("a user name counts as authenticated only when it comes from a trusted computer", async (context) => {
   const { service, port, secure } = await startServer(context);
   const trustedComputers = ["127.0.0.2", "127.1.0.0/16"];
-  for (const least of ["named", "bound", "proven"] as const)
-    service.addQueue(`room-${least}`, { leastStrength: least, trustedComputers });
-  const sender = async (least: string, asking: Partial<IppRequest>) => {
-    const response = await sendIpp(asking.secure ? secure : port, print(`/ipp/print/room-${least}`, asking));
+  for (const minStrength of ["named", "bound", "proven"] as const)
+    service.addQueue(`room-${minStrength}`, { leastStrength: minStrength, trustedComputers });
+  const sender = async (minStrength: string, asking: Partial<IppRequest>) => {
+    const response = await sendIpp(
+      asking.secure ? secure : port,
+      print(`/ipp/print/room-${minStrength}`, asking),
+    );
     const job = service.jobs.get(jobIdOf(response))?.job;
     return [response.http, job?.sender.strength, job?.sender.user];
   };
   for (const from of ["127.0.0.2", "127.1.2.3"])
-    for (const least of ["named", "bound", "proven"])
-      assert.deepEqual(await sender(least, { user: "ann", from }), [200, "bound", "user-ann"]);
+    for (const minStrength of ["named", "bound", "proven"])
+      assert.deepEqual(await sender(minStrength, { user: "ann", from }), [200, "bound", "user-ann"]);
   assert.deepEqual(
     await sender("proven", { user: "ann", from: "127.0.0.2", secure: true }),
     [200, "bound", "user-ann"],

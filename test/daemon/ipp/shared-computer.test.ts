@@ -127,8 +127,8 @@ test("after its user signs out, a subscription still gets job events but no titl
   const { service, port } = await startServer(context);
   signIn(service, "ann");
   const message = buildIppRequest(print(printer, titled));
-  const wish = [keyword("notify-pull-method", "ippget"), keyword("notify-events", "job-state-changed")];
-  const groups = [...message.groups, group(tags.subscription, wish)];
+  const template = [keyword("notify-pull-method", "ippget"), keyword("notify-events", "job-state-changed")];
+  const groups = [...message.groups, group(tags.subscription, template)];
   const answer = decode((await post(port, {}, [encode({ ...message, groups }), pdf])).body).message;
   const id = numberOf(groupsOf(answer, tags.subscription)[0], "notify-subscription-id") ?? 0;
   const poll = async (): Promise<readonly [number, boolean]> => {

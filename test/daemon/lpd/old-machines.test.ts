@@ -36,9 +36,13 @@ async function setUp(t: TestContext, protocol: "lpd" | "raw", clock: Clock = sys
   const log = createLog({ level: "debug", sink: { write: (line: string) => void lines.push(line) } });
   const limits = { maxDocumentBytes: 10_000_000, keepFreeBytes: 0 };
   const machines = createLegacyJobs({ service, directory, ...limits, random: systemRandom, log });
-  const door = await startLegacyListener(protocol, { host: "127.0.0.1", port: 0 }, { machines, clock, log });
+  const listener = await startLegacyListener(
+    protocol,
+    { host: "127.0.0.1", port: 0 },
+    { machines, clock, log },
+  );
   t.after(async () => {
-    await door.close();
+    await listener.close();
     assert.deepEqual(readdirSync(directory), [], "nothing is left beside the spool");
     rmSync(directory, { recursive: true });
   });
@@ -55,7 +59,7 @@ async function setUp(t: TestContext, protocol: "lpd" | "raw", clock: Clock = sys
         document,
       };
     });
-  return { service, ann, jobs, lines, port: door.port };
+  return { service, ann, jobs, lines, port: listener.port };
 }
 
 /**

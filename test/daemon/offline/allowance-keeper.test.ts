@@ -8,7 +8,7 @@ import { amelie, Cluster, creditAccount, OfflineBox, operator } from "./offline-
 
 const assertNoBreaches = (cluster: Cluster): void => assert.deepEqual(cluster.breaches(), []);
 const countAllowanceRequests = (cluster: Cluster): number =>
-  cluster.heard.filter(({ command }) => command.name === "grant-allowance").length;
+  cluster.received.filter(({ command }) => command.name === "grant-allowance").length;
 
 test("a box sets aside offline credit once for a prepaid user who is present there", async (t) => {
   const cluster = await new Cluster().found();

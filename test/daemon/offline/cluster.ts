@@ -23,7 +23,7 @@ export class Cluster {
   readonly clock = new ManualClock();
   readonly boxes: { readonly copy: TestCopy }[] = [];
   /** Every command that the boxes have sent to this simulated cluster, with its sender. */
-  readonly heard: { readonly box: BoxId; readonly command: Command }[] = [];
+  readonly received: { readonly box: BoxId; readonly command: Command }[] = [];
   #decide: (sent: { box: BoxId; command: Command }) => Promise<ProposalAnswer>;
 
   constructor() {
@@ -49,7 +49,7 @@ export class Cluster {
   before: (command: Command) => Promise<void> = async () => {};
 
   async decide(box: BoxId, command: Command): Promise<ProposalAnswer> {
-    this.heard.push({ box, command });
+    this.received.push({ box, command });
     await this.before(command);
     return structuredClone(await this.#decide(structuredClone({ box, command })));
   }
@@ -170,9 +170,9 @@ export class TestCopy implements Copy {
   get revision(): number {
     return this.own.revision;
   }
-  follow(tell: (changes: Changes) => void): () => void {
-    this.#followers.add(tell);
-    return () => this.#followers.delete(tell);
+  follow(listener: (changes: Changes) => void): () => void {
+    this.#followers.add(listener);
+    return () => this.#followers.delete(listener);
   }
   async close(): Promise<void> {}
 
@@ -183,7 +183,7 @@ export class TestCopy implements Copy {
       if (value === undefined) this.own.keys.delete(key);
       else this.own.keys.set(key, { value, revision });
     this.own.revision = revision;
-    for (const tell of this.#followers) tell(change);
+    for (const listener of this.#followers) listener(change);
   }
 
   goOn(): void {
@@ -201,6 +201,6 @@ export class TestCopy implements Copy {
       ...changed.map(([key, { value }]) => ({ key, value })),
       ...gone.map((key) => ({ key, value: undefined })),
     ];
-    for (const tell of this.#followers) tell({ revision: state.revision, changes });
+    for (const listener of this.#followers) listener({ revision: state.revision, changes });
   }
 }

@@ -238,7 +238,7 @@ test("a late or duplicate sync message from a box changes nothing", async (t) =>
     cluster.account.reserved,
     [...cluster.durable.keys.keys()].filter((key) => key.startsWith("/q/job/")),
   ]);
-  for (const { box, command } of [...cluster.heard])
+  for (const { box, command } of [...cluster.received])
     if (box === place.box && command.name !== "grant-allowance") await cluster.decide(box, command);
   const after = JSON.stringify([
     cluster.account.balance,

@@ -69,9 +69,9 @@ test("listeners learn at once that an offline job ended, and get its ledger rows
   await place.showPresence();
   await place.cut();
   const reserved = await place.reserve("j1");
-  place.told.length = 0;
+  place.announced.length = 0;
   await place.settle(reserved, 3);
-  const [change] = place.told;
+  const [change] = place.announced;
   assert.deepEqual(
     change?.changes.find(({ key }) => key === "/q/job/j1"),
     { key: "/q/job/j1", value: undefined },
@@ -86,14 +86,14 @@ test("listeners learn at once that an offline job ended, and get its ledger rows
     [...place.offline.replica.scan("/k/row/")].some(({ key }) => key.includes("job.j1")),
     false,
   );
-  place.told.length = 0;
+  place.announced.length = 0;
   await place.heal();
-  const booked = place.told
+  const booked = place.announced
     .flatMap(({ changes }) => changes)
     .filter(({ key }) => key.startsWith("/k/row/job.j1/"));
   assert.equal(booked.length, 1);
   assert.equal(
-    place.told.flatMap(({ changes }) => changes).some(({ key }) => key === "/q/job/j1"),
+    place.announced.flatMap(({ changes }) => changes).some(({ key }) => key === "/q/job/j1"),
     false,
     "it ended once",
   );
@@ -108,7 +108,7 @@ test("revisions never decrease while offline changes overlay the replica", async
   await place.settle(await place.reserve("j2"), 1);
   await place.heal();
   await place.accept("j4");
-  const revisions = place.told.map(({ revision }) => revision);
+  const revisions = place.announced.map(({ revision }) => revision);
   assert.deepEqual(
     revisions,
     [...revisions].sort((a, b) => a - b),
@@ -273,9 +273,9 @@ test("an offline box promptly refuses commands that need the cluster, with advic
     },
   ] as const;
   for (const ask of asks) assert.deepEqual(await place.ask(ask), { refused: "box-cut-off" }, ask.name);
-  const before = cluster.heard.length;
+  const before = cluster.received.length;
   await place.ask(asks[0]);
-  assert.equal(cluster.heard.length, before, "it was not asked again for that");
+  assert.equal(cluster.received.length, before, "it was not asked again for that");
   place.link = "lost";
   await place.heal();
   place.link = "lost";

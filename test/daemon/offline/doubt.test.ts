@@ -117,7 +117,7 @@ test("a release reported as refused never takes effect later", async (t) => {
   assert.equal(cluster.account.reserved, 0);
   assert.equal(place.job("j1")?.state, "pending-held");
   assertNoBreaches(cluster);
-  const late = cluster.heard.find(({ command }) => command.name === "reserve");
+  const late = cluster.received.find(({ command }) => command.name === "reserve");
   assert.deepEqual((await cluster.decide(place.box, late?.command as never)).outcome, {
     refused: "job-not-possible",
   });

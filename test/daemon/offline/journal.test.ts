@@ -150,9 +150,9 @@ test("journal files covered by a backup are deleted, keeping the totals and the 
   await journal.close();
   const again = await openNumberJournal(directory);
   assert.deepEqual([again.last, again.sum.total, again.quarantine], [last, total, undefined]);
-  await again.heard(last);
+  await again.compareWithCluster(last);
   assert.deepEqual(again.quarantine, undefined);
-  await again.heard({ sequence: 1, hash: "x" });
+  await again.compareWithCluster({ sequence: 1, hash: "x" });
   assert.match(
     JSON.stringify(again.quarantine),
     /forgotten/,
@@ -183,7 +183,7 @@ test("the journal detects whether it matches the position that the cluster has r
   const reader = await openNumberJournal(directory);
   for await (const entries of reader.entries(0))
     for (const { sequence, hash } of entries) marks.set(sequence, hash);
-  for (const [sequence, hash] of marks) await reader.heard({ sequence, hash });
+  for (const [sequence, hash] of marks) await reader.compareWithCluster({ sequence, hash });
   assert.equal(reader.quarantine, undefined);
   await reader.close();
 
@@ -195,7 +195,7 @@ test("the journal detects whether it matches the position that the cluster has r
     const copy = newDirectory(t);
     cpSync(directory, copy, { recursive: true });
     const journal = await openNumberJournal(copy);
-    await journal.heard({ sequence, hash });
+    await journal.compareWithCluster({ sequence, hash });
     assert.equal(journal.quarantine?.why, why);
     await assert.rejects(journal.append(toEntries(8)), (error) => isFault(error, "data-damaged"));
     await journal.close();
@@ -206,14 +206,14 @@ test("the journal detects whether it matches the position that the cluster has r
 test("an operator can restart the journal from the cluster's position, keeping the old files", async (t) => {
   const { directory } = await createTwoGroups(t);
   const journal = await openNumberJournal(directory);
-  await journal.heard({ sequence: 9, hash: "theirs" });
+  await journal.compareWithCluster({ sequence: 9, hash: "theirs" });
   await journal.renew({ sequence: 9, hash: "theirs" });
   const [entry] = await journal.append(toEntries(10));
   assert.deepEqual([entry?.sequence, entry?.after, journal.sum.total], [10, "theirs", 10]);
   await journal.close();
   const again = await openNumberJournal(directory);
   assert.deepEqual([await readFacts(again), again.quarantine], [[10], undefined]);
-  await again.heard({ sequence: 9, hash: "theirs" });
+  await again.compareWithCluster({ sequence: 9, hash: "theirs" });
   assert.equal(again.quarantine, undefined);
   assert.ok(existsSync(join(directory, "before-9-6", "000000000001.journal")));
 });

@@ -59,7 +59,7 @@ export class OfflineBox {
   readonly cluster: Cluster;
   readonly directory: string;
   readonly copy: TestCopy;
-  readonly told: Changes[] = [];
+  readonly announced: Changes[] = [];
   link: Link = "up";
   offline!: Offline;
   readonly #parts: PlaceParts;
@@ -99,7 +99,7 @@ export class OfflineBox {
 
   /** Starts or restarts the box from its own data directory, or from `directory` if given. */
   async start(directory = this.directory): Promise<void> {
-    const commandsBefore = this.cluster.heard.length;
+    const commandsBefore = this.cluster.received.length;
     const offline = await openOffline({
       directory,
       box: this.box,
@@ -114,11 +114,11 @@ export class OfflineBox {
     });
     this.offline = offline;
     this.#parts.t.after(() => offline.close());
-    offline.replica.follow((changes) => void this.told.push(changes));
+    offline.replica.follow((changes) => void this.announced.push(changes));
     await this.until(() =>
       this.link === "cut"
         ? offline.status.cutOff
-        : this.cluster.heard.length > commandsBefore ||
+        : this.cluster.received.length > commandsBefore ||
           this.link !== "up" ||
           offline.status.works === "nothing",
     );
@@ -153,8 +153,8 @@ export class OfflineBox {
     void answer.finally(() => {
       isThere = true;
     });
-    const patience = performance.now() + 1_000;
-    await this.until(() => isThere || performance.now() > patience);
+    const deadline = performance.now() + 1_000;
+    await this.until(() => isThere || performance.now() > deadline);
     await this.until(() => isThere, 300);
     return answer;
   }
@@ -244,7 +244,7 @@ export class OfflineBox {
    */
   async showPresence(): Promise<void> {
     const asks = (): number =>
-      this.cluster.heard.filter(({ command }) => command.name === "grant-allowance").length;
+      this.cluster.received.filter(({ command }) => command.name === "grant-allowance").length;
     const before = asks();
     this.offline.notePresence(amelie);
     await this.until(() => asks() > before);

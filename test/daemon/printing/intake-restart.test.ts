@@ -42,11 +42,11 @@ test("after a restart, complete spooled jobs are recovered, open ones stay open 
 
   before.clock.advance(60 * seconds);
   const after = await createIntakeFixture(t, { directory: before.directory, clock: before.clock });
-  const fates = new Map<JobId, LeftoverState>([
+  const outcomes = new Map<JobId, LeftoverState>([
     [live.id, "live"],
     [ended.id, "ended"],
   ]);
-  const counts = await after.intake.recover((id) => fates.get(id) ?? "unknown");
+  const counts = await after.intake.recover((id) => outcomes.get(id) ?? "unknown");
   assert.deepEqual(counts, { accepted: 2, reopened: 2, removed: 3 });
   assert.deepEqual(after.accepted.map((job) => job.id).sort(), [unknown.id, closable.id].sort());
   assert.deepEqual([before.found, after.found], [[], after.accepted], "their senders may have gone");

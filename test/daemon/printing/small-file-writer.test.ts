@@ -27,10 +27,10 @@ const pageOf = (job: ReturnType<typeof buildSpoolJob>) => ({
 test("documents written in one batch get separate files, and one failure does not affect the rest", async (t) => {
   const directory = await createTempDirectory(t);
   const keys = deriveSpoolKeys(randomBytes(32));
-  const scribe = new SmallFileWriter(directory, keys, systemClock);
-  t.after(() => scribe.close());
+  const writer = new SmallFileWriter(directory, keys, systemClock);
+  t.after(() => writer.close());
   const write = (job: ReturnType<typeof buildSpoolJob>, document: Buffer) =>
-    scribe.write(pageOf(job), [document.subarray(0, 100), document.subarray(100)]);
+    writer.write(pageOf(job), [document.subarray(0, 100), document.subarray(100)]);
   const jobs = ["1", "2", "3", "no/such/folder"].map((n) => buildSpoolJob({ id: `job-${n}` as JobId }));
   const documents = [3_000, 70_000, 200_000, 5_000].map((bytes) => randomDocument(bytes));
   const ends = await Promise.allSettled(jobs.map((job, i) => write(job, documents[i] as Buffer)));
@@ -57,14 +57,14 @@ test("documents written in one batch get separate files, and one failure does no
 test("documents that come one at a time each get their own hash and key, also after one has failed", async (t) => {
   const directory = await createTempDirectory(t);
   const keys = deriveSpoolKeys(randomBytes(32));
-  const scribe = new SmallFileWriter(directory, keys, systemClock);
-  t.after(() => scribe.close());
+  const writer = new SmallFileWriter(directory, keys, systemClock);
+  t.after(() => writer.close());
   const fileKeys = new Set<string | undefined>();
   for (const [i, bytes] of [250_000, 10, 250_000, 250_000, 10].entries()) {
     const job = buildSpoolJob({ id: `job-${i}` as JobId });
     const path = jobFile(directory, job.id);
     const document = randomDocument(bytes);
-    const { hash } = await scribe.write(pageOf(job), [document.subarray(0, 5), document.subarray(5)]);
+    const { hash } = await writer.write(pageOf(job), [document.subarray(0, 5), document.subarray(5)]);
     assert.equal(hash, sha256(document));
     assert.equal((await readHeader(path, job.id, keys))?.document?.hash, hash);
     fileKeys.add(
@@ -72,7 +72,7 @@ test("documents that come one at a time each get their own hash and key, also af
         ?.export()
         .toString("hex"),
     );
-    await assert.rejects(scribe.write(pageOf(job), [randomDocument(100)]), { code: "EEXIST" });
+    await assert.rejects(writer.write(pageOf(job), [randomDocument(100)]), { code: "EEXIST" });
   }
   assert.equal(fileKeys.size, 5);
 });
@@ -80,12 +80,12 @@ test("documents that come one at a time each get their own hash and key, also af
 test("documents exceeding the write buffer are written intact in several rounds", async (t) => {
   const directory = await createTempDirectory(t);
   const keys = deriveSpoolKeys(randomBytes(32));
-  const scribe = new SmallFileWriter(directory, keys, systemClock);
-  t.after(() => scribe.close());
+  const writer = new SmallFileWriter(directory, keys, systemClock);
+  t.after(() => writer.close());
   const write = async (i: number): Promise<void> => {
     const job = buildSpoolJob({ id: `job-${i}` as JobId });
     const document = randomDocument(1 + ((i * 77_777) % Math.floor(sharedBufferBytes / 3)));
-    const { hash } = await scribe.write(pageOf(job), [document]);
+    const { hash } = await writer.write(pageOf(job), [document]);
     assert.equal(hash, sha256(document));
     assert.ok((await readAll(readDocument(jobFile(directory, job.id), job.id, keys))).equals(document));
   };
@@ -96,10 +96,10 @@ test("documents exceeding the write buffer are written intact in several rounds"
 test("spool writes resume after a temporary disk failure under constant load", async (t) => {
   const directory = await createTempDirectory(t);
   const keys = deriveSpoolKeys(randomBytes(32));
-  const scribe = new SmallFileWriter(directory, keys, systemClock);
-  t.after(() => scribe.close());
+  const writer = new SmallFileWriter(directory, keys, systemClock);
+  t.after(() => writer.close());
   const write = (id: string) =>
-    scribe.write(pageOf(buildSpoolJob({ id: id as JobId })), [randomDocument(1_000)]);
+    writer.write(pageOf(buildSpoolJob({ id: id as JobId })), [randomDocument(1_000)]);
   await mkdir(join(directory, "write-ahead")); // a directory in its place makes the log impossible to open
   await assert.rejects(write("first"), { code: "EISDIR" });
   await assert.rejects(write("second"), { code: "EISDIR" });
@@ -110,17 +110,17 @@ test("spool writes resume after a temporary disk failure under constant load", a
 test("the spool's writer thread exits when idle and restarts on demand", async (t) => {
   const directory = await createTempDirectory(t);
   const clock = new ManualClock();
-  const scribe = new SmallFileWriter(directory, deriveSpoolKeys(randomBytes(32)), clock);
-  t.after(() => scribe.close());
+  const writer = new SmallFileWriter(directory, deriveSpoolKeys(randomBytes(32)), clock);
+  t.after(() => writer.close());
   const write = (id: string) =>
-    scribe.write(pageOf(buildSpoolJob({ id: id as JobId })), [randomDocument(1_000)]);
-  assert.equal(scribe.awake, false);
+    writer.write(pageOf(buildSpoolJob({ id: id as JobId })), [randomDocument(1_000)]);
+  assert.equal(writer.awake, false);
   await write("first");
   await clock.advance(writerIdleMs - 1);
   await write("second");
   await clock.advance(writerIdleMs);
-  assert.equal(scribe.awake, true, "the second came after the thread was last looked at");
+  assert.equal(writer.awake, true, "the second came after the thread was last looked at");
   await clock.advance(writerIdleMs);
-  assert.equal(scribe.awake, false);
+  assert.equal(writer.awake, false);
   assert.equal((await write("third")).bytes, 1_000);
 });

@@ -9,9 +9,9 @@ import { fc } from "../../runner/properties.ts";
 
 const queueOf = (
   clock: ManualClock,
-  more: { mostRunning?: number; mostWaiting?: number; mostWeight?: number } = {},
+  more: { maxRunning?: number; maxWaiting?: number; maxWeight?: number } = {},
 ): BoundedQueue =>
-  createBoundedQueue({ name: "test", clock, mostRunning: 1, mostWaiting: 10, patienceMs: 5_000, ...more });
+  createBoundedQueue({ name: "test", clock, maxRunning: 1, maxWaiting: 10, maxPauseMs: 5_000, ...more });
 
 /** Creates a task that finishes when `end` is called. */
 function work<T>(result: T): { run: () => Promise<T>; end: () => void; started: Promise<void> } {
@@ -32,7 +32,7 @@ const flushPromises = async (): Promise<void> => {
 };
 
 test("queued tasks start in arrival order, within the concurrency limit", async () => {
-  const queue = queueOf(new ManualClock(), { mostRunning: 2 });
+  const queue = queueOf(new ManualClock(), { maxRunning: 2 });
   const order: number[] = [];
   const works = [0, 1, 2, 3].map((n) => work(n));
   const results = works.map(({ run }, n) =>
@@ -52,7 +52,7 @@ test("queued tasks start in arrival order, within the concurrency limit", async 
 });
 
 test("a full task queue refuses as overloaded, and accepts again when there is room", async () => {
-  const queue = queueOf(new ManualClock(), { mostWaiting: 1 });
+  const queue = queueOf(new ManualClock(), { maxWaiting: 1 });
   const first = work("a");
   const second = work("b");
   const running = queue.run(first.run);
@@ -70,7 +70,7 @@ test("a full task queue refuses as overloaded, and accepts again when there is r
 
 for (const obstacle of ["weight", "a pause"])
   test(`slots left idle by ${obstacle} do not raise the queue's length limit`, async () => {
-    const queue = queueOf(new ManualClock(), { mostRunning: 3, mostWaiting: 1, mostWeight: 100 });
+    const queue = queueOf(new ManualClock(), { maxRunning: 3, maxWaiting: 1, maxWeight: 100 });
     const first = work("a");
     const running = queue.run(first.run, { weight: obstacle === "weight" ? 100 : 1 });
     const resume = obstacle === "a pause" ? queue.pause() : undefined;
@@ -84,7 +84,7 @@ for (const obstacle of ["weight", "a pause"])
   });
 
 test("a heavy task waits for capacity, and one heavier than the total runs alone", async () => {
-  const queue = queueOf(new ManualClock(), { mostRunning: 3, mostWeight: 100 });
+  const queue = queueOf(new ManualClock(), { maxRunning: 3, maxWeight: 100 });
   const light = work("light");
   const heavy = work("heavy");
   const giant = work("giant");
@@ -108,7 +108,7 @@ test("a heavy task waits for capacity, and one heavier than the total runs alone
 
 test("a paused queue starts nothing until a timeout, and then one task at a time", async () => {
   const clock = new ManualClock();
-  const queue = queueOf(clock, { mostRunning: 2 });
+  const queue = queueOf(clock, { maxRunning: 2 });
   const resume = queue.pause();
   const works = [work(0), work(1)];
   const results = works.map(({ run }) => queue.run(run));
@@ -200,7 +200,7 @@ test("under random operations the task queue keeps its limits and drains", async
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 60, size: "max" }), async (steps) => {
       const clock = new ManualClock();
-      const queue = queueOf(clock, { mostRunning: 3, mostWaiting: 5, mostWeight: 100 });
+      const queue = queueOf(clock, { maxRunning: 3, maxWaiting: 5, maxWeight: 100 });
       const ends: (() => void)[] = [];
       const resumes: (() => void)[] = [];
       const settled: Promise<unknown>[] = [];
@@ -208,7 +208,7 @@ test("under random operations the task queue keeps its limits and drains", async
       for (const one of steps) {
         if (one.kind === "come") {
           const held = work("x");
-          const came = queue.run(
+          const started = queue.run(
             async () => {
               weight += one.weight;
               ends.push(held.end);
@@ -218,7 +218,7 @@ test("under random operations the task queue keeps its limits and drains", async
             },
             { weight: one.weight },
           );
-          settled.push(came.catch(() => {}));
+          settled.push(started.catch(() => {}));
         } else if (one.kind === "end") ends.shift()?.();
         else if (one.kind === "pause") resumes.push(queue.pause());
         else if (one.kind === "resume") resumes.shift()?.();

@@ -60,7 +60,7 @@ test("rsyslogd receives the log over UDP and TCP, and the connection test notice
 }, async (t) => {
   const { at, lineWith, stop } = await startRsyslog(t);
   await lineWith(/^imtcp\|1\|daemon\.info\|hall\|quoin\|syslog\|.*test from the console/);
-  assert.equal((await trySending(at)).said, "syslog-sent");
+  assert.equal((await trySending(at)).code, "syslog-sent");
   const config = { log: { ...defaultConfig.log }, box: { name: "salle 12" } };
   const forwarding = forwardLog(config, systemClock);
   t.after(() => forwarding.stop());
@@ -88,10 +88,10 @@ test("rsyslogd receives the log over UDP and TCP, and the connection test notice
     /^imtcp\|1\|authpriv\.warning\|salle-12\|quoin\|security\|.*"192\.0\.2\.7","count":980,"msg":"wrong try"/,
   );
   await stop();
-  assert.equal((await trySending(`tcp://${at}`)).said, "syslog-silent");
+  assert.equal((await trySending(`tcp://${at}`)).code, "syslog-silent");
   await until(
     "the refusal of UDP",
-    async () => (await trySending(`udp://${at}`)).said === "syslog-silent" || undefined,
+    async () => (await trySending(`udp://${at}`)).code === "syslog-silent" || undefined,
   );
 });
 

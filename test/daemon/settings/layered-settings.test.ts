@@ -96,7 +96,7 @@ test("command-line options override the operator's settings file, which override
   const box = await readSettings(inputs);
   const fixed = (
     await box.change({ values: { "spool.holdHours": "1 h", "listen.http": "0.0.0.0:80" }, ...by })
-  )?.misfits;
+  )?.problems;
   assert.deepEqual(
     fixed?.map(({ setting, why }) => [setting, why?.code, why?.with?.["where"]]),
     [
@@ -147,7 +147,7 @@ test("an invalid settings change is rejected whole, naming its fields", async ()
   });
   const box = await readSettings(inputs);
   const codes = async (values: Record<string, string>): Promise<unknown[]> =>
-    ((await box.change({ values, ...by }))?.misfits ?? []).map(({ setting, why }) => [setting, why?.code]);
+    ((await box.change({ values, ...by }))?.problems ?? []).map(({ setting, why }) => [setting, why?.code]);
   assert.deepEqual(
     await codes({ "spool.holdHours": "tomorrow", "inspect.dpi": "50.5", "listen.http": "localhost" }),
     [
@@ -257,7 +257,7 @@ test("changing the mailbox server ends trust in its sender checks, or is refused
   const fixed = await readSettings(createSources({}, "mailToPrint: { trustedService: mx }"));
   const refused = await fixed.change({ values: { ...mailbox, [server]: "imap.two.example" }, ...by });
   assert.deepEqual(
-    refused?.misfits?.map(({ setting, why }) => [setting, why?.code]),
+    refused?.problems?.map(({ setting, why }) => [setting, why?.code]),
     [[trust, "fixed"]],
   );
 });

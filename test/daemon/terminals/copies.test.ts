@@ -15,13 +15,13 @@ const card = Object.keys(people).find((each) => people[each]?.release === "manua
 /** Signs in a user with several activities at a copier that requires one. */
 function signIn(documents: number): TerminalSimulation {
   const simulation = new TerminalSimulation();
-  simulation.hear({ name: "card", number: card });
+  simulation.receive({ name: "card", number: card });
   const person = people[card] as (typeof people)[string] & object;
-  simulation.hear({ name: "known", id: simulation.lastId, person });
+  simulation.receive({ name: "known", id: simulation.lastId, person });
   const jobs = Array.from({ length: documents }, (_, i) => buildJob(person.id, i + 1));
   const userCredit = { balance: money(1_000), reserved: money(0), spendable: money(1_000), limited: true };
-  simulation.hear({ name: "listed", id: simulation.lastId, jobs, userCredit, asksCopies: true });
-  simulation.hear({ name: "priced", id: simulation.lastId, prices: [] });
+  simulation.receive({ name: "listed", id: simulation.lastId, jobs, userCredit, asksCopies: true });
+  simulation.receive({ name: "priced", id: simulation.lastId, prices: [] });
   return simulation;
 }
 
@@ -31,7 +31,7 @@ const screenText = (simulation: TerminalSimulation): string =>
 test("a digit key chooses the activity for copies and opens the job list", () => {
   const simulation = signIn(1);
   assert.match(screenText(simulation), /What are your copies for\?/);
-  simulation.hear({
+  simulation.receive({
     name: "activities",
     id: simulation.lastId,
     found: [{ name: "P-1" }, { name: "P-2", title: "Alpes" }],
@@ -44,7 +44,7 @@ test("a digit key chooses the activity for copies and opens the job list", () =>
   );
   simulation.now += readingMs;
   assert.deepEqual(
-    simulation.hear({ name: "key", key: "2" }).filter(({ name }) => name === "copy-for"),
+    simulation.receive({ name: "key", key: "2" }).filter(({ name }) => name === "copy-for"),
     [{ name: "copy-for", activity: "P-2" }],
   );
   assert.equal(simulation.session.state.name, "list");
@@ -52,7 +52,7 @@ test("a digit key chooses the activity for copies and opens the job list", () =>
 
 test("the * key skips the activity prompt for copies, and the prompt does not return", () => {
   const simulation = signIn(1);
-  const effects = simulation.hear({ name: "key", key: "back" });
+  const effects = simulation.receive({ name: "key", key: "back" });
   assert.equal(simulation.session.state.name, "list");
   assert.ok(effects.every(({ name }) => name !== "copy-for"));
   press(simulation, "1");

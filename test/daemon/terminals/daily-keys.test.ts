@@ -52,13 +52,13 @@ class Visitor extends TerminalSimulation {
   }
 
   card(): this {
-    this.hear({ name: "card", number: `card-${this.person.id}` });
+    this.receive({ name: "card", number: `card-${this.person.id}` });
     return this.settled();
   }
 
   press(keys: string): this {
     for (const key of keys) {
-      this.hear({ name: "key", key: key === "#" ? "enter" : key === "*" ? "back" : (key as TerminalKey) });
+      this.receive({ name: "key", key: key === "#" ? "enter" : key === "*" ? "back" : (key as TerminalKey) });
       this.settled();
     }
     return this;
@@ -70,17 +70,17 @@ class Visitor extends TerminalSimulation {
       this.open.splice(this.open.indexOf(request), 1);
       if (!("id" in request)) continue;
       const { id } = request;
-      if (request.name === "sign-in-by-card") this.hear({ name: "known", id, person: this.person });
+      if (request.name === "sign-in-by-card") this.receive({ name: "known", id, person: this.person });
       if (request.name === "list")
-        this.hear({ name: "listed", id, jobs: this.jobs, messages: this.messages });
+        this.receive({ name: "listed", id, jobs: this.jobs, messages: this.messages });
       if (request.name === "activities")
-        this.hear({ name: "activities", id, found: [{ name: "P-1" }, { name: "P-2" }], total: 2 });
+        this.receive({ name: "activities", id, found: [{ name: "P-1" }, { name: "P-2" }], total: 2 });
       if (request.name === "price") {
         const prices = request.asks.map((ask): PricedOffer => ({ ...ask, answer: priceOf(100) }));
         const elsewhere = new Map(
           request.asks.map((ask) => [ask.job, { printer: "ailleurs" as never, price: money(50) }]),
         );
-        this.hear({ name: "priced", id, prices, ...(this.dearer ? { elsewhere } : {}) });
+        this.receive({ name: "priced", id, prices, ...(this.dearer ? { elsewhere } : {}) });
       }
       this.settled();
     }
@@ -101,7 +101,7 @@ class Visitor extends TerminalSimulation {
       verified: true,
       heldAgain: false,
     };
-    this.hear(
+    this.receive(
       problem ? { name: "failed", id: release.id, problem } : { name: "ended", id: release.id, settled },
     );
     return this.settled();
@@ -241,7 +241,7 @@ test("keys pressed before a card is refused do not start a sign-in code", () => 
   visitor.card().press("1##");
   const request = visitor.asked.at(-1);
   assert.ok(request?.name === "sign-in-by-card");
-  visitor.hear({ name: "failed", id: request.id, problem: refuse("sign-in-failed") });
+  visitor.receive({ name: "failed", id: request.id, problem: refuse("sign-in-failed") });
   assert.equal(visitor.at, "message");
   assert.equal(visitor.asked.length, 1);
 });
@@ -264,8 +264,8 @@ test("a terminal message counts as read only if shown long enough, and otherwise
     ["0"],
   );
   const touched = new Visitor(withMessages("confirm", "info")).card();
-  touched.hear({ name: "read", message: "1" });
+  touched.receive({ name: "read", message: "1" });
   assert.deepEqual(confirmed(touched), [], "a touch names the message it was for");
-  touched.hear({ name: "read", message: "0" });
+  touched.receive({ name: "read", message: "0" });
   assert.deepEqual(confirmed(touched), ["0"]);
 });

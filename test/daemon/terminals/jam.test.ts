@@ -11,11 +11,11 @@ test("a key press after a long jam does not revive the session, which ends when 
   const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const release = life.lastId;
-  life.hear({ name: "progress", id: release, progress: { state: "stopped", mayStop: true } });
+  life.receive({ name: "progress", id: release, progress: { state: "stopped", mayStop: true } });
   life.wait(100_000);
   press(life, "5", "1", "enter");
   assert.equal(life.session.state.name, "stopped");
-  life.hear({ name: "progress", id: release, progress: { state: "printing" } });
+  life.receive({ name: "progress", id: release, progress: { state: "printing" } });
   assert.equal(life.session.state.name, "idle");
 });
 
@@ -23,10 +23,10 @@ test("stopping a print at a long-idle terminal shows its result, but not the own
   const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const release = life.lastId;
-  life.hear({ name: "progress", id: release, progress: { state: "stopped", mayStop: true } });
+  life.receive({ name: "progress", id: release, progress: { state: "stopped", mayStop: true } });
   life.wait(130_000);
   assert.ok(!("credit" in buildScreen(life.session, life.now)));
-  const effects = life.hear({ name: "key", key: "2" });
+  const effects = life.receive({ name: "key", key: "2" });
   assert.ok(effects.some((effect) => effect.name === "stop" && effect.release === release));
   const settled = {
     charged: money(50),
@@ -35,8 +35,8 @@ test("stopping a print at a long-idle terminal shows its result, but not the own
     verified: true,
     heldAgain: false,
   };
-  life.hear({ name: "ended", id: release, settled });
-  life.hear({ name: "changed", user: "amelie" as UserId });
+  life.receive({ name: "ended", id: release, settled });
+  life.receive({ name: "changed", user: "amelie" as UserId });
   const screen = buildScreen(life.session, life.now);
   assert.ok(screen.state === "result");
   assert.deepEqual(
@@ -57,9 +57,9 @@ test("a price change after the user has left signs them out and leaves the job h
   const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const release = life.lastId;
-  life.hear({ name: "progress", id: release, progress: { state: "stopped", mayStop: true } });
+  life.receive({ name: "progress", id: release, progress: { state: "stopped", mayStop: true } });
   life.wait(130_000);
-  life.hear({ name: "failed", id: release, problem: { refused: "price-changed", with: { total: 777 } } });
+  life.receive({ name: "failed", id: release, problem: { refused: "price-changed", with: { total: 777 } } });
   assert.equal(life.session.state.name, "idle");
 });
 
@@ -69,7 +69,7 @@ test("a terminal reports a print rule added since the job was shown, and prints 
   const effects = () =>
     life.asked.flatMap((effect) => (effect.name === "release" ? [effect.order.effect] : []));
   life.live.clear();
-  life.hear({
+  life.receive({
     name: "failed",
     id: life.lastId,
     problem: { refused: "price-changed", with: { total: 100, effect: "black" } },

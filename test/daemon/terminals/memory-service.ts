@@ -57,7 +57,7 @@ export class MemoryService implements TerminalService {
   /** Every requested release, in order, including refused ones. */
   readonly asked: ReleaseRequest[] = [];
   readonly printing: PrintingNow[] = [];
-  readonly told = new Map<UserId, readonly Message[]>();
+  readonly messagesByUser = new Map<UserId, readonly Message[]>();
   readonly wrongTries: string[] = [];
   /** Refusals to return for the next releases, oldest first. */
   readonly refuseNext: Refusal[] = [];
@@ -285,13 +285,13 @@ export class MemoryService implements TerminalService {
   }
 
   messages(id: UserId): readonly Message[] {
-    return this.told.get(id) ?? [];
+    return this.messagesByUser.get(id) ?? [];
   }
 
   async confirmMessage(id: UserId, message: string, by: Actor): Promise<unknown> {
     this.#failing();
     assert.equal(id, `u-${by.name}`, "nobody else confirms");
-    this.told.set(
+    this.messagesByUser.set(
       id,
       this.messages(id).filter((one) => one.id !== message),
     );
@@ -332,7 +332,7 @@ export class MemoryService implements TerminalService {
       quote: priced,
       stopped: false,
       left: false,
-      tell: (progress) => {
+      reportProgress: (progress) => {
         for (const follower of followers) follower(progress);
       },
       end: (impressions, review) => {
@@ -360,10 +360,10 @@ export class MemoryService implements TerminalService {
     this.printing.push(now);
     return {
       done: promise,
-      follow: (tell) => {
-        followers.add(tell);
-        tell({ state: "sending" });
-        return () => followers.delete(tell);
+      follow: (listener) => {
+        followers.add(listener);
+        listener({ state: "sending" });
+        return () => followers.delete(listener);
       },
       leave: () => {
         now.left = true;

@@ -63,7 +63,7 @@ const text = (language: Language): string =>
 const remainingMessages = (): string[] => service.messages(hugo).map(({ id }) => id);
 
 test("messages appear only after the PIN, where * goes to the next and # confirms one", async () => {
-  service.told.set(hugo, [message("lost", "info"), message("Essay", "confirm")]);
+  service.messagesByUser.set(hugo, [message("lost", "info"), message("Essay", "confirm")]);
   service.job({ owner: "hugo", title: "b.pdf", pages: "a" });
   await terminal.card("H1");
   assert.equal(shownMessage(), "pin");
@@ -86,7 +86,7 @@ test("messages appear only after the PIN, where * goes to the next and # confirm
 });
 
 test("a postponed or ignored terminal message reappears at the next sign-in", async () => {
-  service.told.set(hugo, [message("Essay", "confirm")]);
+  service.messagesByUser.set(hugo, [message("Essay", "confirm")]);
   await terminal.login("hugo", "2580");
   await press("*");
   assert.deepEqual([shownMessage(), remainingMessages()], ["list", ["Essay"]]);
@@ -100,7 +100,7 @@ test("a postponed or ignored terminal message reappears at the next sign-in", as
 });
 
 test("if a message's confirmation cannot be saved, the user continues and sees it again later", async () => {
-  service.told.set(hugo, [message("Essay", "confirm")]);
+  service.messagesByUser.set(hugo, [message("Essay", "confirm")]);
   await terminal.login("hugo", "2580");
   service.failNext = new Error("the store is away");
   await terminal.read("Essay");
@@ -108,7 +108,7 @@ test("if a message's confirmation cannot be saved, the user continues and sees i
 });
 
 test("an informational message about a print is not repeated after its result screen", async () => {
-  service.told.set(hugo, [
+  service.messagesByUser.set(hugo, [
     message("a", "info", { event: "printed" }),
     message("b", "confirm", { event: "printed" }),
   ]);
@@ -118,7 +118,7 @@ test("an informational message about a print is not repeated after its result sc
 
 test("automatic release prints first and shows the user's messages afterwards", async () => {
   const auto = "u-auto" as UserId;
-  service.told.set(auto, [message("Essay", "confirm")]);
+  service.messagesByUser.set(auto, [message("Essay", "confirm")]);
   service.job({ owner: "auto", title: "b.pdf", pages: "a" });
   service.job({ owner: "auto", title: "c.pdf", pages: "a", strength: "named" });
   await terminal.card("A1");

@@ -182,7 +182,7 @@ test("after a user leaves mid-print, the terminal shows only that printing is in
   await terminal.card("H1");
   await press("##");
   await press("*");
-  service.printing[0]?.tell({ state: "printing", impressions: 1 });
+  service.printing[0]?.reportProgress({ state: "printing", impressions: 1 });
   const { behind } = shows("idle");
   assert.deepEqual(behind, [{ printer: "hall", impressions: 1, expected: 3, stopped: false }]);
   assert.match(text(), /hall is still printing: 1 \/ 3\. You can start\./);
@@ -192,7 +192,7 @@ test("after a user leaves mid-print, the terminal shows only that printing is in
   const unfollow = terminal.follow(() => turned++);
   clock.advance(2 * pageMs);
   assert.equal(turned, 2, "the display turns to it by itself");
-  service.printing[0]?.tell({ state: "stopped", impressions: 1 });
+  service.printing[0]?.reportProgress({ state: "stopped", impressions: 1 });
   assert.match(twoLineText("fr"), /\| hall \/ est arrêtée$/);
   assert.doesNotMatch(JSON.stringify(terminal.screen()), /secret|Hugo|hugo/);
   await terminal.card("A1");

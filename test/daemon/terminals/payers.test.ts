@@ -21,12 +21,12 @@ const payers: Payers = {
 
 function signIn(documents: number, choice?: Payers): TerminalSimulation {
   const simulation = new TerminalSimulation();
-  simulation.hear({ name: "card", number: card });
+  simulation.receive({ name: "card", number: card });
   const person = people[card] as (typeof people)[string] & object;
-  simulation.hear({ name: "known", id: simulation.lastId, person });
+  simulation.receive({ name: "known", id: simulation.lastId, person });
   const jobs = Array.from({ length: documents }, (_, i) => buildJob(person.id, i + 1));
-  simulation.hear({ name: "listed", id: simulation.lastId, jobs, ...(choice ? { payers: choice } : {}) });
-  simulation.hear({ name: "priced", id: simulation.lastId, prices: [] });
+  simulation.receive({ name: "listed", id: simulation.lastId, jobs, ...(choice ? { payers: choice } : {}) });
+  simulation.receive({ name: "priced", id: simulation.lastId, prices: [] });
   return simulation;
 }
 
@@ -38,7 +38,7 @@ test("the terminal shows who pays for copies, and key 9 changes the payer, acros
   assert.match(screenText(simulation), /9 +Copies paid by +Lettres · €500\.00 left/);
   press(simulation, "9", "0");
   assert.match(screenText(simulation), /Who pays for your copies\?.*1 +Myself · €0\.00 left/);
-  const effects = simulation.hear({ name: "key", key: "1" }).filter(({ name }) => name !== "wake");
+  const effects = simulation.receive({ name: "key", key: "1" }).filter(({ name }) => name !== "wake");
   assert.partialDeepStrictEqual(effects, [{ name: "pay-copies-by", purse: "credit" }, { name: "list" }]);
   assert.equal(simulation.session.state.name, "list");
 });
@@ -57,7 +57,7 @@ test("a person who may charge more budgets than a terminal lists reads how to re
 test("the terminal reports a refused payer, and does not ask users who have only one", () => {
   const simulation = signIn(1, payers);
   press(simulation, "enter", "9", "2");
-  simulation.hear({
+  simulation.receive({
     name: "failed",
     id: simulation.lastId,
     problem: { refused: "purse-not-allowed", with: { name: "A" } },

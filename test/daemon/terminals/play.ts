@@ -130,10 +130,10 @@ class ScriptPlayer {
   #printer(what: string, facts: Facts): void {
     const now = this.service.printing[0] ?? assert.fail("nothing is printing");
     const out = facts["out"] === undefined ? {} : { impressions: Number(facts["out"]) };
-    if (what === "prints") now.tell({ state: "printing", ...out });
-    else if (what === "waits") now.tell({ state: "waiting" });
+    if (what === "prints") now.reportProgress({ state: "printing", ...out });
+    else if (what === "waits") now.reportProgress({ state: "waiting" });
     else if (what === "stops")
-      now.tell({
+      now.reportProgress({
         state: "stopped",
         ...out,
         reasons: [facts["reason"] ?? "none"],

@@ -25,7 +25,7 @@ type Act = (simulation: TerminalSimulation) => void;
 const signIn =
   (number: string): Act =>
   (simulation) => {
-    simulation.hear({ name: "card", number });
+    simulation.receive({ name: "card", number });
     for (let answers = 0; answers < 3; answers++) {
       const last = simulation.open.at(-1);
       if (last && last.name !== "release") simulation.answer(last, 1);
@@ -39,7 +39,7 @@ const act: fc.Arbitrary<Act> = fc.oneof(
     arbitrary: fc.constantFrom(...Object.keys(people), "card-unknown").map(
       (number): Act =>
         (simulation) =>
-          void simulation.hear({ name: "card", number }),
+          void simulation.receive({ name: "card", number }),
     ),
   },
   // Press Enter more often than other keys, because it reaches the deepest states.
@@ -48,7 +48,7 @@ const act: fc.Arbitrary<Act> = fc.oneof(
     arbitrary: fc.constantFrom<TerminalKey>(...keys, "enter", "enter", "enter").map(
       (key): Act =>
         (simulation) =>
-          void simulation.hear({ name: "key", key }),
+          void simulation.receive({ name: "key", key }),
     ),
   },
   {
@@ -82,19 +82,20 @@ const act: fc.Arbitrary<Act> = fc.oneof(
     arbitrary: fc.constantFrom(...persons).map(
       ({ id }): Act =>
         (simulation) =>
-          void simulation.hear({ name: "changed", user: id }),
+          void simulation.receive({ name: "changed", user: id }),
     ),
   },
   {
     weight: 1,
     arbitrary: fc.constant(
-      (simulation: TerminalSimulation) => void simulation.hear({ name: "secret", secret: "sésame" }),
+      (simulation: TerminalSimulation) => void simulation.receive({ name: "secret", secret: "sésame" }),
     ),
   },
   {
     weight: 1,
     arbitrary: fc.constant(
-      (simulation: TerminalSimulation) => void simulation.hear({ name: "identify", queue: "q" as QueueName }),
+      (simulation: TerminalSimulation) =>
+        void simulation.receive({ name: "identify", queue: "q" as QueueName }),
     ),
   },
 );
@@ -135,7 +136,7 @@ test("a terminal ignores a late response meant for an earlier session", () => {
         for (const each of acts) each(simulation);
         simulation.now += sameCardMs;
         const before = simulation.asked.filter(({ name }) => name !== "release");
-        simulation.hear({ name: "card", number: "card-amelie" });
+        simulation.receive({ name: "card", number: "card-amelie" });
         const { state } = simulation.session;
         for (const how of answers)
           if (before.length > 0) simulation.answer(before[how % before.length] as Effect, how);

@@ -14,7 +14,7 @@ test("finishing a jammed print elsewhere closes the job list at the first termin
   const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const id = life.lastId;
-  life.hear({ name: "progress", id, progress: { state: "stopped", resumable: true } });
+  life.receive({ name: "progress", id, progress: { state: "stopped", resumable: true } });
   const settled = {
     charged: money(50),
     refunded: money(50),
@@ -23,7 +23,7 @@ test("finishing a jammed print elsewhere closes the job list at the first termin
     heldAgain: false,
     rest: { printer: "hall", page: 2 },
   };
-  const effects = life.hear({ name: "ended", id, settled });
+  const effects = life.receive({ name: "ended", id, settled });
   assert.deepEqual(
     effects.filter(({ name }) => name === "release" || name === "list"),
     [],

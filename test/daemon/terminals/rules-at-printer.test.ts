@@ -102,7 +102,7 @@ test("an activity is chosen at a terminal by digit, paging or search, and saved 
   assert.match(text(), /for\? 1 P-4711 /);
   await keys("1");
   assert.deepEqual(
-    service.asked.map((request) => (request as { said?: object }).said),
+    service.asked.map((request) => (request as { jobAnswer?: object }).jobAnswer),
     [undefined, { activity: "P-4711" }],
   );
 });

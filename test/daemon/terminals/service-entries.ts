@@ -46,7 +46,7 @@ export interface NewJob {
 export interface PrintingNow {
   readonly request: ReleaseRequest;
   readonly quote: Quote;
-  readonly tell: (progress: Progress) => void;
+  readonly reportProgress: (progress: Progress) => void;
   /** Ends the job at the printer, with `impressions` sides printed. */
   readonly end: (impressions: number, review?: string) => void;
   stopped: boolean;

@@ -18,11 +18,11 @@ import { press, startSessionWithCard, TerminalSimulation } from "./terminal-simu
 test("repeated reads of one card start no second session, but another card does", () => {
   const life = startSessionWithCard("card-amelie");
   const { state } = life.session;
-  life.hear({ name: "card", number: "card-amelie" });
+  life.receive({ name: "card", number: "card-amelie" });
   assert.deepEqual(life.session.state, state);
   assert.ok(
     life
-      .hear({ name: "card", number: "card-karim" })
+      .receive({ name: "card", number: "card-karim" })
       .some((effect) => effect.name === "signed-out" && effect.user === "amelie"),
   );
   assert.equal(life.session.state.name, "checking");
@@ -34,27 +34,27 @@ test("a card left on the reader neither interrupts PIN entry nor undoes a sign-o
   const lie = (ms: number): void => {
     for (let passed = 0; passed < ms; passed += 300) {
       life.wait(300);
-      life.hear({ name: "card", number: "card-karim" });
+      life.receive({ name: "card", number: "card-karim" });
     }
   };
-  life.hear({ name: "card", number: "card-karim" });
-  life.hear({ name: "known", id: life.lastId, person: people["card-karim"] as Person });
+  life.receive({ name: "card", number: "card-karim" });
+  life.receive({ name: "known", id: life.lastId, person: people["card-karim"] as Person });
   for (const key of ["4", "7", "1", "1"] as const) {
     lie(900);
     press(life, key);
   }
   press(life, "enter");
-  life.hear({ name: "pin-right", id: life.lastId });
+  life.receive({ name: "pin-right", id: life.lastId });
   assert.equal(state(), "opening");
-  life.hear({ name: "listed", id: life.lastId, jobs: [buildJob("karim", 1)] });
-  life.hear({ name: "priced", id: life.lastId, prices: [] });
+  life.receive({ name: "listed", id: life.lastId, jobs: [buildJob("karim", 1)] });
+  life.receive({ name: "priced", id: life.lastId, prices: [] });
   lie(3_000);
   press(life, "back");
   assert.equal(state(), "idle");
   lie(60_000);
   assert.equal(state(), "idle", "the terminal is free while the card still lies there");
   life.wait(sameCardMs);
-  life.hear({ name: "card", number: "card-karim" });
+  life.receive({ name: "card", number: "card-karim" });
   assert.equal(state(), "checking", "taken up and shown again");
 });
 
@@ -62,7 +62,7 @@ test("a user who signs out by mistake can tap their card again immediately", () 
   const life = startSessionWithCard("card-amelie");
   press(life, "back");
   assert.equal(life.session.state.name, "idle");
-  life.hear({ name: "card", number: "card-amelie" });
+  life.receive({ name: "card", number: "card-amelie" });
   assert.equal(life.session.state.name, "checking");
 });
 
@@ -72,9 +72,9 @@ test("a job that is printing is not listed at a terminal, even for its owner", (
   assert.equal(life.session.state.name, "releasing");
   press(life, "back");
   life.wait(sameCardMs);
-  life.hear({ name: "card", number: "card-amelie" });
-  life.hear({ name: "known", id: life.lastId, person: people["card-amelie"] as Person });
-  life.hear({ name: "listed", id: life.lastId, jobs: [buildJob("amelie", 1), buildJob("amelie", 2)] });
+  life.receive({ name: "card", number: "card-amelie" });
+  life.receive({ name: "known", id: life.lastId, person: people["card-amelie"] as Person });
+  life.receive({ name: "listed", id: life.lastId, jobs: [buildJob("amelie", 1), buildJob("amelie", 2)] });
   const { state } = life.session;
   assert.deepEqual("visit" in state && state.visit.rows.map((row) => row.job.number), [1]);
 });
@@ -83,8 +83,8 @@ test("signing out stops a job at a stalled printer, but lets a running one conti
   const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const release = life.lastId;
-  life.hear({ name: "progress", id: release, progress: { state: "stopped", reasons: [] } });
-  const effects = life.hear({ name: "key", key: "back" });
+  life.receive({ name: "progress", id: release, progress: { state: "stopped", reasons: [] } });
+  const effects = life.receive({ name: "key", key: "back" });
   assert.deepEqual(
     effects.filter(({ name }) => name !== "wake"),
     [
@@ -93,7 +93,7 @@ test("signing out stops a job at a stalled printer, but lets a running one conti
     ],
   );
   assert.deepEqual(
-    life.hear({
+    life.receive({
       name: "ended",
       id: release,
       settled: { charged: money(0), refunded: money(100), impressions: 0, verified: true, heldAgain: true },
@@ -107,10 +107,10 @@ test("signing out stops a job at a stalled printer, but lets a running one conti
   const first = other.lastId;
   assert.ok(
     other
-      .hear({ name: "key", key: "back" })
+      .receive({ name: "key", key: "back" })
       .some((effect) => effect.name === "leave" && effect.release === first),
   );
-  const next = other.hear({
+  const next = other.receive({
     name: "ended",
     id: first,
     settled: { charged: money(100), refunded: money(0), impressions: 2, verified: true, heldAgain: false },
@@ -126,10 +126,10 @@ test("when a printer resumes long after its user left, the user is signed out an
   const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const release = life.lastId;
-  life.hear({ name: "progress", id: release, progress: { state: "stopped" } });
+  life.receive({ name: "progress", id: release, progress: { state: "stopped" } });
   life.wait(inactivityMs + countdownMs);
   assert.equal(life.session.state.name, "stopped", "clearing a jam takes longer than thirty seconds");
-  life.hear({ name: "progress", id: release, progress: { state: "printing" } });
+  life.receive({ name: "progress", id: release, progress: { state: "printing" } });
   assert.equal(life.session.state.name, "idle");
   assert.equal(life.session.background.length, 1);
 });
@@ -138,30 +138,30 @@ test("Identify-Printer signals an idle terminal for a few seconds, and does not 
   const identify = { name: "identify", queue: "school" as QueueName } as const;
   const at = (life: TerminalSimulation): string => life.session.state.name;
   const resting = new TerminalSimulation();
-  resting.hear(identify);
+  resting.receive(identify);
   assert.equal(at(resting), "identify");
   resting.wait(identifyMs - 1);
   assert.equal(at(resting), "identify");
   resting.wait(1);
   assert.equal(at(resting), "idle");
-  resting.hear(identify);
+  resting.receive(identify);
   press(resting, "4");
   assert.equal(at(resting), "code");
-  resting.hear(identify);
+  resting.receive(identify);
   assert.equal(at(resting), "code");
   const busy = startSessionWithCard("card-amelie");
-  busy.hear(identify);
+  busy.receive(identify);
   assert.equal(at(busy), "list");
 });
 
 test("a key pressed just as the price changes does not accept the new price", () => {
   const life = startSessionWithCard("card-amelie");
   press(life, "1", "enter");
-  life.hear({ name: "changed", user: "amelie" as UserId });
-  life.hear({ name: "listed", id: life.lastId, jobs: [buildJob("amelie", 1), buildJob("amelie", 2)] });
+  life.receive({ name: "changed", user: "amelie" as UserId });
+  life.receive({ name: "listed", id: life.lastId, jobs: [buildJob("amelie", 1), buildJob("amelie", 2)] });
   const request = life.asked.at(-1);
   assert.ok(request?.name === "price");
-  life.hear({
+  life.receive({
     name: "priced",
     id: request.id,
     prices: request.asks.map((ask) => ({ ...ask, answer: priceOf(300) })),
@@ -178,12 +178,12 @@ test("waiting for a scan keeps the terminal session open", () => {
   const life = startSessionWithCard("card-amelie");
   for (let waited = 0; waited < 3 * inactivityMs; waited += inactivityMs / 2) {
     life.wait(inactivityMs / 2);
-    life.hear({ name: "stay" });
+    life.receive({ name: "stay" });
     assert.equal(life.session.state.name, "list");
   }
   life.wait(inactivityMs);
   assert.equal(life.session.state.name, "countdown");
-  life.hear({ name: "stay" });
+  life.receive({ name: "stay" });
   assert.equal(life.session.state.name, "list");
 });
 
@@ -223,14 +223,14 @@ test("a terminal ignores a price quote for a job that has changed since", () => 
   press(life, "2");
   const colour = life.asked.at(-1);
   assert.ok(black?.name === "price" && colour?.name === "price");
-  life.hear({
+  life.receive({
     name: "priced",
     id: black.id,
     prices: black.asks.map((ask) => ({ ...ask, answer: priceOf(50) })),
   });
   press(life, "enter");
   assert.equal(life.session.state.name, "job", "without a price there is nothing to say yes to");
-  life.hear({
+  life.receive({
     name: "priced",
     id: colour.id,
     prices: colour.asks.map((ask) => ({ ...ask, answer: priceOf(400) })),
@@ -246,10 +246,10 @@ test("jobs released together print one at a time, oldest first, each with its ow
   const first = life.asked.at(-1);
   assert.ok(first?.name === "release" && first.order.job === "amelie-job-1");
   assert.equal(life.released, 1, "the second waits for the first");
-  life.hear({ name: "failed", id: first.id, problem: refuse("printer-busy") });
+  life.receive({ name: "failed", id: first.id, problem: refuse("printer-busy") });
   const second = life.asked.at(-1);
   assert.ok(second?.name === "release" && second.order.job === "amelie-job-2");
-  life.hear({
+  life.receive({
     name: "ended",
     id: second.id,
     settled: { charged: money(60), refunded: money(40), impressions: 1, verified: true, heldAgain: false },
@@ -270,23 +270,23 @@ test("prices requested in the previous terminal session do not affect the curren
   const life = new TerminalSimulation();
   const open = (number: string): number => {
     life.now += 5_000;
-    life.hear({ name: "card", number });
-    life.hear({ name: "known", id: life.lastId, person: people[number] as Person });
-    life.hear({ name: "listed", id: life.lastId, jobs: [buildJob("amelie", 1)] });
+    life.receive({ name: "card", number });
+    life.receive({ name: "known", id: life.lastId, person: people[number] as Person });
+    life.receive({ name: "listed", id: life.lastId, jobs: [buildJob("amelie", 1)] });
     return life.lastId;
   };
   const before = open("card-amelie");
   const now = open("card-amelie");
-  life.hear({ name: "priced", id: before, prices: [] });
+  life.receive({ name: "priced", id: before, prices: [] });
   assert.equal(life.session.state.name, "opening");
-  life.hear({ name: "priced", id: now, prices: [] });
+  life.receive({ name: "priced", id: now, prices: [] });
   assert.equal(life.session.state.name, "list");
 });
 
 test("a terminal lists only the user's own held jobs", () => {
   const life = new TerminalSimulation();
-  life.hear({ name: "card", number: "card-amelie" });
-  life.hear({ name: "known", id: life.lastId, person: people["card-amelie"] as Person });
+  life.receive({ name: "card", number: "card-amelie" });
+  life.receive({ name: "known", id: life.lastId, person: people["card-amelie"] as Person });
   const reservation = "r" as ReservationId;
   const jobs = [
     { ...buildJob("amelie", 1), reservation },
@@ -295,7 +295,7 @@ test("a terminal lists only the user's own held jobs", () => {
     buildJob("karim", 4),
     buildJob("amelie", 5),
   ];
-  life.hear({ name: "listed", id: life.lastId, jobs });
+  life.receive({ name: "listed", id: life.lastId, jobs });
   const { state } = life.session;
   assert.deepEqual("visit" in state && state.visit.rows.map((row) => row.job.number), [5]);
 });

@@ -54,7 +54,7 @@ export class TerminalSimulation {
    */
   #deserted = false;
 
-  hear(input: Input): readonly Effect[] {
+  receive(input: Input): readonly Effect[] {
     const before = this.session;
     const { session, effects } = stepSession(before, input, this.now);
     this.session = session;
@@ -131,7 +131,7 @@ export class TerminalSimulation {
       assert.equal(screen.row.price, order.shown, "the price shown is the price asked");
     else if (screen.state === "basket")
       assert.equal(screen.rows.find((row) => row.job === order.job)?.price, order.shown);
-    else if (screen.state === "question") assert.ok(order.said);
+    else if (screen.state === "question") assert.ok(order.jobAnswer);
     else if (screen.state === "price-changed") assert.equal(screen.total, order.shown);
     else assert.fail(`released in ${screen.state}`);
   }
@@ -190,16 +190,20 @@ export class TerminalSimulation {
           : refuse(variant % 3 === 1 ? "sign-in-failed" : "locked", { until: 0 }),
     };
     if (effect.name === "release") return this.#printed(effect, variant, index < 0);
-    if (variant % 4 === 0) return void this.hear(bad);
+    if (variant % 4 === 0) return void this.receive(bad);
     switch (effect.name) {
       case "sign-in-by-card":
-        return void this.hear({ name: "known", id, person: people[effect.number] ?? (persons[0] as Person) });
+        return void this.receive({
+          name: "known",
+          id,
+          person: people[effect.number] ?? (persons[0] as Person),
+        });
       case "sign-in-by-code":
-        return void this.hear({ name: "known", id, person: persons[variant % persons.length] as Person });
+        return void this.receive({ name: "known", id, person: persons[variant % persons.length] as Person });
       case "check-pin":
-        return void this.hear({ name: "pin-right", id });
+        return void this.receive({ name: "pin-right", id });
       case "list":
-        return void this.hear({
+        return void this.receive({
           name: "listed",
           id,
           jobs: jobsOf(effect.user),
@@ -214,7 +218,7 @@ export class TerminalSimulation {
           },
         });
       case "price":
-        return void this.hear({
+        return void this.receive({
           name: "priced",
           id,
           prices: effect.asks.map(
@@ -231,13 +235,13 @@ export class TerminalSimulation {
             variant % 4 === 1 ? new Map(effect.asks.map(({ job }) => [job, cheapElsewhere])) : new Map(),
         });
       case "delete":
-        return void this.hear({ name: "deleted", id });
+        return void this.receive({ name: "deleted", id });
       case "unlock":
-        return void this.hear({ name: "unlocked", id });
+        return void this.receive({ name: "unlocked", id });
       case "confirm":
-        return void this.hear({ name: "confirmed", id });
+        return void this.receive({ name: "confirmed", id });
       case "activities":
-        return void this.hear({
+        return void this.receive({
           name: "activities",
           id,
           found: [{ name: "P-1" }, { name: "P-2", title: "Alpes" }],
@@ -252,13 +256,13 @@ export class TerminalSimulation {
     const { id, order } = effect;
     if (how % 8 < 2 && !again) this.open.push(effect);
     if (how % 8 === 0)
-      return void this.hear({ name: "progress", id, progress: { state: "printing", impressions: how } });
+      return void this.receive({ name: "progress", id, progress: { state: "printing", impressions: how } });
     const jam = { state: "stopped", reasons: ["media-jam"], mayStop: how % 3 === 0 } as const;
-    if (how % 8 === 1) return void this.hear({ name: "progress", id, progress: jam });
+    if (how % 8 === 1) return void this.receive({ name: "progress", id, progress: jam });
     if (!again) this.live.delete(order.job);
     if (how % 8 === 2)
-      return void this.hear({ name: "failed", id, problem: refuse("price-changed", { total: 777 }) });
-    if (how % 8 === 3) return void this.hear({ name: "failed", id, problem: { fault: "printer-failed" } });
+      return void this.receive({ name: "failed", id, problem: refuse("price-changed", { total: 777 }) });
+    if (how % 8 === 3) return void this.receive({ name: "failed", id, problem: { fault: "printer-failed" } });
     const settled = {
       charged: money(100),
       refunded: money(0),
@@ -267,12 +271,12 @@ export class TerminalSimulation {
       heldAgain: how % 8 === 4,
       review: "no-count",
     };
-    this.hear({ name: "ended", id, settled });
+    this.receive({ name: "ended", id, settled });
   }
 
   wait(ms: number): void {
     this.now += ms;
-    if (this.session.wakeAt !== undefined && this.session.wakeAt <= this.now) this.hear({ name: "tick" });
+    if (this.session.wakeAt !== undefined && this.session.wakeAt <= this.now) this.receive({ name: "tick" });
   }
 
   /** Lets time pass, without input or answers, until no timer is left. Returns the elapsed time. */
@@ -281,7 +285,7 @@ export class TerminalSimulation {
     for (let ticks = 0; this.session.wakeAt !== undefined; ticks++) {
       assert.ok(ticks < 100, `stuck in ${this.session.state.name}`);
       this.now = Math.max(this.now, this.session.wakeAt);
-      this.hear({ name: "tick" });
+      this.receive({ name: "tick" });
     }
     return this.now - start;
   }
@@ -309,10 +313,10 @@ export function startSessionWithCard(
   }) => Quote | ReturnType<typeof refuse> = () => priceOf(100),
 ): TerminalSimulation {
   const simulation = new TerminalSimulation();
-  simulation.hear({ name: "card", number: card });
+  simulation.receive({ name: "card", number: card });
   const person = people[card] as Person;
-  simulation.hear({ name: "known", id: simulation.lastId, person });
-  simulation.hear({
+  simulation.receive({ name: "known", id: simulation.lastId, person });
+  simulation.receive({
     name: "listed",
     id: simulation.lastId,
     jobs: [buildJob(person.id, 1), buildJob(person.id, 2)],
@@ -320,7 +324,7 @@ export function startSessionWithCard(
   });
   const request = simulation.asked.at(-1);
   assert.ok(request?.name === "price");
-  simulation.hear({
+  simulation.receive({
     name: "priced",
     id: request.id,
     prices: request.asks.map((ask) => ({ ...ask, answer: price(ask) })),
@@ -329,5 +333,5 @@ export function startSessionWithCard(
 }
 
 export const press = (simulation: TerminalSimulation, ...pressed: TerminalKey[]): void => {
-  for (const key of pressed) simulation.hear({ name: "key", key });
+  for (const key of pressed) simulation.receive({ name: "key", key });
 };

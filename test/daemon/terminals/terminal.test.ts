@@ -232,7 +232,7 @@ test("all aliases of a keypad key act the same, and unknown keys are ignored", (
 
 test("an idle terminal shows that its box is offline until it reconnects", () => {
   let since: number | undefined;
-  let tell = (): void => undefined;
+  let reportProgress = (): void => undefined;
   const hallway = createTerminal({
     terminal: { name: terminalName("hall"), printers: [] },
     service,
@@ -242,7 +242,7 @@ test("an idle terminal shows that its box is offline until it reconnects", () =>
       ...neverCutOff,
       since: () => since,
       follow: (listener) => {
-        tell = listener;
+        reportProgress = listener;
         return () => undefined;
       },
     },
@@ -252,9 +252,9 @@ test("an idle terminal shows that its box is offline until it reconnects", () =>
     seen.push(drawTwoLinePages(hallway.screen(), { language: "en", currency: "EUR" }).flat().join(" ")),
   );
   since = clock.now();
-  tell();
+  reportProgress();
   since = undefined;
-  tell();
+  reportProgress();
   assert.match(seen[0] ?? "", /Show your card.*Box cut off/);
   assert.doesNotMatch(seen[1] ?? "", /cut off/);
   hallway.close();

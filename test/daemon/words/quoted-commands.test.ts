@@ -49,8 +49,8 @@ async function findFault(
     .map(({ name }) => name.split(" ").slice(1))
     .findLast((parts) => parts.every((part, at) => /^[<[]/.test(part) || part === given[at]));
   if (!usage) return "there is no such command";
-  const least = usage.filter((part) => !part.startsWith("[")).length;
-  if (given.length < least || given.length > usage.length) return `it is written quoin ${usage.join(" ")}`;
+  const min = usage.filter((part) => !part.startsWith("[")).length;
+  if (given.length < min || given.length > usage.length) return `it is written quoin ${usage.join(" ")}`;
   // The test fills in 1 for every value that the box knows. Any other name was made up by the text.
   const madeUp = words.find((word) => !usage.includes(word) && !/^(?:--.+|[\d.]+|default)$/.test(word));
   if (madeUp !== undefined) return `${madeUp} is a made-up value`;

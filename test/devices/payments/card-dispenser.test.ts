@@ -27,7 +27,7 @@ test("a card is given and counted; an empty dispenser and one that is away are t
     plan,
     timers: systemClock,
     closed: () => new BlockList(),
-    hearing: {
+    events: {
       card: none,
       key: none,
       dropped: none,

@@ -45,9 +45,9 @@ test("a frame with a CRC is read back, and refused with any other byte", () => {
   const frame = encodeFrame({ to: 40, header: 159, data: Uint8Array.of(1, 2) }, "crc");
   assert.notEqual(decodeFrame(frame, "crc"), "damaged");
   for (const place of [0, 2, 3, 4, 5, 6]) {
-    const spoilt = Uint8Array.from(frame);
-    spoilt[place] = (spoilt[place] ?? 0) ^ 0x10;
-    assert.equal(decodeFrame(spoilt, "crc"), "damaged", `byte ${place}`);
+    const corrupted = Uint8Array.from(frame);
+    corrupted[place] = (corrupted[place] ?? 0) ^ 0x10;
+    assert.equal(decodeFrame(corrupted, "crc"), "damaged", `byte ${place}`);
   }
   assert.equal(decodeFrame(frame.subarray(0, 5), "crc"), undefined, "half a frame");
 });

@@ -31,7 +31,7 @@ export class CoinDesk {
     const opened = openCctalk({
       port: {
         open: async (_settings, onData) => ({
-          write: async (bytes) => onData(this.noise(this.machine.hear(bytes))),
+          write: async (bytes) => onData(this.noise(this.machine.receive(bytes))),
           close: async () => undefined,
         }),
       },

@@ -32,7 +32,7 @@ function listen(t: TestContext, address: string, closed = new BlockList()) {
     plan,
     timers: systemClock,
     closed: () => closed,
-    hearing: {
+    events: {
       card: async (_device, number) => void cards.push(number),
       key: async () => undefined,
       dropped: () => undefined,

@@ -29,7 +29,7 @@ async function plugInReader(
     reader.hold(undefined);
     await box.pass(3_000);
   };
-  return { ...box, reader, tap, numbers: () => box.told.cards.map(([, number]) => number) };
+  return { ...box, reader, tap, numbers: () => box.reported.cards.map(([, number]) => number) };
 }
 
 test("a reader in SDK mode is polled: each tap counts once, and its configuration stays as it is", async () => {
@@ -57,9 +57,9 @@ test("a reader that holds a card's data briefly and reads it again late still co
 });
 
 test("a card of more than 64 bits is not taken for the part that the reader hands over", async () => {
-  const { tap, numbers, told } = await plugInReader();
+  const { tap, numbers, reported } = await plugInReader();
   await tap({ value: 0x801dd1910b2f04n << 24n, bits: 82 });
-  assert.deepEqual([numbers(), told.dropped], [[], [["hall", "unreadable"]]]);
+  assert.deepEqual([numbers(), reported.dropped], [[], [["hall", "unreadable"]]]);
 });
 
 test("a card that lies on the reader when it is plugged in counts only when it is shown again", async () => {

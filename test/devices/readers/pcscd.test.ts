@@ -38,7 +38,7 @@ async function boxAt(t: TestContext, readers: readonly string[], ports: Readonly
   const until = async (isSo: () => boolean): Promise<void> => {
     for (const end = systemClock.monotonic() + 60_000; !isSo(); await systemClock.sleep(10)) {
       if (systemClock.monotonic() > end)
-        throw new DeadlineError(`waited for ${isSo}: ${JSON.stringify(box.told)}`);
+        throw new DeadlineError(`waited for ${isSo}: ${JSON.stringify(box.reported)}`);
       await box.pass(100);
     }
   };
@@ -52,7 +52,7 @@ async function boxAt(t: TestContext, readers: readonly string[], ports: Readonly
 test("two readers at one box report their own cards, once each; a phone and a card with contacts are named", {
   skip,
 }, async (t) => {
-  const { pcscd, told, until, areAll } = await boxAt(t, [acr122u, omnikey], {
+  const { pcscd, reported, until, areAll } = await boxAt(t, [acr122u, omnikey], {
     hall: `${acr122u} 00`,
     library: `${omnikey} 00`,
   });
@@ -62,14 +62,14 @@ test("two readers at one box report their own cards, once each; a phone and a ca
   pcscd.present(cards.contact, 0, 1);
   pcscd.present(cards.hidProx(123, 45_678), 1);
   pcscd.present(cards.phone("A1B2C3"), 1, 1);
-  await until(() => told.cards.length + told.dropped.length === 4);
+  await until(() => reported.cards.length + reported.dropped.length === 4);
   const looks = lying.countPresenceChecks();
   await until(() => lying.countPresenceChecks() >= looks + 3);
-  assert.deepEqual(told.cards.toSorted(), [
+  assert.deepEqual(reported.cards.toSorted(), [
     ["hall", "04A1B2C3"],
     ["library", "7BB26E"],
   ]);
-  assert.deepEqual(told.dropped.toSorted(), [
+  assert.deepEqual(reported.dropped.toSorted(), [
     ["hall", "no-number"],
     ["library", "random-number"],
   ]);
@@ -89,32 +89,34 @@ function helpers(): number[] {
 test("a reader comes back after pcscd was missing, hung or restarted, and after a crash in the library", {
   skip,
 }, async (t) => {
-  const { pcscd, helperClock, told, until, areAll } = await boxAt(t, [acr122u], { hall: `${acr122u} 00 00` });
+  const { pcscd, helperClock, reported, until, areAll } = await boxAt(t, [acr122u], {
+    hall: `${acr122u} 00 00`,
+  });
   await areAll("pcscd-stopped");
   await until(() => helpers().length === 0);
   await pcscd.start();
   await areAll("ready");
 
   pcscd.present(cards.desfire("04112233445566"));
-  await until(() => told.cards.length === 1);
-  const before = told.conditions.length;
+  await until(() => reported.cards.length === 1);
+  const before = reported.conditions.length;
   for (const pid of helpers()) process.kill(pid, "SIGKILL");
-  await until(() => told.conditions[before]?.fault?.code === "broken");
+  await until(() => reported.conditions[before]?.fault?.code === "broken");
   await areAll("ready");
 
   pcscd.signal("SIGSTOP");
   await until(() => {
     helperClock.advance(pcscCallTimeoutMs);
-    return told.conditions.at(-1)?.fault?.code === "reader-silent";
+    return reported.conditions.at(-1)?.fault?.code === "reader-silent";
   });
   await pcscd.stop();
   await areAll("pcscd-stopped");
   await pcscd.start();
   await areAll("ready");
   pcscd.present(cards.mifareClassic("04A1B2C3"));
-  await until(() => told.cards.length === 2);
+  await until(() => reported.cards.length === 2);
   assert.deepEqual(
-    told.cards.map(([, number]) => number),
+    reported.cards.map(([, number]) => number),
     ["04112233445566", "04A1B2C3"],
     "the card that lay there during the crash did not count again",
   );

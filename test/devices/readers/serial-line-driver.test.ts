@@ -42,7 +42,7 @@ function read(t: TestContext, port: string | undefined, options: Readonly<Record
   const devices = startDevices({
     plan,
     timers: systemClock,
-    hearing: {
+    events: {
       card: async (_device, number) => void cards.push(number),
       key: async () => undefined,
       dropped: (_device, why) => void dropped.push(why),
@@ -57,7 +57,7 @@ function read(t: TestContext, port: string | undefined, options: Readonly<Record
     condition,
     until: (state: DeviceCondition["state"], withinMs: number) =>
       waitFor(state, withinMs, () => condition().state === state),
-    heard: (count: number) => waitFor(`${count} cards`, 2000, () => cards.length >= count),
+    received: (count: number) => waitFor(`${count} cards`, 2000, () => cards.length >= count),
   };
 }
 
@@ -67,13 +67,13 @@ test("cards written to the line are heard, whole and once; noise between them is
   const port = await createPortPath(t);
   const reader = await plugInSerialReader(port);
   t.after(() => reader.unplug());
-  const { until, heard, cards, dropped } = read(t, port, { reverse: true });
+  const { until, received, cards, dropped } = read(t, port, { reverse: true });
   await until("ready", 3000);
   await reader.send("C3B2A104\r\n");
   await reader.send("11");
   await reader.send("22334\xff4\r\nAABB");
   await reader.send("CCDD\r\n");
-  await heard(2);
+  await received(2);
   assert.deepEqual([cards, dropped], [["04A1B2C3", "DDCCBBAA"], ["unreadable"]]);
 });
 
@@ -81,14 +81,14 @@ test("pulled out it is absent, put back it reads again in less than three second
   skip,
 }, async (t) => {
   const port = await createPortPath(t);
-  const { until, heard, cards } = read(t, port);
+  const { until, received, cards } = read(t, port);
   await until("absent", 1000);
   for (let time = 1; time <= 3; time++) {
     const reader = await plugInSerialReader(port);
     const plugged = systemClock.monotonic();
     await until("ready", 3000);
     await reader.send(`04A1B2C${time}\r\n04`);
-    await heard(time);
+    await received(time);
     assert.ok(systemClock.monotonic() - plugged < 3000);
     await reader.unplug();
     await until("absent", 3000);
@@ -104,7 +104,7 @@ test("pulled out while it writes without pause, the process goes on and so does 
   skip,
 }, async (t) => {
   const port = await createPortPath(t);
-  const { until, heard, cards } = read(t, port);
+  const { until, received, cards } = read(t, port);
   const before = await plugInSerialReader(port);
   await until("ready", 3000);
   for (let at = 0; at < 50; at++) await before.send("04A1B2C3\r\n");
@@ -119,7 +119,7 @@ test("pulled out while it writes without pause, the process goes on and so does 
   await until("ready", 3000);
   const count = cards.length;
   await after.send("0FF0\r\n");
-  await heard(count + 1);
+  await received(count + 1);
   assert.equal(cards.at(-1), "0FF0");
 });
 

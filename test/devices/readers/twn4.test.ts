@@ -18,7 +18,7 @@ async function plugInReader(differences: Partial<Twn4> = {}) {
     reader.tags = [];
     await box.pass(1_200);
   };
-  return { ...box, reader, usb, tap, numbers: () => box.told.cards.map(([, number]) => number) };
+  return { ...box, reader, usb, tap, numbers: () => box.reported.cards.map(([, number]) => number) };
 }
 
 test("a reader with the Simple Protocol is polled: each tap counts once, with a beep", async () => {
@@ -44,12 +44,12 @@ test("two cards in a wallet count once each, and a card at the edge of the field
 });
 
 test("a phone is named once and is no card; a card that changes its number at each search is not counted without end", async () => {
-  const { tap, told, numbers } = await plugInReader();
+  const { tap, reported, numbers } = await plugInReader();
   await tap(
     [mifare("08112233"), mifare("08445566"), { type: 0x87, bits: 80, id: "0102030405060708090A" }],
     3_000,
   );
-  assert.deepEqual([numbers(), told.dropped], [[], [["hall", "random-number"]]]);
+  assert.deepEqual([numbers(), reported.dropped], [[], [["hall", "random-number"]]]);
   await tap(
     Array.from({ length: 90 }, (_, at) => ({ type: 0x81, bits: 32, id: `AABBCC${10 + at}` })),
     10_000,
@@ -92,8 +92,8 @@ test("a reader in binary mode, or with a CRC, is not ready, and its errors are n
     { mode: "ascii-crc" },
     { mode: "ascii-crc", version: "TWN4" },
   ] as const) {
-    const { states, told } = await plugInReader(differences);
-    assert.deepEqual([states(), told.cards, told.dropped], [["failed:reader-mode"], [], []]);
+    const { states, reported } = await plugInReader(differences);
+    assert.deepEqual([states(), reported.cards, reported.dropped], [["failed:reader-mode"], [], []]);
   }
 });
 

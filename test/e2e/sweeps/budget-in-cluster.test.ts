@@ -75,8 +75,8 @@ async function sendJob(site: Site, at: number, login: string, sides: number): Pr
 const releaseJob = (site: Site, { at, id }: SentJob, once = `release-${id}`): Promise<string> =>
   until(async () => {
     const request = { once, body: { printer: "hall" } };
-    const { fate, body, code } = await site.sendRequest(at, "POST", `jobs/${id}/release`, request);
-    return fate === "done" ? fate : body?.["kind"] === "refusal" && code;
+    const { outcome, body, code } = await site.sendRequest(at, "POST", `jobs/${id}/release`, request);
+    return outcome === "done" ? outcome : body?.["kind"] === "refusal" && code;
   }, "an answer to a release");
 
 const countSides = ({ printer }: Site, title: string | RegExp): number =>

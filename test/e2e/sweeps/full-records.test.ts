@@ -44,7 +44,7 @@ test("quotas and rights that fill the second release's records are refused with 
     const send = (n: number) => site.sendRequest(0, "PUT", `${path}/${nameOf(n)}`, { body });
     let n = 0;
     await site.sendWithRetries(0, "PUT", `${path}/${nameOf(n)}`, body);
-    while (n < 1_000 && (await send(n)).fate === "done") n++;
+    while (n < 1_000 && (await send(n)).outcome === "done") n++;
     assert.match(String((await send(n)).body?.["detail"]), /full until every box is updated/);
     await until(async () => (await countAt(1, list)) === n, `the older box has ${n} ${list}`);
     counts.set(list, n);

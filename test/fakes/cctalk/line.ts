@@ -71,7 +71,7 @@ export class CctalkLine {
   }
 
   /** Takes the bytes that the host wrote, and returns the bytes that it reads back. */
-  hear(bytes: Uint8Array): Uint8Array {
+  receive(bytes: Uint8Array): Uint8Array {
     if (this.#now() - this.#lastByteAt > interByteMs) this.#pending = [];
     this.#lastByteAt = this.#now();
     this.#pending.push(...bytes);

@@ -51,8 +51,8 @@ function describeChange(
   const { id, state } = object;
   const isNewState = object.stateVersion > since;
   if (state !== "present") {
-    const isTold = since === 0 ? habits.removedInFirstRound : isNewState;
-    return isTold ? [{ id, "@removed": { reason: state === "deleted" ? "changed" : "deleted" } }] : [];
+    const isReported = since === 0 ? habits.removedInFirstRound : isNewState;
+    return isReported ? [{ id, "@removed": { reason: state === "deleted" ? "changed" : "deleted" } }] : [];
   }
   // A property that never had a value is left out, unlike in a list.
   const tracked = [...object.values].filter(

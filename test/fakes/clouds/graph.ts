@@ -111,11 +111,11 @@ export class Graph {
   }
 
   #route(call: Call): Json {
-    const [set = "", id, relation, cast, beyond] = call.path.split("/");
+    const [set = "", id, relation, cast, extraSegment] = call.path.split("/");
     const type = ({ users: "user", groups: "group", organization: "organization" } as const)[set];
     if (type === "user" && relation === "mailboxSettings") return this.#showMailbox(call, id ?? "");
     const isMembers = type === "group" && /^(members|transitiveMembers)$/i.test(relation ?? "");
-    if (!type || beyond || (relation && !isMembers) || (type === "organization" && id === "delta"))
+    if (!type || extraSegment || (relation && !isMembers) || (type === "organization" && id === "delta"))
       throw this.#refusal(400, "BadRequest", `The simulator has no resource '${call.path}'.`);
     if (!mayRead(call, type)) throw this.#failure("denied");
     const skipToken = call.options.get("skiptoken");

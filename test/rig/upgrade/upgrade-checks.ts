@@ -17,9 +17,9 @@ export async function checkMixedVersions(
   { version }: NextVersion,
 ): Promise<string[]> {
   const wrong: string[] = [];
-  const { fate, code } = await setPrinterPlace(site, upgraded, "too early");
+  const { outcome, code } = await setPrinterPlace(site, upgraded, "too early");
   if (code !== "upgrade-under-way")
-    wrong.push(`a new command should be refused while old boxes are there; it was ${fate} (${code})`);
+    wrong.push(`a new command should be refused while old boxes are there; it was ${outcome} (${code})`);
   for (const [i, { name }] of site.stations.entries()) {
     let message = "";
     // Poll, because a box that has just started reports its version a moment later.
@@ -40,8 +40,8 @@ export async function checkMixedVersions(
  * sets.
  */
 export async function checkNewFeatures(site: Site): Promise<string[]> {
-  const { fate, code } = await setPrinterPlace(site, 1, "by the stairs");
-  if (fate !== "done") return [`a new command should be done once all can; it was ${fate} (${code})`];
+  const { outcome, code } = await setPrinterPlace(site, 1, "by the stairs");
+  if (outcome !== "done") return [`a new command should be done once all can; it was ${outcome} (${code})`];
   const read = site.stations.map((_, i) =>
     until(
       async () =>

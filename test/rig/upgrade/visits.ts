@@ -140,12 +140,12 @@ export class VisitWorkload {
         await printJob(ipp, this.#document, login, title);
         // Record the job by its title, not by its job number. The job can be printed at a different box,
         // where the same number might belong to another job.
-        this.#history.submissions.push({ ...submission, fate: "done", endedAt: systemClock.monotonic() });
+        this.#history.submissions.push({ ...submission, outcome: "done", endedAt: systemClock.monotonic() });
         return { title, from };
       } catch (error) {
         this.#history.submissions.push({
           ...submission,
-          fate: error instanceof PrintRefused ? "refused" : "unknown",
+          outcome: error instanceof PrintRefused ? "refused" : "unknown",
         });
         if (!this.#absences.since(from, beganAt))
           this.visits.failed.push(`${title} was not taken by ${name}: ${error}`);
@@ -161,11 +161,11 @@ export class VisitWorkload {
     while (systemClock.monotonic() < until) {
       if (this.#isPrinted(title)) return undefined;
       if (!this.#site.at(at).box) return "the box is not there";
-      const { fate, code, body } = await this.#site.sendRequest(at, "GET", "jobs?held=true");
+      const { outcome, code, body } = await this.#site.sendRequest(at, "GET", "jobs?held=true");
       const job = ((body?.["jobs"] ?? []) as readonly WaitingJob[]).find(
         (one) => one.title === title && one.price !== undefined,
       );
-      if (fate !== "done") return `the list: ${code}`;
+      if (outcome !== "done") return `the list: ${code}`;
       if (!job) await systemClock.sleep(pollMs);
       else {
         const released = await this.#release(job, at);
@@ -181,7 +181,7 @@ export class VisitWorkload {
   async #release({ id, title }: WaitingJob, at: number): Promise<string | undefined> {
     const beganAt = systemClock.monotonic();
     const key = `act-${++this.#next}-of-rig`;
-    const { fate, code } = await this.#site.sendRequest(at, "POST", `jobs/${id}/release`, {
+    const { outcome, code } = await this.#site.sendRequest(at, "POST", `jobs/${id}/release`, {
       once: key,
       body: { printer: printerName },
     });
@@ -192,16 +192,16 @@ export class VisitWorkload {
       boxes,
       beganAt,
       endedAt: systemClock.monotonic(),
-      fate,
+      outcome,
     });
-    return fate === "done" ? undefined : `the release: ${code}`;
+    return outcome === "done" ? undefined : `the release: ${code}`;
   }
 
   async #isPrintedOrHeld({ id, title }: WaitingJob, at: number, until: number): Promise<boolean> {
     while (systemClock.monotonic() < until) {
       if (this.#isPrinted(title)) return true;
-      const { fate, body } = await this.#site.sendRequest(at, "GET", `jobs/${id}`);
-      if (fate !== "done" || body?.["state"] === "pending-held") return true;
+      const { outcome, body } = await this.#site.sendRequest(at, "GET", `jobs/${id}`);
+      if (outcome !== "done" || body?.["state"] === "pending-held") return true;
       await systemClock.sleep(pollMs);
     }
     return false;

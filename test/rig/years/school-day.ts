@@ -104,8 +104,18 @@ async function topUp(school: School, login: string, turn: number): Promise<void>
   const input = { params: { login }, body: { amount, reason: id }, key: id };
   const { balance, alone } = await school.call("POST /users/{login}/top-ups", input, turn);
   const endedAt = systemClock.monotonic();
-  const told = [{ box, balance, at: endedAt, alone: alone === true }];
-  movements.push({ kind: "top-up", id, login, amount, beganAt, endedAt, fate: "done", boxes: [box], told });
+  const reported = [{ box, balance, at: endedAt, alone: alone === true }];
+  movements.push({
+    kind: "top-up",
+    id,
+    login,
+    amount,
+    beganAt,
+    endedAt,
+    outcome: "done",
+    boxes: [box],
+    reported,
+  });
 }
 
 /** Sends a document and waits for its price. Returns the job's id and title. */
@@ -116,7 +126,7 @@ async function submit(school: School, login: string, turn: number): Promise<{ jo
   const document = await pagesPdf(Array(pages).fill({}), { packed: false });
   const beganAt = systemClock.monotonic();
   const number = await printJob(ipp, document, login, title);
-  const act = { beganAt, endedAt: systemClock.monotonic(), fate: "done" as const, boxes: [box] };
+  const act = { beganAt, endedAt: systemClock.monotonic(), outcome: "done" as const, boxes: [box] };
   submissions.push({ ...act, kind: "submission", id: title, login, pages, number });
   const { id } = await until(async () => {
     const view = await school.call("GET /jobs/{job}", { params: { job: number } }, turn);
@@ -130,7 +140,7 @@ async function print(school: School, login: string, turn: number): Promise<strin
   const params = { job };
   const beganAt = systemClock.monotonic();
   await school.call("POST /jobs/{job}/release", { params, body: { printer: printerName } }, turn);
-  const act = { beganAt, endedAt: systemClock.monotonic(), fate: "done" as const };
+  const act = { beganAt, endedAt: systemClock.monotonic(), outcome: "done" as const };
   school.history.releases.push({ ...act, kind: "release", id: title, boxes: [school.box(turn).ready.box] });
   const isPrinted = async () =>
     (await school.call("GET /jobs/{job}", { params }, turn)).state === "completed";

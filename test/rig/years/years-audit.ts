@@ -18,8 +18,8 @@ export function* auditYears(
   };
   for (const [kind, isOfKind] of Object.entries(kinds)) {
     const booked = Math.abs(rows.filter(isOfKind).reduce((sum, { legs }) => sum + (legs[0]?.amount ?? 0), 0));
-    const told = money[kind as keyof typeof money];
-    if (booked !== told) yield `${kind}: the boxes acknowledged ${told}; the ledger has ${booked}`;
+    const reported = money[kind as keyof typeof money];
+    if (booked !== reported) yield `${kind}: the boxes acknowledged ${reported}; the ledger has ${booked}`;
   }
   const isAuditedElsewhere = (row: Row): boolean =>
     isMoneyRow(row) && (row.by.kind === "box" || Object.values(kinds).some((isOfKind) => isOfKind(row)));

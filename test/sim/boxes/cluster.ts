@@ -116,7 +116,7 @@ export class SimCluster {
     return (command, shown) =>
       new Promise((resolve, reject) => {
         const runIfAlive = (act: () => void): void => void (life.alive && act());
-        const unheard = (): void => runIfAlive(() => reject(fault("store-ambiguous")));
+        const loseResponse = (): void => runIfAlive(() => reject(fault("store-ambiguous")));
         if (!link.up)
           return void this.#time.at(silentMs, () => runIfAlive(() => reject(fault("store-unavailable"))));
         const sent = structuredClone(command);
@@ -125,7 +125,7 @@ export class SimCluster {
         const late = !this.calm && this.#chance.is(0.04);
         const twice = !this.calm && this.#chance.is(0.04);
         // always start the timeout; it has no effect if the response arrives first
-        this.#time.at(silentMs, unheard);
+        this.#time.at(silentMs, loseResponse);
         if (loses) return;
         const deliver = async (): Promise<void> => {
           if (generation !== this.#generation) return;

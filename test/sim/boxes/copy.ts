@@ -43,9 +43,9 @@ export class SimReader implements Copy {
     return this.#copy.keys.revision;
   }
 
-  follow(tell: (changes: Changes) => void): () => void {
-    this.#followers.add(tell);
-    return () => this.#followers.delete(tell);
+  follow(listener: (changes: Changes) => void): () => void {
+    this.#followers.add(listener);
+    return () => this.#followers.delete(listener);
   }
 
   async close(): Promise<void> {
@@ -60,7 +60,7 @@ export class SimReader implements Copy {
       else keys.keys.set(key, { value, revision });
     keys.revision = revision;
     this.#copy.applied += 1;
-    this.#tell({ revision, changes });
+    this.#emit({ revision, changes });
   }
 
   /** Replaces the replica with an earlier state, and notifies followers of it as one change. */
@@ -74,11 +74,11 @@ export class SimReader implements Copy {
     for (const [key, entry] of state.keys) keys.keys.set(key, entry);
     keys.revision = state.revision;
     this.#copy.applied = applied;
-    this.#tell({ revision: state.revision, changes });
+    this.#emit({ revision: state.revision, changes });
   }
 
-  #tell(changes: Changes): void {
-    for (const tell of this.#followers) tell(changes);
+  #emit(changes: Changes): void {
+    for (const listener of this.#followers) listener(changes);
   }
 }
 
@@ -111,8 +111,8 @@ export function feedReplica(from: Feeder, { life, link, copy, reader }: FeedPart
       const { state, applied } = chance.pick(cluster.snapshots);
       reader.reread(state, applied);
     }
-    const most = link.up ? (calm ? 100 : chance.below(8)) : 0;
-    for (let i = 0; i < most; i++) {
+    const max = link.up ? (calm ? 100 : chance.below(8)) : 0;
+    for (let i = 0; i < max; i++) {
       const next = cluster.history[copy.applied];
       if (!next) break;
       reader.apply(next);

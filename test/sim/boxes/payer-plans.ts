@@ -34,7 +34,7 @@ export interface PayerPlan {
   readonly asksFor?: readonly Purse[];
   readonly hasColor?: true;
   /** Number of actions in a life, if it needs more than usual. */
-  readonly deeds?: number;
+  readonly actions?: number;
   /** Set if everybody works at once: a job is released where it is sent, at all boxes together. */
   readonly isCrowded?: true;
 }
@@ -106,7 +106,7 @@ export const payerPlans = {
       ...openBudget(letters, 50_000, true),
     ],
     credit: 10_000,
-    deeds: 80,
+    actions: 80,
     isCrowded: true,
   },
   "every way to pay": {

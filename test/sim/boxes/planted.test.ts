@@ -27,7 +27,7 @@ const fewSeeds = isSweep ? 60 : 15;
 for (const bug of Object.keys(bugs) as Bug[]) {
   test(`several boxes: ${bug} is found`, async (t) => {
     for (let seed = firstSeeds[bug] ?? 1; seed <= enoughSeeds; seed++) {
-      const [violation] = (await new ClusterSimulation({ seed, bug, deeds: manyActions }).run()).violations;
+      const [violation] = (await new ClusterSimulation({ seed, bug, actions: manyActions }).run()).violations;
       if (violation === undefined) continue;
       t.diagnostic(`life ${seed}: ${violation}`);
       return;

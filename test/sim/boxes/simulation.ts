@@ -22,7 +22,7 @@ import { chargedToPeople, hall, pages, price, sidePrice, Wallets } from "./walle
 export interface ClusterSimulationOptions {
   readonly seed: number;
   readonly bug?: Bug | PayerBugName;
-  readonly deeds?: number;
+  readonly actions?: number;
   /** If true, one box's disk is copied during the run. */
   readonly copies?: boolean;
   /** Who pays. By default two people do, from their own credit. */
@@ -89,9 +89,9 @@ export class ClusterSimulation {
   async run(): Promise<ClusterSimulationOutcome> {
     await this.#setUp();
     const { cluster, wallets } = this.#town;
-    const { deeds = this.#plan.deeds ?? 40 } = this.#options;
-    for (let i = 0; i < deeds && this.#violations.length === 0; i++) {
-      this.#deed();
+    const { actions = this.#plan.actions ?? 40 } = this.#options;
+    for (let i = 0; i < actions && this.#violations.length === 0; i++) {
+      this.#nextAction();
       await this.#time.pass(this.#chance.below(2_500));
       this.#check(wallets.checkInvariants(cluster.durable, this.#copied));
     }
@@ -182,7 +182,7 @@ export class ClusterSimulation {
     return job && branch.release(job);
   }
 
-  #deed(): void {
+  #nextAction(): void {
     const { cluster, wallets } = this.#town;
     const { people } = wallets;
     if (this.#plan.isCrowded)
@@ -352,9 +352,9 @@ export class ClusterSimulation {
         this.#violations.push(
           `rule budgets: ${left} of ${budget} cannot be spent: ${JSON.stringify(refused)}`,
         );
-      const beyond = await print(id, 1, budget);
-      if (!beyond || !isRefusal(beyond) || beyond.refused !== "budget-reached")
-        this.#violations.push(`rule budgets: ${budget} is empty and answers ${JSON.stringify(beyond)}`);
+      const overBudget = await print(id, 1, budget);
+      if (!overBudget || !isRefusal(overBudget) || overBudget.refused !== "budget-reached")
+        this.#violations.push(`rule budgets: ${budget} is empty and answers ${JSON.stringify(overBudget)}`);
     }
     for (const { id, offer } of this.#plan.members) {
       if (!offer) continue;

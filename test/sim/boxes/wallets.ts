@@ -29,7 +29,7 @@ interface Payment {
   readonly user: UserId;
   readonly amount: number;
   /** "unknown": there was no response, or the box crashed. */
-  fate: "unknown" | "paid" | "refused";
+  outcome: "unknown" | "paid" | "refused";
 }
 
 interface Paper {
@@ -56,12 +56,12 @@ export class Wallets {
   }
 
   asksFor(id: CommandId, user: UserId, amount: number): void {
-    this.#payments.set(id, { user, amount, fate: "unknown" });
+    this.#payments.set(id, { user, amount, outcome: "unknown" });
   }
 
-  paid(id: CommandId, fate: "paid" | "refused"): void {
+  paid(id: CommandId, outcome: "paid" | "refused"): void {
     const payment = this.#payments.get(id) as Payment;
-    if (payment.fate !== "paid") payment.fate = fate;
+    if (payment.outcome !== "paid") payment.outcome = outcome;
   }
 
   prints(id: ReservationId, paper: Paper): void {
@@ -97,23 +97,23 @@ export class Wallets {
     if (!copied) yield* this.payers.checkInvariants();
     yield* findViolations(wholeOf(durable));
     for (const user of copied ? [] : this.people) {
-      const paid = this.#sum(user, ({ fate }) => fate !== "refused");
+      const paid = this.#sum(user, ({ outcome }) => outcome !== "refused");
       if (this.#printed(user) > paid) yield `${user} printed for ${this.#printed(user)} and paid ${paid}`;
     }
     if (!this.hasQuotas || copied) return;
-    for (const { owner, pages: most } of quotas)
-      if (this.#sidesIn(owner) > most)
-        yield `${this.#sidesIn(owner)} sides were printed for ${owner.name}, which has ${most}`;
+    for (const { owner, pages: max } of quotas)
+      if (this.#sidesIn(owner) > max)
+        yield `${this.#sidesIn(owner)} sides were printed for ${owner.name}, which has ${max}`;
   }
 
   *atRest(durable: DurableKeys, copied: boolean): Generator<string> {
     yield* this.checkInvariants(durable, copied);
     const rows = [...recordsUnder(durable, "/k/row/")].map(({ value }) => value as Row);
     for (const { key } of recordsUnder(durable, "/q/reservation/")) yield `${key} is still open`;
-    for (const [id, { fate }] of this.#payments) {
+    for (const [id, { outcome }] of this.#payments) {
       const there = rows.filter((row) => row.id === `${id}/0`).length;
-      if (there > 1 || (fate === "paid" && there === 0 && !copied))
-        yield `payment ${id} was ${fate} and stands ${there} times`;
+      if (there > 1 || (outcome === "paid" && there === 0 && !copied))
+        yield `payment ${id} was ${outcome} and stands ${there} times`;
     }
     for (const [id, { sides, of }] of this.#paper) {
       const charges = rows.filter((row) => row.kind === "charge" && row.reservation === id);

@@ -35,11 +35,11 @@ export function useCommandRunner(done: () => void): CommandControls {
 
 /** Shows what a command will do, with buttons to run it or go back. */
 export function CommandConfirmation({
-  deed: command,
+  command,
   doing,
   back,
 }: {
-  readonly deed: PaletteCommand;
+  readonly command: PaletteCommand;
   readonly doing: CommandControls;
   readonly back: () => void;
 }) {

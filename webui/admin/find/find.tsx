@@ -15,16 +15,16 @@ export function SearchPalette() {
   const { say } = useWords();
   const field = useRef<HTMLInputElement>(null);
   const combobox = useCombobox({ onDropdownClose: () => combobox.resetSelectedOption() });
-  const { typed, write, finding, deed, doing, choose, back, leave } = usePalette(combobox, field);
+  const { typed, write, finding, command, doing, choose, back, leave } = usePalette(combobox, field);
   useHotkeys([["mod+K", () => field.current?.select()]], []);
   /** While a confirmation is shown, handle Enter and Escape here before the combobox sees them. */
   const onKeyDownCapture = (event: KeyboardEvent): void => {
-    if (!deed || (event.key !== "Enter" && event.key !== "Escape")) return;
+    if (!command || (event.key !== "Enter" && event.key !== "Escape")) return;
     event.preventDefault();
     event.stopPropagation();
     if (event.key === "Escape") back();
     // Ignore auto-repeat, so that holding Enter down cannot confirm a command.
-    else if (!event.repeat) doing.act(deed);
+    else if (!event.repeat) doing.act(command);
   };
   return (
     <Combobox
@@ -62,10 +62,14 @@ export function SearchPalette() {
       </Combobox.Target>
       {/* Announces the confirmation or hint to screen readers, since the focus stays in the field. */}
       <VisuallyHidden role="status">
-        {deed ? `${deed.sentence} ${say("admin.find.enter")}` : (finding.says ?? "")}
+        {command ? `${command.sentence} ${say("admin.find.enter")}` : (finding.hint ?? "")}
       </VisuallyHidden>
       <Combobox.Dropdown>
-        {deed ? <CommandConfirmation deed={deed} doing={doing} back={back} /> : <ResultList {...finding} />}
+        {command ? (
+          <CommandConfirmation command={command} doing={doing} back={back} />
+        ) : (
+          <ResultList {...finding} />
+        )}
       </Combobox.Dropdown>
     </Combobox>
   );
@@ -81,7 +85,7 @@ function usePalette(combobox: ComboboxStore, field: RefObject<HTMLInputElement |
   // Look up the command that awaits confirmation in the latest search results, instead of keeping a copy.
   // Someone else might change its job or user while the confirmation is shown.
   const pendingCommand = found.flatMap((result) =>
-    "deed" in result && result.deed.id === commandId ? [result.deed] : [],
+    "command" in result && result.command.id === commandId ? [result.command] : [],
   )[0];
   const leave = (): void => {
     setTyped("");
@@ -99,7 +103,7 @@ function usePalette(combobox: ComboboxStore, field: RefObject<HTMLInputElement |
     const result = found.find((each) => idOf(each) === id);
     if (!result) return;
     if ("type" in result) return write(result.type);
-    if ("deed" in result) return setCommandId(result.deed.id);
+    if ("command" in result) return setCommandId(result.command.id);
     leave();
     if ("help" in result) window.open(result.help, helpTab);
     else navigate(result.at);
@@ -112,7 +116,7 @@ function usePalette(combobox: ComboboxStore, field: RefObject<HTMLInputElement |
   useEffect(() => {
     if (combobox.dropdownOpened && !isConfirming) combobox.selectFirstOption();
   }, [topResultId, typed, combobox.dropdownOpened, isConfirming]);
-  return { typed, write, finding, deed: pendingCommand, doing, choose, leave, back: () => write(typed) };
+  return { typed, write, finding, command: pendingCommand, doing, choose, leave, back: () => write(typed) };
 }
 
 const idOf = (found: SearchResult): string =>
@@ -122,12 +126,12 @@ const idOf = (found: SearchResult): string =>
       ? found.help
       : "type" in found
         ? found.type
-        : found.deed.id;
+        : found.command.id;
 
-function ResultList({ groups, says }: SearchResults) {
+function ResultList({ groups, hint }: SearchResults) {
   const { say } = useWords();
   if (groups.length === 0)
-    return <Combobox.Empty className={classes.says}>{says ?? say("admin.find.none")}</Combobox.Empty>;
+    return <Combobox.Empty className={classes.hint}>{hint ?? say("admin.find.none")}</Combobox.Empty>;
   return (
     <Combobox.Options mah={420} style={{ overflowY: "auto" }} aria-label={say("admin.find")}>
       {groups.map(({ title, found }) => (

@@ -22,7 +22,7 @@ export type SearchResult = { readonly name: string; readonly more?: string | und
   | { /** URL of a console page to open. */ readonly at: string }
   | { /** URL of a manual heading to open. */ readonly help: string }
   | { /** Text to put in the search field for the user to complete. */ readonly type: string }
-  | { readonly deed: PaletteCommand }
+  | { readonly command: PaletteCommand }
 );
 
 export interface ResultGroup {
@@ -33,7 +33,7 @@ export interface ResultGroup {
 export interface SearchResults {
   readonly groups: readonly ResultGroup[];
   /** Hint that says what the command still lacks or why it cannot be run. */
-  readonly says?: string | undefined;
+  readonly hint?: string | undefined;
 }
 
 const maxResults = 8;
@@ -57,8 +57,8 @@ export function useSearchResults(typed: string): SearchResults {
     more: login,
   }));
   if (people) return { groups: [{ title: say("timeline.title"), found: people }] };
-  const found = matches.deeds.map((command) => ({ name: command.name, more: command.more, deed: command }));
-  return { groups: found.length > 0 ? [{ title: say("admin.find.acts"), found }] : [], says: matches.says };
+  const found = matches.commands.map((command) => ({ name: command.name, more: command.more, command }));
+  return { groups: found.length > 0 ? [{ title: say("admin.find.acts"), found }] : [], hint: matches.hint };
 }
 
 /**
@@ -77,7 +77,7 @@ function usePersonAct(text: string): SearchResults & { readonly isChosen: boolea
   // Offer nobody until the answer for this very name has come, so that Enter cannot open the wrong record.
   const users = who !== "" && search === toSearch(who) ? data?.users : undefined;
   if (!act || !users?.length)
-    return { groups: [], isChosen, says: users ? say("admin.find.nobody", { who }) : say("find.who") };
+    return { groups: [], isChosen, hint: users ? say("admin.find.nobody", { who }) : say("find.who") };
   const found = users.map(({ login, name }) => ({
     at: `${accountUrl(login)}?${act.opens}`,
     name,

@@ -21,14 +21,14 @@ import {
 import { type CommandKind, type ParsedCommand, parseCommand, type Verbs } from "./parse.ts";
 
 export interface CommandMatches {
-  readonly deeds: readonly PaletteCommand[];
+  readonly commands: readonly PaletteCommand[];
   /**
    * For the search field's "why" command: the matching users, each of whom links to the timeline of their
    * jobs.
    */
   readonly people?: readonly UserView[];
   /** Hint that says what the command still lacks or why it cannot be run. */
-  readonly says?: string;
+  readonly hint?: string;
   /** Set if the text only begins like a command, and may be meant as words to search for. */
   readonly mayBeWords?: boolean;
 }
@@ -87,21 +87,22 @@ export function useCommandMatches(typed: string): CommandMatches | undefined {
   if (parsed === undefined) return undefined;
   if ("lacks" in parsed)
     return {
-      deeds: [],
-      says: describeMissingPart(words, parsed),
+      commands: [],
+      hint: describeMissingPart(words, parsed),
       mayBeWords: parsed.lacks === "number-wrong",
     };
   if ("who" in parsed) {
     // Offer nothing until the results for this exact name arrive, so that a stale result cannot select the
     // wrong user.
-    if (userSearch !== toSearch(parsed.who) || people.isPlaceholderData || !people.data) return { deeds: [] };
+    if (userSearch !== toSearch(parsed.who) || people.isPlaceholderData || !people.data)
+      return { commands: [] };
     const found = people.data.users.toSorted(
       (a, b) => Number(b.login === foldForSearch(userSearch)) - Number(a.login === foldForSearch(userSearch)),
     );
     if (parsed.act === "why")
       return found.length > 0
-        ? { deeds: [], people: found }
-        : { deeds: [], says: words.say("admin.find.nobody", { who: parsed.who }) };
+        ? { commands: [], people: found }
+        : { commands: [], hint: words.say("admin.find.nobody", { who: parsed.who }) };
     // A verb such as "top up" does not say whether the person paid, so the gift is listed too.
     const builders = [
       ...(parsed.act === "top-up" ? [buildTopUpCommand] : []),
@@ -111,20 +112,20 @@ export function useCommandMatches(typed: string): CommandMatches | undefined {
       builders.map((build) => build(words, user, parsed.amount, parsed.reason)),
     );
     return commands.length > 0
-      ? { deeds: commands }
-      : { deeds: commands, says: words.say("admin.find.nobody", { who: parsed.who }) };
+      ? { commands }
+      : { commands, hint: words.say("admin.find.nobody", { who: parsed.who }) };
   }
-  if (number !== parsed.number) return { deeds: [] };
+  if (number !== parsed.number) return { commands: [] };
   if (job.error && !job.data)
-    return { deeds: [], says: job.error instanceof Problem ? job.error.message : words.say("page.lost") };
-  if (!job.data) return { deeds: [] };
+    return { commands: [], hint: job.error instanceof Problem ? job.error.message : words.say("page.lost") };
+  if (!job.data) return { commands: [] };
   if (!job.data.held)
     return {
-      deeds: [],
-      says: words.say("admin.find.over", { number, word: jobStateLabelOf(words, job.data).word }),
+      commands: [],
+      hint: words.say("admin.find.over", { number, word: jobStateLabelOf(words, job.data).word }),
     };
   return parsed.act === "delete"
-    ? { deeds: [buildDeleteCommand(words, job.data, parsed.reason)] }
+    ? { commands: [buildDeleteCommand(words, job.data, parsed.reason)] }
     : matchReleaseCommands(words, job.data, parsed.printer, describePrinterState);
 }
 
@@ -139,7 +140,7 @@ function matchReleaseCommands(
   const { say, money, printerName } = words;
   const { login } = job;
   const number = formatJobNumber(job);
-  const refuse = (says: string): CommandMatches => ({ deeds: [], says });
+  const refuse = (hint: string): CommandMatches => ({ commands: [], hint });
   if (login === undefined) return refuse(say("admin.find.unclaimed", { number }));
   if (!job.places) return refuse(job.sentence ?? say("admin.find.checking", { number }));
   const matchingPlaces = job.places.filter((place) =>
@@ -154,7 +155,7 @@ function matchReleaseCommands(
         place.price !== undefined && place.lacks === undefined && place.sentence === undefined,
     )
     .map((place) => buildReleaseCommand(words, ownedJob, place, describePrinterState(place.state)));
-  if (commands.length > 0) return { deeds: commands };
+  if (commands.length > 0) return { commands };
   const [nearest] = matchingPlaces;
   if (nearest?.missing !== undefined && nearest.lacks?.code === "account-limit-reached")
     return refuse(

@@ -54,8 +54,8 @@ function toValues({ price, quota, staffPayer, forbidsColor, pupils, noColor }: S
   };
 }
 
-const isWholeIn = (value: number, least: number, most: number): boolean =>
-  Number.isInteger(value) && value >= least && value <= most;
+const isWholeIn = (value: number, min: number, max: number): boolean =>
+  Number.isInteger(value) && value >= min && value <= max;
 
 export function WhoPaysStep(props: StepProps) {
   const { data: school, error } = useQuery(schoolQuery);

@@ -72,7 +72,7 @@ export function HostNames({
         </Text>
       )}
       {names.map((name, index) => (
-        <HostName key={name} name={name} told={index === 0 ? say("admin.certificate.names.first") : ""}>
+        <HostName key={name} name={name} hint={index === 0 ? say("admin.certificate.names.first") : ""}>
           {isUncovered(name) && (
             <StatusBadge tone="needs">{say("admin.certificate.names.missing")}</StatusBadge>
           )}
@@ -81,18 +81,18 @@ export function HostNames({
           )}
         </HostName>
       ))}
-      {local !== undefined && <HostName name={local} told={say("admin.certificate.names.local")} />}
+      {local !== undefined && <HostName name={local} hint={say("admin.certificate.names.local")} />}
     </Stack>
   );
 }
 
 function HostName({
   name,
-  told,
+  hint,
   children,
 }: {
   readonly name: string;
-  readonly told: string;
+  readonly hint: string;
   readonly children?: ReactNode;
 }) {
   return (
@@ -101,7 +101,7 @@ function HostName({
         <Text fw={550} style={{ overflowWrap: "anywhere" }}>
           {name}
         </Text>
-        <Hint>{told}</Hint>
+        <Hint>{hint}</Hint>
       </div>
       {children}
     </Group>

@@ -1,7 +1,7 @@
 // Keeps the pages themselves, so that an installed Quoin opens without the box and says so; what the box says is never kept.
 const shelf = "quoin-pages";
 /** The pages in one language have some 130; those of older builds go first. */
-const mostKept = 160;
+const maxKept = 160;
 const faces = ["/", "/admin", "/kiosk"];
 
 self.addEventListener("install", () => self.skipWaiting());
@@ -41,7 +41,7 @@ async function keptOrAsked(request) {
   const answer = await fetch(request);
   if (answer.ok) await pages.put(request, answer.clone());
   const kept = await pages.keys();
-  for (const old of kept.slice(0, Math.max(0, kept.length - mostKept))) await pages.delete(old);
+  for (const old of kept.slice(0, Math.max(0, kept.length - maxKept))) await pages.delete(old);
   return answer;
 }
 

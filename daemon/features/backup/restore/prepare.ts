@@ -68,7 +68,7 @@ export interface PrepareParts<Store extends RestoredStore> {
   readonly engine: RestoreEngine<Store>;
   readonly here: RestoredBox;
   /** Yields to the event loop. */
-  readonly breathe: () => Promise<void>;
+  readonly yieldTurn: () => Promise<void>;
 }
 
 const batchSize = 1_000;
@@ -122,7 +122,7 @@ async function readIdentity(backup: BackupReader, into: string): Promise<string[
 }
 
 async function readState<Store extends RestoredStore>(backup: BackupReader, parts: PrepareParts<Store>) {
-  const { into, incarnation, engine, breathe, here } = parts;
+  const { into, incarnation, engine, yieldTurn, here } = parts;
   const store = await engine.create(join(into, "store"));
   try {
     const { keys } = await engine.load(store, backup.section("state"));
@@ -152,7 +152,7 @@ async function readState<Store extends RestoredStore>(backup: BackupReader, part
       ({ value }) => JSON.parse(titles.openIn(value)) as OutboxRow,
     );
     return {
-      ...(await summarizeUsers(store, breathe)),
+      ...(await summarizeUsers(store, yieldTurn)),
       keys,
       box: box ?? first.id,
       boxName: first.name,
@@ -175,19 +175,19 @@ async function readState<Store extends RestoredStore>(backup: BackupReader, part
   }
 }
 
-async function summarizeUsers(store: RestoredStore, breathe: () => Promise<void>) {
+async function summarizeUsers(store: RestoredStore, yieldTurn: () => Promise<void>) {
   let users = 0;
   let credit = 0;
   let hasAdministrator = false;
   let scanned = 0;
   for (const user of recordsOf<User>(store, "/q/user/")) {
-    if (++scanned % batchSize === 0) await breathe();
+    if (++scanned % batchSize === 0) await yieldTurn();
     if (user.closed) continue;
     users++;
     hasAdministrator ||= isAdministrator(user) && user.password !== undefined;
   }
   for (const { balance } of recordsOf<Account>(store, "/q/account/user.")) {
-    if (++scanned % batchSize === 0) await breathe();
+    if (++scanned % batchSize === 0) await yieldTurn();
     credit += balance;
   }
   return { users, credit, hasAdministrator };
@@ -210,7 +210,7 @@ interface RestoredRows {
 
 async function readBooks<Store extends RestoredStore>(
   backup: BackupReader,
-  { into, incarnation, breathe }: PrepareParts<Store>,
+  { into, incarnation, yieldTurn }: PrepareParts<Store>,
   { waiting, salts }: RestoredRows,
 ) {
   const books = openBooks(join(into, "books.sqlite"), { salts });
@@ -220,7 +220,7 @@ async function readBooks<Store extends RestoredStore>(
     const rows: Row[] = [];
     const append = async (): Promise<void> => {
       books.file.append(rows.splice(0), { incarnation, revision: 0 });
-      await breathe();
+      await yieldTurn();
     };
     for await (const line of backup.section("books")) {
       const { seq: _seq, hash, ...row } = JSON.parse(line);
@@ -231,7 +231,7 @@ async function readBooks<Store extends RestoredStore>(
     }
     await append();
     await backup.end(books.rows);
-    await verifyLedger(backup, books, breathe);
+    await verifyLedger(backup, books, yieldTurn);
     const { rows: rowCount } = books;
     rows.push(...sortInAccountOrder(waiting));
     await append();
@@ -241,7 +241,11 @@ async function readBooks<Store extends RestoredStore>(
   }
 }
 
-async function verifyLedger(backup: BackupReader, books: Books, breathe: () => Promise<void>): Promise<void> {
-  const { verdict } = await books.verifyGently(breathe);
+async function verifyLedger(
+  backup: BackupReader,
+  books: Books,
+  yieldTurn: () => Promise<void>,
+): Promise<void> {
+  const { verdict } = await books.verifyGently(yieldTurn);
   if (!verdict.ok) throw backup.damaged(verdict.sentence);
 }

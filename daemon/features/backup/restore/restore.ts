@@ -59,7 +59,7 @@ export async function restoreBox<Store extends RestoredStore>(
       file,
       ...parts,
       passphrase,
-      breathe: async () => undefined,
+      yieldTurn: async () => undefined,
     });
     const { places, box, keys, rows, authority, awaited, lastAt, about } = prepared;
     if (authority !== undefined && known !== undefined && known.toUpperCase() !== authority) {

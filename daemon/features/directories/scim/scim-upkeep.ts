@@ -48,10 +48,10 @@ export class ScimUpkeep {
   }
 
   /** Runs the source once its pushes pause. If they never do, the schedule runs it every minute. */
-  runSoon(name: SourceName, leastMs = minQuietMs): void {
+  runSoon(name: SourceName, minDelayMs = minQuietMs): void {
     const { accounting, clock, log, sources } = this.#parts;
     const { startedAt = 0, endedAt = startedAt } = accounting.query({ name: "run", source: name }) ?? {};
-    const quietMs = Math.max(leastMs, (endedAt - startedAt) * quietPerRunTime);
+    const quietMs = Math.max(minDelayMs, (endedAt - startedAt) * quietPerRunTime);
     this.#timers.get(name)?.();
     if (this.#isStopped || quietMs >= minuteMs) return;
     const run = async (): Promise<void> => {

@@ -32,7 +32,7 @@ import {
 /** What is needed to connect to one server of a directory. */
 export type DirectoryAccess = Pick<ServerOptions, "address" | "startTls"> &
   Partial<
-    Pick<ServerOptions, "authority" | "fingerprint" | "account" | "clientCertificate" | "patienceMs">
+    Pick<ServerOptions, "authority" | "fingerprint" | "account" | "clientCertificate" | "maxWaitMs">
   > & {
     /** The private key (PEM) of the client certificate. */
     readonly clientKey?: string | undefined;
@@ -65,10 +65,10 @@ export async function connectToDirectory(
   const { host, port } = locate(access.address);
   const socket = connectPlain({ host, port });
   const connecting = openAndBind(socket, access, password, clock);
-  const { patienceMs } = access;
-  if (patienceMs === undefined) return connecting;
+  const { maxWaitMs } = access;
+  if (maxWaitMs === undefined) return connecting;
   const late = Promise.withResolvers<SourceProblem>();
-  const stop = clock.after(patienceMs, () => late.resolve(closeWithProblem(socket, { problem: "silent" })));
+  const stop = clock.after(maxWaitMs, () => late.resolve(closeWithProblem(socket, { problem: "silent" })));
   return Promise.race([late.promise, connecting]).finally(stop);
 }
 
@@ -337,7 +337,7 @@ async function checkAtServer(
   if (entry === undefined) return { problem: "password-wrong" };
   if (isSourceProblem(entry)) return entry;
   // A directory may wait for the user's second factor, so their own bind gets the usual time.
-  const { patienceMs: _short, ...access } = server;
+  const { maxWaitMs: _short, ...access } = server;
   const own = await connectToDirectory({ ...access, clientKey, account: entry.dn }, password, clock);
   if (isSourceProblem(own)) return toUserBindProblem(own);
   own.close();

@@ -4,11 +4,11 @@ import type { DirectoryOptions } from "./ldap-settings.ts";
 /** A directory's options with the address of one of its servers. */
 export type ServerOptions = DirectoryOptions & {
   /** How long the server may take to connect and let the reading account in, if another one can stand in. */
-  readonly patienceMs?: number;
+  readonly maxWaitMs?: number;
 };
 
 /** Short enough that somebody at a terminal still gets the answer of the next server. */
-const patienceMs = 4_000;
+const maxWaitMs = 4_000;
 
 /** `isSuspect` names the addresses that failed a moment ago. They come last. */
 export function listServers(
@@ -19,5 +19,5 @@ export function listServers(
   const { fingerprint: _ofFirst, ...shared } = first;
   return [first, ...fallbacks.map((server) => ({ ...shared, ...server }))]
     .toSorted((a, b) => Number(isSuspect(a.address)) - Number(isSuspect(b.address)))
-    .map((server, at) => (at < fallbacks.length ? { ...server, patienceMs } : server));
+    .map((server, at) => (at < fallbacks.length ? { ...server, maxWaitMs } : server));
 }

@@ -59,7 +59,7 @@ export interface PrintServiceParts extends Pick<PrintService, "reads"> {
  * The box computes at most two hashes at a time, and sign-ins need them too. Job PINs get only one of the
  * two, so that a flood of such jobs cannot block sign-ins.
  */
-const pinHashLimits = { mostRunning: 1, mostWaiting: 32, patienceMs: 0 };
+const pinHashLimits = { maxRunning: 1, maxWaiting: 32, maxPauseMs: 0 };
 
 /**
  * How long a request to cancel a job waits for the printer, which can take minutes to stop. It is safe to

@@ -129,7 +129,7 @@ export function createLegacyJobs({
       )) !== undefined,
     async keep(document, bytes) {
       if (bytes > maxDocumentBytes) return undefined;
-      const scratch = await Scratch.open(directory, random, { mostBytes: maxDocumentBytes, keepFreeBytes });
+      const scratch = await Scratch.open(directory, random, { maxBytes: maxDocumentBytes, keepFreeBytes });
       try {
         for await (const chunk of document) await scratch.write(chunk);
         await scratch.end();

@@ -42,7 +42,9 @@ export async function rerouteJobs(
   const jobs = [...arrived];
   for (const job of waiting) {
     const first = takenBack.get(job) ?? "gone";
-    const outcome = isAllowed(first) ? await releaseAnew(context, job, first.consent, route, request) : first;
+    const outcome = isAllowed(first)
+      ? await releaseAgain(context, job, first.consent, route, request)
+      : first;
     const id = asked.get(firstPartOf(job.id)) ?? job.id;
     jobs.push({ ...toReroutedJobView(context, job, outcome, request.language), id });
   }
@@ -111,7 +113,7 @@ async function takeBack(
 }
 
 /** Judges the held job or its rest again, and releases it. After a refusal it returns to its queue. */
-async function releaseAnew(
+async function releaseAgain(
   context: JobsContext,
   before: Job,
   consent: Consent,

@@ -20,7 +20,7 @@ import { NotRecognized, type RecognitionTools } from "./protocol.ts";
 export async function holdWhole(
   pieces: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
 ): Promise<HeldDocument> {
-  const held = await holdDocument(pieces, { mostBytes: maxRecognizedBytes, directory: scratchFolder });
+  const held = await holdDocument(pieces, { maxBytes: maxRecognizedBytes, directory: scratchFolder });
   if (isRefusal(held)) throw toError(held);
   return held;
 }
@@ -52,7 +52,7 @@ async function wrapTiff(scan: HeldDocument, { tiff2pdf, sandbox }: RecognitionTo
   if (tiff2pdf === undefined) throw new NotRecognized("no-program", "tiff2pdf");
   const pdf = await convertTiffToPdf(scan, tiff2pdf, sandbox, {
     ...programLimits,
-    mostPages: maxRecognizedPages,
+    maxPages: maxRecognizedPages,
   });
   if (isRefusal(pdf)) throw toError(pdf);
   return "append" in pdf ? pdf : holdWhole(pdf);

@@ -11,7 +11,7 @@ import { NotRecognized, type RecognitionTools } from "./protocol.ts";
 
 /** A page of small print takes Tesseract a minute on a slow box. */
 export const programLimits: ConverterLimits = {
-  mostBytes: maxRecognizedBytes,
+  maxBytes: maxRecognizedBytes,
   cpuSeconds: 180,
   isBackground: true,
 };

@@ -27,7 +27,7 @@ export interface RecognitionTask extends RecognitionOptions {
 
 export type RecognitionReport =
   | { readonly facts: TextLayerFacts; readonly scannedPages: number; readonly bytes: number }
-  | { readonly failure: RecognitionFailure; readonly told: string };
+  | { readonly failure: RecognitionFailure; readonly detail: string };
 
 /** Thrown when a scan has to stay as it is, for a reason that its owner is told. */
 export class NotRecognized extends Error {

@@ -26,7 +26,7 @@ async function work(): Promise<RecognitionReport> {
 const report = await work().catch(
   (error: unknown): RecognitionReport => ({
     failure: error instanceof NotRecognized ? error.failure : "failed",
-    told: String(error).slice(0, maxErrorLength),
+    detail: String(error).slice(0, maxErrorLength),
   }),
 );
 process.stdout.write(JSON.stringify(report), () => process.exit());

@@ -80,7 +80,7 @@ const reportSchema = z.union([
     scannedPages: pageCount,
     bytes: z.int().min(1),
   }),
-  z.object({ failure: z.enum(recognitionFailures), told: z.string() }),
+  z.object({ failure: z.enum(recognitionFailures), detail: z.string() }),
 ]);
 
 async function recognize(

@@ -2,7 +2,7 @@
 import type { IdentityProvider } from "../../../domain/access/identity-provider.ts";
 import { findOutsiderSign, isGoogleSignIn } from "../../../domain/access/provider-fence.ts";
 import type { Advice } from "./advice-codes.ts";
-import { hasTooManyGroups, readBrought, valuesOf } from "./attributes.ts";
+import { hasTooManyGroups, readMemberships, valuesOf } from "./attributes.ts";
 import { type ProvenPerson, type SignInCallback, SignInRejected } from "./protocol.ts";
 
 const maxValueLength = 300;
@@ -41,16 +41,16 @@ export function isNetworkError(error: unknown): boolean {
 
 /** Says why a sign-in failed. */
 export function adviseOnFailure(error: unknown, answer?: SignInCallback): Advice {
-  const told = describeFailure(error);
+  const description = describeFailure(error);
   const code = isNetworkError(error)
     ? "unreachable"
     : ((error instanceof SignInRejected ? error.advice : undefined) ??
-      failurePatterns.find(([pattern]) => pattern.test(told))?.[1] ??
+      failurePatterns.find(([pattern]) => pattern.test(description))?.[1] ??
       "other");
   const xml = code === "signature" ? answer?.form["SAMLResponse"] : undefined;
   const isUnsigned =
     xml !== undefined && !/SignatureValue|EncryptedAssertion/.test(Buffer.from(xml, "base64").toString());
-  return { code: isUnsigned ? "unsigned" : code, value: told.slice(0, maxValueLength) };
+  return { code: isUnsigned ? "unsigned" : code, value: description.slice(0, maxValueLength) };
 }
 
 interface TrialFacts {
@@ -101,7 +101,7 @@ function* adviseOnName({ provider, person, named, findsUser }: TrialFacts): Gene
 
 function* adviseOnGroups({ provider, person: { facts }, withheld }: TrialFacts): Generator<Advice> {
   const { groupsAttribute, departmentAttribute } = provider;
-  const { brought, unusable } = readBrought(provider, facts);
+  const { brought, unusable } = readMemberships(provider, facts);
   const list = (names: readonly string[]): string => names.join(", ").slice(0, maxValueLength);
   if (groupsAttribute !== undefined && valuesOf(facts, groupsAttribute).length === 0)
     yield hasTooManyGroups(facts)

@@ -2,7 +2,7 @@
 import { defined } from "../../../domain/defined.ts";
 import type { IdentityProvider } from "../../../domain/access/identity-provider.ts";
 import { foldForSearch } from "../../../domain/search-text.ts";
-import type { Brought } from "../../../state/service-groups.ts";
+import type { ProviderMemberships } from "../../../state/service-groups.ts";
 import type { PersonFacts } from "./protocol.ts";
 
 const namesByOid: ReadonlyMap<string, string> = new Map([
@@ -46,10 +46,10 @@ export const hasTooManyGroups = (facts: PersonFacts): boolean =>
   ["hasgroups", "http://schemas.microsoft.com/claims/groups.link"].some((name) => name in facts);
 
 /** Reads a person's groups and department. `unusable` are the values that cannot be such a name. */
-export function readBrought(
+export function readMemberships(
   { groupsAttribute, departmentAttribute }: IdentityProvider,
   facts: PersonFacts,
-): { readonly brought: Brought; readonly unusable: readonly string[] } {
+): { readonly brought: ProviderMemberships; readonly unusable: readonly string[] } {
   const namesIn = (attribute: string | undefined): string[] =>
     attribute === undefined ? [] : valuesOf(facts, attribute).map(toUnitName).filter(Boolean);
   const isGroupName = (name: string): boolean => name.length <= maxGroupLength && !/[,=\p{Cc}]/u.test(name);

@@ -113,12 +113,12 @@ class ProviderPicker {
   }
 
   finish(): ReadMetadata | MetadataFailure {
-    const told = this.#suggestions.join(", ");
+    const suggestions = this.#suggestions.join(", ");
     if (this.#providers === 0) return { problem: "unreadable", told: "it describes no identity provider" };
-    if (!this.#chosen) return { problem: "not-listed", told };
+    if (!this.#chosen) return { problem: "not-listed", told: suggestions };
     if (this.#matches > 1)
       return this.#issuer === undefined
-        ? { problem: "needs-choice", told }
+        ? { problem: "needs-choice", told: suggestions }
         : { problem: "unreadable", told: "it describes this provider twice" };
     const { id, events, validUntil } = this.#chosen;
     const described = describeProvider(id, buildElement(events)?.children ?? []);

@@ -17,10 +17,10 @@ import type { Log } from "../../../runtime/log.ts";
 import type { HttpClient } from "../../../runtime/outgoing/http-client.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
 import type { RecordSecurityEvent } from "../../../runtime/security-events.ts";
-import type { Brought } from "../../../state/service-groups.ts";
+import type { ProviderMemberships } from "../../../state/service-groups.ts";
 import { adviseOnFailure, adviseOnPerson, describeFailure, isNetworkError } from "./advice.ts";
 import type { Advice } from "./advice-codes.ts";
-import { readBrought, valuesOf } from "./attributes.ts";
+import { readMemberships, valuesOf } from "./attributes.ts";
 import { createCasProtocol } from "./cas.ts";
 import { type CloudAccountParts, preferCloudAccount } from "./cloud-accounts.ts";
 import { MetadataRefresh } from "./metadata-refresh.ts";
@@ -50,7 +50,7 @@ export interface ReceivedAnswer extends SignInCallback {
 }
 
 /** The result of a test sign-in: the attributes received, and the user they would match. */
-export interface SignInTrial extends Brought {
+export interface SignInTrial extends ProviderMemberships {
   readonly named: string;
   readonly facts: PersonFacts;
   readonly user?: UserId;
@@ -207,7 +207,7 @@ export class ProviderSignIn {
     return {
       named: answer.named,
       facts: JSON.parse(facts) as PersonFacts,
-      ...(provider && readBrought(provider, JSON.parse(facts) as PersonFacts).brought),
+      ...(provider && readMemberships(provider, JSON.parse(facts) as PersonFacts).brought),
       advice: JSON.parse(this.#unseal(answer.advice) ?? "[]") as Advice[],
       ...defined({ user: answer.user, signOut }),
     };
@@ -320,7 +320,7 @@ export class ProviderSignIn {
     const user = found ?? (mayAdd ? await addUser(this.#parts, provider, named, person.facts) : undefined);
     if (isRefusal(user)) return user;
     const isActive = user !== undefined && !isOutsider && isUserActive(user, clock.now());
-    const { brought, unusable } = readBrought(provider, person.facts);
+    const { brought, unusable } = readMemberships(provider, person.facts);
     if (unusable.length > 0)
       log.warn("a sign-in service sent groups whose names cannot be used", {
         service: provider.name,
@@ -357,7 +357,7 @@ export class ProviderSignIn {
     begunAt: number,
   ): Pick<ProvenSignIn, "trial" | "advice"> {
     const { accounting, secrets, clock } = this.#parts;
-    const { brought } = readBrought(provider, person.facts);
+    const { brought } = readMemberships(provider, person.facts);
     const advice = adviseOnPerson({
       provider,
       person,

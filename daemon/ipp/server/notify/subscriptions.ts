@@ -40,7 +40,7 @@ export interface Subscription extends SubscriptionRequest {
 }
 
 /** Minimum, default and maximum lease in seconds. A client that stops renewing is forgotten within a day. */
-export const leaseSeconds = { least: 60, usual: 3_600, most: 86_400 } as const;
+export const leaseSeconds = { min: 60, usual: 3_600, max: 86_400 } as const;
 /** Maximum lifetime of a subscription to a job: longer than any job is held. */
 const maxJobSubscriptionSeconds = 30 * 86_400;
 /** How many seconds an event is kept for clients that poll. */
@@ -218,7 +218,7 @@ export class Subscriptions {
 
 /** Clamps a requested lease to the limits. 0 asks for an endless lease and gets the maximum. */
 const clampLease = (lease: number = leaseSeconds.usual): number =>
-  lease === 0 ? leaseSeconds.most : Math.min(leaseSeconds.most, Math.max(leaseSeconds.least, lease));
+  lease === 0 ? leaseSeconds.max : Math.min(leaseSeconds.max, Math.max(leaseSeconds.min, lease));
 
 const isSameCaller = (a: Caller, b: Caller): boolean =>
   a.user !== undefined || b.user !== undefined

@@ -17,7 +17,7 @@ export const subscriptionSupportAttributes: readonly PrinterAttribute[] = [
     integer("notify-lease-duration-default", leaseSeconds.usual),
   ),
   declareDescription("notify-lease-duration-supported", () =>
-    range("notify-lease-duration-supported", leaseSeconds.least, leaseSeconds.most),
+    range("notify-lease-duration-supported", leaseSeconds.min, leaseSeconds.max),
   ),
   declareDescription("ippget-event-life", () => integer("ippget-event-life", eventLifeSeconds)),
 ];

@@ -78,7 +78,7 @@ const maxInputBytes = 256 * 1024 * 1024;
 const maxOutputBytes = 8 * 1024 * 1024 * 1024;
 
 async function loadIntoMemory(document: AsyncIterable<Uint8Array>): Promise<HeldDocument> {
-  const held = await holdDocument(document, { mostBytes: maxInputBytes, directory: tmpfsDirectory });
+  const held = await holdDocument(document, { maxBytes: maxInputBytes, directory: tmpfsDirectory });
   if (isRefusal(held))
     throw new Fault("engine-failed", "the document is too large to be made anew", { retry: "never" });
   return held;
@@ -109,9 +109,9 @@ export function createConversion(parts: ConversionOptions): Conversion {
   const queue = createBoundedQueue({
     name: "conversion",
     clock,
-    mostRunning: maxConcurrent,
-    mostWaiting: maxWaiting,
-    patienceMs: 0,
+    maxRunning: maxConcurrent,
+    maxWaiting,
+    maxPauseMs: 0,
   });
   const closing = new AbortController();
   let machine: Promise<ConversionTools> | undefined;
@@ -167,7 +167,7 @@ export function createConversion(parts: ConversionOptions): Conversion {
   };
 
   const writeToScratch = async (document: AsyncIterable<Uint8Array>): Promise<Scratch> => {
-    const output = await Scratch.open(directory, random, { mostBytes: maxOutputBytes, keepFreeBytes });
+    const output = await Scratch.open(directory, random, { maxBytes: maxOutputBytes, keepFreeBytes });
     try {
       for await (const chunk of document) await output.write(chunk);
       await output.end();

@@ -65,7 +65,7 @@ export function withConversion(
    * its commands for duplex, copies and paper are rewritten.
    */
   const rewriteAndDeliver = async (
-    { ticket, told }: PrintPlan,
+    { ticket, printerTicket }: PrintPlan,
     order: Parameters<Deliver>[0],
     ...rest: Rest
   ): Promise<Evidence> => {
@@ -73,13 +73,13 @@ export function withConversion(
     const copies = copiesOf(facts, ticket);
     const ownSides = facts.ownSides ?? "one-sided";
     const converted = await conversion.order(order.format, order, {
-      ...(told.copies === copies ? {} : { copies }),
+      ...(printerTicket.copies === copies ? {} : { copies }),
       ...(ticket.sides === ownSides ? {} : { sides: ticket.sides }),
       ...defined({ media: ticket.media, usualMedia: facts.mediaInside }),
     });
     try {
       return await deliver(
-        { ...order, ticket: told, bytes: converted.bytes, document: () => converted.read() },
+        { ...order, ticket: printerTicket, bytes: converted.bytes, document: () => converted.read() },
         ...rest,
       );
     } finally {
@@ -97,12 +97,12 @@ export function withConversion(
     // needs. The printer driver then checks the printer's current capabilities once more
     // (`daemon/printing/printers/drivers/ipp.ts`).
     if ("lacks" in plan || !plan.making) return deliver(order, ...rest);
-    const { making: conversionOrder, told, format } = plan;
+    const { making: conversionOrder, printerTicket, format } = plan;
     if (isRasterRewrite(conversionOrder, order.format))
-      return convertAndDeliver(conversionOrder, order, { ...order, ticket: told, format }, ...rest);
+      return convertAndDeliver(conversionOrder, order, { ...order, ticket: printerTicket, format }, ...rest);
     const engines = listRequiredEngines(conversionOrder, order.format);
     const deliverPdf = (pdf: PrintOrder): Promise<Evidence> => {
-      const printerOrder = { ...pdf, ticket: told, format };
+      const printerOrder = { ...pdf, ticket: printerTicket, format };
       return engines.includes("ghostscript")
         ? convertAndDeliver(conversionOrder, pdf, printerOrder, ...rest)
         : deliver(printerOrder, ...rest);

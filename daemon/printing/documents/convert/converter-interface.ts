@@ -8,7 +8,7 @@ import type { ConverterLimits } from "./converter-program.ts";
 import type { PdfConverters } from "./pdf-converters.ts";
 
 export type PdfLimits = Omit<ConverterLimits, "onStderr"> & {
-  readonly mostPages: number;
+  readonly maxPages: number;
   /** Called with the print settings that the document itself requests and that the PDF does not carry. */
   readonly asks?: (settings: FileSettings) => void;
   /** Width and height in points of pages that name no size themselves. Default: A4. */

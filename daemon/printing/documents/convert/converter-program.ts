@@ -6,7 +6,7 @@ import { killGroup, type Sandbox, startConfined } from "../../../runtime/sandbox
 import { type HeldDocument, holdDocument, tmpfsDirectory } from "../inspect/held-document.ts";
 
 export interface ConverterLimits {
-  readonly mostBytes: number;
+  readonly maxBytes: number;
   /** CPU time limit, which stops documents crafted to exhaust the converter. */
   readonly cpuSeconds: number;
   readonly addressBytes?: number;
@@ -33,18 +33,12 @@ export async function runConverter(
   program: string,
   args: readonly string[],
   document: HeldDocument,
-  {
-    mostBytes,
-    cpuSeconds,
-    addressBytes = defaultAddressBytes,
-    onStderr: hear,
-    isBackground,
-  }: ConverterLimits,
+  { maxBytes, cpuSeconds, addressBytes = defaultAddressBytes, onStderr, isBackground }: ConverterLimits,
   codes: Readonly<Record<number, RefusalCode>> = {},
 ): Promise<HeldDocument | Refusal> {
   const child = startConfined(sandbox, program, args, {
-    limits: { addressBytes, openFiles: maxOpenFiles, cpuSeconds, fileBytes: mostBytes },
-    stdio: ["ignore", "pipe", hear ? "pipe" : "ignore", document.file()],
+    limits: { addressBytes, openFiles: maxOpenFiles, cpuSeconds, fileBytes: maxBytes },
+    stdio: ["ignore", "pipe", onStderr ? "pipe" : "ignore", document.file()],
     nested: true,
     isBackground,
   });
@@ -52,14 +46,14 @@ export async function runConverter(
   child.stderr
     ?.setEncoding("latin1")
     .on("data", (text: string) => (stderrTail = `${stderrTail}${text}`.slice(-maxStderrChars)));
-  const ended = once(child, hear ? "close" : "exit").catch(() => [undefined]);
-  const output = await holdDocument(child.stdout as Readable, { mostBytes, directory: tmpfsDirectory });
+  const ended = once(child, onStderr ? "close" : "exit").catch(() => [undefined]);
+  const output = await holdDocument(child.stdout as Readable, { maxBytes, directory: tmpfsDirectory });
   if (isRefusal(output)) {
     killGroup(child);
     return output;
   }
   const [code] = await ended;
-  if (code === 0) hear?.(stderrTail);
+  if (code === 0) onStderr?.(stderrTail);
   if (code === 0) return output;
   output.close();
   // An ordinary exit code means the document is damaged. A limit or a crash kills the program with a signal,

@@ -14,7 +14,7 @@ const batchBytes = 1024 * 1024;
 const spaceCheckBytes = 32 * batchBytes;
 
 export interface ScratchLimits {
-  readonly mostBytes: number;
+  readonly maxBytes: number;
   /** Disk space to leave free, as the spool does. */
   readonly keepFreeBytes: number;
 }
@@ -58,7 +58,7 @@ export class Scratch {
   /** Appends bytes. Throws Fault disk-full, or engine-failed if the size limit is exceeded. */
   async write(plain: Uint8Array): Promise<void> {
     this.bytes += plain.length;
-    if (this.bytes > this.#limits.mostBytes)
+    if (this.bytes > this.#limits.maxBytes)
       throw new Fault("engine-failed", "what is made of the document has no end", { retry: "never" });
     this.#out.add(plain);
     if (this.#out.waiting >= batchBytes) await this.#flush();

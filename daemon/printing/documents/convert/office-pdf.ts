@@ -28,7 +28,7 @@ export async function convertOfficeToPdf(
   document: HeldDocument,
   program: string,
   sandbox: Sandbox,
-  { mostBytes }: ConverterLimits,
+  { maxBytes }: ConverterLimits,
   canRead: (format: DocumentFormat) => boolean,
 ): Promise<Iterable<Uint8Array> | Refusal> {
   if (isLockedOffice(document)) return refuse("document-locked");
@@ -49,7 +49,7 @@ export async function convertOfficeToPdf(
     ];
     const output = await runConverter(sandbox, program, [...args, source], document, {
       ...limits,
-      mostBytes,
+      maxBytes,
     });
     if (isRefusal(output)) return output;
     output.close();

@@ -56,7 +56,7 @@ export function withPdfSupport(
       const plan = planFor(order, await device.capabilities(following.signal));
       if (!plan?.making) return device.print(order, following);
       const converted = await conversion.make(plan.making, order, following.signal);
-      const { told: ticket, format } = plan;
+      const { printerTicket: ticket, format } = plan;
       try {
         return await device.print(
           { ...order, ticket, format, bytes: converted.bytes, document: () => converted.read() },

@@ -17,7 +17,7 @@ import { joinJpegStrips } from "./tiff-jpeg.ts";
 import { firstTagValue, readTiffPages, type TiffPage, tiffTags } from "./tiff-pages.ts";
 import type { PdfStream } from "./write-pdf.ts";
 
-type Limits = ConverterLimits & { readonly mostPages: number };
+type Limits = ConverterLimits & { readonly maxPages: number };
 
 const decodedPath = join(scratchFolder, "plain.tiff");
 
@@ -41,7 +41,7 @@ export async function convertTiffToPdf(
   sandbox: Sandbox,
   limits: Limits,
 ): Promise<Iterable<Uint8Array> | HeldDocument | Refusal> {
-  const directories = readTiffPages(document, limits.mostPages);
+  const directories = readTiffPages(document, limits.maxPages);
   if (!directories?.every((page) => isWithinFile(page, document))) return refuse("document-damaged");
   const pages = directories.filter(isPage);
   if (pages.length === 0) return refuse("document-empty");
@@ -114,10 +114,10 @@ async function buildPdfFromDecoded(
     },
   };
   try {
-    const decoded = readTiffPages(decodedFile, limits.mostPages) ?? [];
+    const decoded = readTiffPages(decodedFile, limits.maxPages) ?? [];
     if (decoded.length !== pages.length) return refuse("document-damaged");
     return await holdDocument(writePicturesPdf(decodedPages(pages, decoded, document, decodedFile)), {
-      mostBytes: limits.mostBytes,
+      maxBytes: limits.maxBytes,
       directory: tmpfsDirectory,
     });
   } finally {

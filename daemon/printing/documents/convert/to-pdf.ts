@@ -41,8 +41,8 @@ const converters: Readonly<Partial<Record<DocumentFormat, Converter>>> = {
       ? pixels
       : writePicturePdf({ ...pixels, stream: compressStream(pixels.rgb, "/ColorSpace/DeviceRGB") });
   },
-  "text/plain": (document, font, sandbox, { mostPages }) =>
-    convertTextToPdf(readAll(document), font, sandbox, mostPages),
+  "text/plain": (document, font, sandbox, { maxPages }) =>
+    convertTextToPdf(readAll(document), font, sandbox, maxPages),
 };
 
 /** Converts a document to a PDF, which the caller must close. The input is not changed. */
@@ -55,11 +55,11 @@ export async function toPdf(
   // Copy the PDF rather than return it, because inspecting it later appends repaired objects to it, and the
   // input must not change.
   if (format === "application/pdf")
-    return holdDocument([readAll(document)], { mostBytes: limits.mostBytes, directory: tmpfsDirectory });
+    return holdDocument([readAll(document)], { maxBytes: limits.maxBytes, directory: tmpfsDirectory });
   const path = found[format];
   const converter = converters[format];
   if (path === undefined || converter === undefined) return refuse("document-format-not-supported");
   const output = await converter(document, path, sandbox, limits, found);
   if (isRefusal(output) || "append" in output) return output;
-  return holdDocument(output, { mostBytes: limits.mostBytes, directory: tmpfsDirectory });
+  return holdDocument(output, { maxBytes: limits.maxBytes, directory: tmpfsDirectory });
 }

@@ -74,7 +74,7 @@ export function withWatermarks(deps: WatermarkDeps, deliverUnstamped: Deliver): 
       const stampedOrder = {
         ...order,
         ...(plan.making.copies > 1 ? { repeated: true as const } : {}),
-        ticket: plan.told,
+        ticket: plan.printerTicket,
         format: plan.format,
         bytes: converted.bytes,
         document: () => converted.read(),

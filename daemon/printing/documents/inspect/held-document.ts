@@ -20,7 +20,7 @@ export interface HeldDocument extends ByteSource {
 }
 
 export interface HoldingLimits {
-  readonly mostBytes: number;
+  readonly maxBytes: number;
   /** The tmpfs directory for large documents. If undefined, everything stays in process memory. */
   readonly directory: string | undefined;
 }
@@ -46,7 +46,7 @@ export function supportsUnnamedFiles(directory: string): boolean {
   }
 }
 
-/** Collects a document's bytes for inspection; refuses one beyond `mostBytes`. */
+/** Collects a document's bytes for inspection; refuses one beyond `maxBytes`. */
 export async function holdDocument(
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   limits: HoldingLimits,
@@ -54,7 +54,7 @@ export async function holdDocument(
   const held = createHeldDocument(limits.directory);
   try {
     for await (const chunk of chunks) {
-      if (held.length + chunk.length > limits.mostBytes) {
+      if (held.length + chunk.length > limits.maxBytes) {
         held.close();
         return refuse("document-too-large", { bytes: held.length + chunk.length });
       }

@@ -16,19 +16,19 @@ export interface InspectSettings {
   /** The size class assumed for an image that states no size, because printers scale it to their paper. */
   readonly imageSize: SizeClass;
   /** Maximum pages per document, which is as many as a stored inspection result can hold. */
-  readonly mostPages: number;
+  readonly maxPages: number;
   /**
    * The most pixels that one page can have when rendered at `dpi`. At 50 dpi, a page twice the size of A0
    * (3370 × 4768 pt) has 7.8 million. A page 14 400 pt square would have 100 million.
    */
-  readonly mostPagePixels: number;
+  readonly maxPagePixels: number;
   /**
    * Maximum size of a PDF or JPEG, which must fit into a small box's memory. Rasters are streamed and have no
    * such limit.
    */
-  readonly mostBytes: number;
+  readonly maxBytes: number;
   /** Maximum total size of the documents being inspected at the same time. */
-  readonly mostBytesAtOnce: number;
+  readonly maxBytesAtOnce: number;
   /**
    * Wall-clock timeout for one attempt to inspect a document. There are two attempts, and the second uses the
    * other PDF rendering engine (PDFium or poppler).
@@ -42,11 +42,11 @@ export interface InspectSettings {
    * Maximum queued documents, at a few hundred bytes each. Further ones are refused as overloaded and retried
    * later.
    */
-  readonly mostWaiting: number;
+  readonly maxWaiting: number;
   /**
    * The longest time for which counting the pages of documents stays paused in favour of incoming uploads.
    */
-  readonly patienceMs: number;
+  readonly maxPauseMs: number;
 }
 
 export const inspectDefaults: InspectSettings = {
@@ -55,15 +55,15 @@ export const inspectDefaults: InspectSettings = {
   colorPixels: 2,
   colorThreshold: 24,
   imageSize: "a4",
-  mostPages: maxDocumentPages,
-  mostPagePixels: 8_000_000,
-  mostBytes: 256 * 1024 * 1024,
-  mostBytesAtOnce: 320 * 1024 * 1024,
+  maxPages: maxDocumentPages,
+  maxPagePixels: 8_000_000,
+  maxBytes: 256 * 1024 * 1024,
+  maxBytesAtOnce: 320 * 1024 * 1024,
   timeoutMs: 60_000,
   inspectors: 2,
   idleMs: 60_000,
-  mostWaiting: 5_000,
-  patienceMs: 5_000,
+  maxWaiting: 5_000,
+  maxPauseMs: 5_000,
 };
 
 /** The settings that decide whether a page counts as a colour page. The image decoders take them. */

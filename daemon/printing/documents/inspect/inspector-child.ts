@@ -152,7 +152,7 @@ class InspectorProcess {
     const { start, document: file } = await peek(bytes.chunks(), headerSearchBytes);
     const driver = isDriverFile(request.format, start) ? new DriverFileReader(request.format) : undefined;
     const counted = driver ? streamForCounting(request.format, file, driver) : file;
-    const document = await holdDocument(counted, { mostBytes: settings.mostBytes, directory });
+    const document = await holdDocument(counted, { maxBytes: settings.maxBytes, directory });
     if (isRefusal(document)) return document;
     try {
       if (request.stamp) return await this.#stamp(document, request.stamp, makers);
@@ -191,10 +191,10 @@ class InspectorProcess {
     const paper = sizeOfMedia(driver?.media ?? "");
     let requests: FileSettings = {};
     const onRequests = (requested: FileSettings): void => void (requests = requested);
-    const { mostBytes, mostPages, timeoutMs } = tools.settings;
+    const { maxBytes, maxPages, timeoutMs } = tools.settings;
     const limits = {
-      mostBytes,
-      mostPages,
+      maxBytes,
+      maxPages,
       cpuSeconds: Math.ceil(timeoutMs / 2_000),
       asks: onRequests,
       ...(paper ? { paper } : {}),
@@ -272,10 +272,10 @@ class InspectorProcess {
     makers: PdfConverters,
     settings: InspectSettings,
   ): Promise<void> {
-    const { mostBytes, mostPages, timeoutMs } = settings;
+    const { maxBytes, maxPages, timeoutMs } = settings;
     const pdf = await toPdf("image/jpeg", document, makers, {
-      mostBytes,
-      mostPages,
+      maxBytes,
+      maxPages,
       cpuSeconds: Math.ceil(timeoutMs / 2_000),
       asks: () => undefined,
     });

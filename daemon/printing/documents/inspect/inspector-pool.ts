@@ -109,18 +109,18 @@ export function createInspection(options: InspectionOptions): Inspection {
   const queue = createBoundedQueue({
     name: "inspection",
     clock,
-    mostRunning: settings.inspectors,
-    mostWaiting: settings.mostWaiting,
-    mostWeight: settings.mostBytesAtOnce,
-    patienceMs: settings.patienceMs,
+    maxRunning: settings.inspectors,
+    maxWaiting: settings.maxWaiting,
+    maxWeight: settings.maxBytesAtOnce,
+    maxPauseMs: settings.maxPauseMs,
   });
   const printingQueue = createBoundedQueue({
     name: "documents for printers",
     clock,
-    mostRunning: 1,
-    mostWaiting: settings.mostWaiting,
-    mostWeight: settings.mostBytesAtOnce,
-    patienceMs: 0,
+    maxRunning: 1,
+    maxWaiting: settings.maxWaiting,
+    maxWeight: settings.maxBytesAtOnce,
+    maxPauseMs: 0,
   });
   /**
    * Office documents are inspected one at a time, in their own queue. Each needs 300 MB of memory and takes
@@ -129,9 +129,9 @@ export function createInspection(options: InspectionOptions): Inspection {
   const officeQueue = createBoundedQueue({
     name: "office documents",
     clock,
-    mostRunning: 1,
-    mostWaiting: settings.mostWaiting,
-    patienceMs: 0,
+    maxRunning: 1,
+    maxWaiting: settings.maxWaiting,
+    maxPauseMs: 0,
   });
   const allInspectors = new Set<Inspector>();
   const idleInspectors: { inspector: Inspector; cancel: () => void }[] = [];
@@ -233,7 +233,7 @@ export function createInspection(options: InspectionOptions): Inspection {
       const document = createHeldDocument(tmpfsDirectory);
       converted = document;
       return (piece: Uint8Array): void => {
-        if (document.length + piece.length > settings.mostBytes) throw new RangeError("a PDF without end");
+        if (document.length + piece.length > settings.maxBytes) throw new RangeError("a PDF without end");
         document.append(piece);
       };
     };
@@ -250,11 +250,11 @@ export function createInspection(options: InspectionOptions): Inspection {
 
   return {
     async picture(open, size, page) {
-      if (size > settings.mostBytes) return undefined;
+      if (size > settings.maxBytes) return undefined;
       return queue.run(() => renderPage(open, page), { weight: size, signal: undefined });
     },
     async inspect(format, open, size, signal, onFirstPage) {
-      if (isHeldWhole(format) && size > settings.mostBytes)
+      if (isHeldWhole(format) && size > settings.maxBytes)
         return refuse("document-too-large", { bytes: size });
       return (isOffice(format) ? officeQueue : queue).run(
         () => inspect({ format, open, firstPage: onFirstPage }, signal),
@@ -265,7 +265,7 @@ export function createInspection(options: InspectionOptions): Inspection {
       );
     },
     async toPdf(format, open, size, signal) {
-      if (size > settings.mostBytes) return refuse("document-too-large", { bytes: size });
+      if (size > settings.maxBytes) return refuse("document-too-large", { bytes: size });
       return (isOffice(format) ? officeQueue : printingQueue).run(() => convert({ format, open }, signal), {
         weight: size,
         signal,
@@ -277,7 +277,7 @@ export function createInspection(options: InspectionOptions): Inspection {
         signal,
       }),
     async unlock(open, size, password) {
-      if (size > settings.mostBytes) return refuse("document-too-large", { bytes: size });
+      if (size > settings.maxBytes) return refuse("document-too-large", { bytes: size });
       return printingQueue.run(() => convert({ format: "application/pdf", open, password }, undefined), {
         weight: size,
         signal: undefined,

@@ -120,10 +120,10 @@ const packages = join(packagesFolder, "node_modules");
 export function startInspector(options: InspectorOptions): Inspector {
   const { settings, sandbox, pdftoppm, makers } = options;
   const child = startConfined(sandbox, ownNode, [...nodeFlags, program], {
-    limits: { dataBytes, cpuSeconds, fileBytes: settings.mostBytes * 2, openFiles },
+    limits: { dataBytes, cpuSeconds, fileBytes: settings.maxBytes * 2, openFiles },
     stdio: ["pipe", "ignore", "ignore", "pipe"],
     // Room for a document, its converted PDF, and the converter's temporary files.
-    scratchBytes: settings.mostBytes * 2,
+    scratchBytes: settings.maxBytes * 2,
     sees: [ownNode, join(productFolder, "daemon"), packages, join(productFolder, "package.json")],
   });
   const setup: InspectorSetup = { settings, makers, ...(pdftoppm ? { poppler: { pdftoppm, sandbox } } : {}) };
@@ -162,7 +162,7 @@ class RunningInspector implements Inspector {
     this.#child = child;
     this.#clock = clock;
     this.#timeoutMs = setup.settings.timeoutMs;
-    this.#maxPages = setup.settings.mostPages;
+    this.#maxPages = setup.settings.maxPages;
     this.#input = child.stdin as Writable;
     this.#input.on("error", () => this.kill()); // EPIPE: the process has exited or is exiting
     this.gone = new Promise((resolve) => {

@@ -19,7 +19,7 @@ import type { RasterDecoder } from "./raster.ts";
 
 export function createPclDecoder(
   format: DocumentFormat,
-  { mostPages: maxPages }: { readonly mostPages: number },
+  { maxPages }: { readonly maxPages: number },
 ): RasterDecoder {
   const file = new DriverFileReader(format);
   const pages: Page[] = [];

@@ -156,7 +156,7 @@ function drawDocument(
   const drawn = withDocument(module, document, (opened): Drawing => {
     const count = module._FPDF_GetPageCount(opened);
     if (count === 0 && pages === undefined) return refuse("document-empty");
-    if (count > settings.mostPages) return refuse("document-too-large", { pages: count });
+    if (count > settings.maxPages) return refuse("document-too-large", { pages: count });
     if (pages !== undefined && count < pages) return "gave-up";
     const drawn: DrawnPage[] = [];
     for (let index = 0; index < count; index++) {
@@ -199,7 +199,7 @@ function drawPage<T>(
     const height = module._FPDF_GetPageHeight(page);
     const columns = Math.max(1, Math.ceil((width * settings.dpi) / 72));
     const rows = Math.max(1, Math.ceil((height * settings.dpi) / 72));
-    if (columns * rows > settings.mostPagePixels * 1.1) return "too-large";
+    if (columns * rows > settings.maxPagePixels * 1.1) return "too-large";
     const pixels = allocate(module, columns * rows * 4);
     const bitmap = module._FPDFBitmap_CreateEx(columns, rows, bgrx, pixels, columns * 4);
     try {

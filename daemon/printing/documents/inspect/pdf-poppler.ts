@@ -33,10 +33,10 @@ export async function drawWithPoppler(
   settings: InspectSettings,
   pages: number | undefined,
 ): Promise<Drawing> {
-  const { dpi, mostPages, mostPagePixels } = settings;
+  const { dpi, maxPages, maxPagePixels } = settings;
   // Render each page's crop box at the inspection resolution. Always tell pdftoppm the last page to render,
   // so that it stops there however many pages the document claims to have.
-  const args = ["-q", "-cropbox", "-r", String(dpi), "-l", String(pages ?? mostPages + 1), "/proc/self/fd/3"];
+  const args = ["-q", "-cropbox", "-r", String(dpi), "-l", String(pages ?? maxPages + 1), "/proc/self/fd/3"];
   const child = startConfined(poppler.sandbox, poppler.pdftoppm, args, {
     limits: { addressBytes, fileBytes, openFiles, cpuSeconds: Math.ceil(settings.timeoutMs / 1000) },
     stdio: ["ignore", "pipe", "ignore", document.file()],
@@ -44,7 +44,7 @@ export async function drawWithPoppler(
   });
   const ended = waitForExit(child);
   // Allow 10 % extra, because rounding up may add a row and a column.
-  const reader = createPpmReader(settings, { pictures: pages ?? mostPages, pixels: mostPagePixels * 1.1 });
+  const reader = createPpmReader(settings, { pictures: pages ?? maxPages, pixels: maxPagePixels * 1.1 });
   try {
     for await (const chunk of child.stdout ?? []) {
       if (!reader.push(chunk)) return "gave-up";

@@ -90,10 +90,10 @@ interface ParsedTree {
 function readTree(document: HeldDocument, settings: InspectSettings): ParsedTree | Refusal | undefined {
   try {
     const file = new PdfFile(document);
-    const tree = walkPages(file, settings.mostPages);
+    const tree = walkPages(file, settings.maxPages);
     if (isRefusal(tree)) return tree;
     const oversizedIndex = tree.pages.findIndex(
-      ({ width, height }) => ((width * height) / (72 * 72)) * settings.dpi ** 2 > settings.mostPagePixels,
+      ({ width, height }) => ((width * height) / (72 * 72)) * settings.dpi ** 2 > settings.maxPagePixels,
     );
     if (oversizedIndex >= 0) return refuse("document-too-large", { page: oversizedIndex + 1 });
     const { corrections, colorCorrections } = tree;

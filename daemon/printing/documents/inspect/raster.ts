@@ -59,7 +59,7 @@ export interface RasterDialect {
   readonly fillsLines: boolean;
 }
 
-export type RasterLimits = ColorRule & { readonly mostPages: number; readonly mostPagePixels: number };
+export type RasterLimits = ColorRule & { readonly maxPages: number; readonly maxPagePixels: number };
 
 export interface RasterDecoder {
   /** Adds a chunk. Returns false once the document is refused and the rest need not be read. */
@@ -95,7 +95,7 @@ export function createRasterDecoder(
   const sizes = new OddSizes();
 
   const openPage = (bytes: Uint8Array): Refusal | undefined => {
-    if (pages.length >= limits.mostPages) return refuse("document-too-large", { pages: pages.length + 1 });
+    if (pages.length >= limits.maxPages) return refuse("document-too-large", { pages: pages.length + 1 });
     const page = dialect.readPage(bytes, pages.length % 2 === 1);
     if (isRefusal(page)) return page;
     const sizeRefusal = checkPage(page, limits);
@@ -173,7 +173,7 @@ function checkPage(page: RasterPage, limits: RasterLimits): Refusal | undefined 
   if (page.width < 1 || page.height < 1 || page.dpiX < 1 || page.dpiY < 1) return refuse("document-damaged");
   const pixels =
     (page.width / Math.max(1, page.dpiX / limits.dpi)) * (page.height / Math.max(1, page.dpiY / limits.dpi));
-  if (pixels > limits.mostPagePixels || page.unitsPerLine * page.unitBytes > maxLineBytes)
+  if (pixels > limits.maxPagePixels || page.unitsPerLine * page.unitBytes > maxLineBytes)
     return refuse("document-too-large", { pixels: Math.round(pixels) });
   return undefined;
 }

@@ -38,7 +38,7 @@ export interface SimulatedControls {
   /** Throws Fault printer-failed if the simulated printer is switched off. */
   status(): PrinterStatus;
   turn(stopped: (reasons: readonly string[]) => void, signal: AbortSignal): Promise<void>;
-  came(side: PrintedSide): void;
+  onSidePrinted(side: PrintedSide): void;
 }
 
 interface FolderDeps {
@@ -197,7 +197,7 @@ async function logImpressions(
       sheet,
       at: clock.now(),
     });
-    controls?.came({ reference, impression: printed, sides, file, format, ticket });
+    controls?.onSidePrinted({ reference, impression: printed, sides, file, format, ticket });
     watcher.progress({ state: "printing", impressions: printed });
   }
   const final = printed < impressions ? "canceled" : "completed";

@@ -40,30 +40,30 @@ interface LpdServer {
    */
   readonly line: RawPrinterPort;
   /** The capabilities to assume if the printer reports none. */
-  readonly believed: Capabilities;
+  readonly assumed: Capabilities;
 }
 
 export function createLpdPrinter(
   address: PrinterAddress,
   queue: string,
-  { clock, pjlPort = 9100, said }: { clock: Clock; pjlPort?: number; said?: URLSearchParams },
+  { clock, pjlPort = 9100, uriOptions }: { clock: Clock; pjlPort?: number; uriOptions?: URLSearchParams },
 ): PrinterDevice {
   const line = new RawPrinterPort(
     (signal) => openSocket({ ...address, port: pjlPort }, clock, signal),
     clock,
   );
-  line.isMute = takesRaw(said);
+  line.isMute = takesRaw(uriOptions);
   const server = {
     address,
     queue,
     clock,
     line,
-    believed: applyUriCapabilities(lpdDefaultCapabilities, said),
+    assumed: applyUriCapabilities(lpdDefaultCapabilities, uriOptions),
   };
   return {
     async capabilities(signal) {
       const [reported] = await Promise.all([queryPjl(server, signal), fetchQueueState(server, signal)]);
-      return reported?.capabilities ?? line.able?.capabilities ?? server.believed;
+      return reported?.capabilities ?? line.able?.capabilities ?? server.assumed;
     },
     status: (signal) => fetchQueueState(server, signal),
     print: (order, watcher) => print(server, order, watcher),
@@ -92,14 +92,14 @@ const pjlTimeoutMs = 2_000;
 async function queryPjl(
   { line, clock }: LpdServer,
   signal: AbortSignal,
-): Promise<(PjlAbilities & { readonly told: PjlResponse }) | undefined> {
+): Promise<(PjlAbilities & { readonly response: PjlResponse }) | undefined> {
   if (line.isMute) return undefined;
   try {
     const connection = await line.open(AbortSignal.any([signal, clock.timeout(pjlTimeoutMs)]));
     const reported = await line
       .readAbilities(connection, line.sendQuery(connection, ...allInfoCategories), pjlTimeoutMs, signal)
       .finally(() => connection.finish());
-    return reported.told && reported;
+    return reported.response && reported;
   } catch (error) {
     if (!isFault(error, "printer-failed")) throw error;
     line.talks ??= false;
@@ -128,15 +128,15 @@ async function print(server: LpdServer, order: PrintOrder, watcher: JobWatcher):
   try {
     // Skip the PJL query if the host never answered one and the job needs nothing beyond the default
     // capabilities.
-    const canSkipPjl = line.talks === false && missingFeatures(order, server.believed).length === 0;
+    const canSkipPjl = line.talks === false && missingFeatures(order, server.assumed).length === 0;
     const pjl = canSkipPjl || order.original?.raw ? undefined : await queryPjl(server, watcher.signal);
-    const lacks = missingFeatures(order, pjl?.capabilities ?? server.believed);
+    const lacks = missingFeatures(order, pjl?.capabilities ?? server.assumed);
     if (lacks.length > 0)
       throw new Fault("printer-failed", `the printer cannot do ${lacks.join(", ")}`, {
         retry: "never",
         trouble: "printer-cannot",
       });
-    if (pjl?.told) job.begin(pjl.told);
+    if (pjl?.response) job.begin(pjl.response);
     line.firstCount ??= job.report.before;
     await client.send(receiveJobCommand(server.queue));
     await client.expectAck();

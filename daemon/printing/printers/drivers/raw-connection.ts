@@ -68,11 +68,11 @@ export class RawConnection {
   #wake: () => void = () => undefined;
   readonly openedAt: number;
   /**
-   * `takenAt` is when the network last accepted a byte, `heardAt` when the printer last sent one (monotonic
+   * `takenAt` is when the network last accepted a byte, `receivedAt` when the printer last sent one (monotonic
    * ms).
    */
   takenAt: number;
-  heardAt: number | undefined;
+  receivedAt: number | undefined;
   /** `ended`: the printer closed the connection, or its side of it. `broken`: the connection failed. */
   state: "open" | "ended" | "broken" = "open";
 
@@ -88,7 +88,7 @@ export class RawConnection {
   }
 
   #onData(bytes: Buffer): void {
-    this.heardAt = this.#clock.monotonic();
+    this.receivedAt = this.#clock.monotonic();
     this.#receivedBytes += bytes.length;
     if (this.#receivedBytes > maxReceivedBytes) {
       this.#socket.pause();

@@ -142,7 +142,7 @@ export class RawJob {
     this.sent = { any: true, all: true, allAt: this.#line.clock.monotonic() };
     // Half-close the connection, because a printer without PJL has no other way to know that the document is
     // complete.
-    if (this.wire?.heardAt === undefined && !this.#line.talks) this.wire?.finish(2 * lingerMs);
+    if (this.wire?.receivedAt === undefined && !this.#line.talks) this.wire?.finish(2 * lingerMs);
   }
 
   /**
@@ -182,7 +182,7 @@ export class RawJob {
         this.report.answers > answers && (this.report.end !== undefined || !this.report.page);
       if (
         this.sent.all &&
-        wire.heardAt !== undefined &&
+        wire.receivedAt !== undefined &&
         now - polledAt > (shouldPollFast ? fastPollMs : refreshIntervalMs)
       ) {
         polledAt = now;
@@ -224,7 +224,7 @@ export class RawJob {
     const unchangedMs = now - movedAt;
     if (end) return (end.pages ?? 0) > 0 || (page ?? 0) > 0 || unchangedMs > lagMs ? end.final : undefined;
     if (!this.sent.all) return undefined;
-    if (wire.heardAt === undefined && !this.#line.talks) {
+    if (wire.receivedAt === undefined && !this.#line.talks) {
       if (wire.state === "open") return now - this.sent.allAt > lingerMs ? "completed" : undefined;
       return wire.state === "ended" ? "completed" : "unknown";
     }
@@ -235,7 +235,7 @@ export class RawJob {
 
   #isLost(wire: RawConnection, now: number): boolean {
     if (wire.state !== "open") return this.sent.all;
-    return this.sent.all && now - Math.max(wire.heardAt ?? wire.openedAt, this.sent.allAt) > silentMs;
+    return this.sent.all && now - Math.max(wire.receivedAt ?? wire.openedAt, this.sent.allAt) > silentMs;
   }
 
   /** Reconnects after a pause, so that a printer that always hangs up does not cause a busy loop. */

@@ -35,7 +35,7 @@ export class RawPrinterPort {
   /** True if a second connection is refused while one is open. Other printers make it wait for its turn. */
   readonly isSole: boolean;
   /** The capabilities assumed until the printer reports its own. */
-  believed = defaultPjlAbilities;
+  assumed = defaultPjlAbilities;
   #queryCount = 0;
   /** The capabilities that the printer last reported. */
   able: PjlAbilities | undefined;
@@ -102,11 +102,11 @@ export class RawPrinterPort {
     echo: string,
     ms: number,
     signal: AbortSignal,
-  ): Promise<PjlAbilities & { readonly told: PjlResponse }> {
+  ): Promise<PjlAbilities & { readonly response: PjlResponse }> {
     const messages = await this.readResponse(connection, echo, ms, signal);
-    if (messages) this.able = readPjlAbilities(toPjlReport(messages), this.clock.now(), this.believed);
+    if (messages) this.able = readPjlAbilities(toPjlReport(messages), this.clock.now(), this.assumed);
     this.talks = messages !== undefined || this.talks === true;
-    return { ...(this.able ?? this.believed), told: messages };
+    return { ...(this.able ?? this.assumed), response: messages };
   }
 
   async status(signal: AbortSignal): Promise<PrinterStatus> {

@@ -17,14 +17,17 @@ import { allInfoCategories, type PjlResponse, pjlResponseTimeoutMs, RawPrinterPo
 import { buildCounterHandle, recallRawJob } from "./raw-recall.ts";
 import { applyUriCapabilities, takesRaw } from "./uri-capabilities.ts";
 
-/** Creates the device for a socket: address. `said` is the URI's query, which can declare capabilities. */
+/** Creates the device for a socket: address. `uriOptions` is the URI's query, which can declare capabilities. */
 export function createRawPrinter(
   address: PrinterAddress,
-  { clock, said }: { readonly clock: Clock; readonly said?: URLSearchParams },
+  { clock, uriOptions }: { readonly clock: Clock; readonly uriOptions?: URLSearchParams },
 ): PrinterDevice {
   const port = new RawPrinterPort((signal) => openSocket(address, clock, signal), clock);
-  port.believed = { ...port.believed, capabilities: applyUriCapabilities(port.believed.capabilities, said) };
-  port.isMute = takesRaw(said);
+  port.assumed = {
+    ...port.assumed,
+    capabilities: applyUriCapabilities(port.assumed.capabilities, uriOptions),
+  };
+  port.isMute = takesRaw(uriOptions);
   return createRawDevice(port);
 }
 
@@ -33,10 +36,10 @@ export function createRawDevice(port: RawPrinterPort): PrinterDevice {
   return {
     async capabilities(signal) {
       // Most printers accept one connection at a time, so use the capabilities that the running job fetched.
-      if (port.job) return (port.able ?? port.believed).capabilities;
+      if (port.job) return (port.able ?? port.assumed).capabilities;
       const connection = await port.open(signal);
       try {
-        if (port.isMute) return port.believed.capabilities;
+        if (port.isMute) return port.assumed.capabilities;
         return (
           await port.readAbilities(
             connection,
@@ -73,17 +76,17 @@ async function awaitCapabilities(
   connection: RawConnection,
   order: PrintOrder,
   watcher: JobWatcher,
-): Promise<PjlAbilities & { readonly told: PjlResponse }> {
+): Promise<PjlAbilities & { readonly response: PjlResponse }> {
   // Do not wait for a printer that has never answered PJL if its assumed capabilities are enough for the job.
   // If the printer does answer this time, the job still receives the printer's messages.
-  if (port.talks === false && missingFeatures(order, port.believed.capabilities).length === 0)
-    return { ...port.believed, told: undefined };
+  if (port.talks === false && missingFeatures(order, port.assumed.capabilities).length === 0)
+    return { ...port.assumed, response: undefined };
   const echo = port.sendQuery(connection, ...allInfoCategories);
   const abilities = await port.readAbilities(connection, echo, firstResponseTimeoutMs, watcher.signal);
-  if (abilities.told || !port.talks) return abilities;
+  if (abilities.response || !port.talks) return abilities;
   watcher.progress({ state: "waiting" });
   const later = await port.readAbilities(connection, echo, busyLimitMs, watcher.signal);
-  if (later.told) return later;
+  if (later.response) return later;
   throw printerFault("another job has the printer", "later", "printer-busy");
 }
 
@@ -105,7 +108,7 @@ async function print(port: RawPrinterPort, order: PrintOrder, watcher: JobWatche
     const lacks = missingFeatures(order, abilities.capabilities);
     if (lacks.length > 0)
       throw printerFault(`the printer cannot do ${lacks.join(", ")}`, "never", "printer-cannot");
-    job.begin(abilities.told ?? []);
+    job.begin(abilities.response ?? []);
     const { before } = job.report;
     port.firstCount ??= before;
     await watcher.started(buildCounterHandle(before));

@@ -151,14 +151,15 @@ const builtInSchemes: Readonly<Record<string, Scheme>> = {
   "ipps:": { wrong: checkNetworkUri, open: (uri, deps) => createIppPrinter(uri.href, deps) },
   "socket:": {
     wrong: checkSocketUri,
-    open: (uri, deps) => createRawPrinter(guardedAddressOf(uri, deps), { ...deps, said: uri.searchParams }),
+    open: (uri, deps) =>
+      createRawPrinter(guardedAddressOf(uri, deps), { ...deps, uriOptions: uri.searchParams }),
   },
   "lpd:": {
     wrong: checkLpdUri,
     open: (uri, deps) =>
       createLpdPrinter(guardedAddressOf(uri, deps), uri.pathname.slice(1), {
         ...deps,
-        said: uri.searchParams,
+        uriOptions: uri.searchParams,
       }),
   },
   "usb:": { wrong: checkUsbUri, open: (uri, deps) => createUsbPrinter(uri, deps) },
@@ -230,7 +231,7 @@ function withSnmp(
   if (snmp === undefined || host === "") return device;
   return withSnmpAgent(
     device,
-    { host, tellsState: /^ipps?:$/.test(protocol) },
+    { host, reportsState: /^ipps?:$/.test(protocol) },
     { clock, ...snmp, ...(guard ? { guard } : {}) },
   );
 }

@@ -181,7 +181,7 @@ class SimulatedPrinterState implements SimulatedPrinter {
     }
   }
 
-  came(side: FolderSide): void {
+  onSidePrinted(side: FolderSide): void {
     const { reference, impression, ticket, file, format, sides } = side;
     const first = ((impression - 1) % sides) * ticket.numberUp + 1;
     const { pageRanges = [[1, Number.MAX_SAFE_INTEGER]], color } = ticket;

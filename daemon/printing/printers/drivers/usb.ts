@@ -112,7 +112,7 @@ export function createUsbPrinter(
         port.able = undefined;
         port.talks = undefined;
         port.firstCount = undefined;
-        port.believed = abilitiesFromDeviceId(id);
+        port.assumed = abilitiesFromDeviceId(id);
       }
       return openDevice(path.join(usb.devices, name), clock, signal);
     },

@@ -13,7 +13,7 @@ import type { SnmpCondition } from "./reader.ts";
 export interface SnmpCompanion {
   readonly host: string;
   /** True if the driver itself reports why the printer has stopped. Otherwise that is taken from SNMP. */
-  readonly tellsState: boolean;
+  readonly reportsState: boolean;
 }
 
 /**
@@ -22,7 +22,7 @@ export interface SnmpCompanion {
  */
 export function withSnmpAgent(
   device: PrinterDevice,
-  { host, tellsState }: SnmpCompanion,
+  { host, reportsState }: SnmpCompanion,
   deps: AgentDeps,
 ): PrinterDevice {
   const tracker = new PageCounterTracker(device, new SnmpAgent(host, deps), deps);
@@ -40,7 +40,7 @@ export function withSnmpAgent(
     return snmpCondition === undefined
       ? driverStatus
       : {
-          ...mergeCondition(driverStatus, snmpCondition, tellsState),
+          ...mergeCondition(driverStatus, snmpCondition, reportsState),
           ...tracker.between(snmpCondition.count),
         };
   };
@@ -67,9 +67,9 @@ export function withSnmpAgent(
 function mergeCondition(
   driverStatus: PrinterStatus,
   { state, reasons, supplies, paperLevels }: SnmpCondition,
-  tellsState: boolean,
+  reportsState: boolean,
 ): PrinterStatus {
-  const trustsDriver = tellsState || driverStatus.state !== "idle" || driverStatus.reasons.length > 0;
+  const trustsDriver = reportsState || driverStatus.state !== "idle" || driverStatus.reasons.length > 0;
   return { ...(trustsDriver ? driverStatus : { state, reasons }), supplies, ...defined({ paperLevels }) };
 }
 

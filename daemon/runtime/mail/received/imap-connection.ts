@@ -69,10 +69,10 @@ interface ImapError extends Error {
 function toMailError(error: unknown, otherwise: MailProblem): MailError {
   if (error instanceof MailError) return error;
   const { message, authenticationFailed, serverResponseCode, responseText } = error as ImapError;
-  const told = responseText ?? message;
+  const response = responseText ?? message;
   // With the code UNAVAILABLE, the server could not check the account.
-  if (authenticationFailed && serverResponseCode !== "UNAVAILABLE") return new MailError("sign-in", told);
-  if (/certificate|self.signed|altnames/i.test(message)) return new MailError("certificate", told);
-  if (/STARTTLS|wrong version number/i.test(message)) return new MailError("no-tls", told);
-  return new MailError(otherwise, told);
+  if (authenticationFailed && serverResponseCode !== "UNAVAILABLE") return new MailError("sign-in", response);
+  if (/certificate|self.signed|altnames/i.test(message)) return new MailError("certificate", response);
+  if (/STARTTLS|wrong version number/i.test(message)) return new MailError("no-tls", response);
+  return new MailError(otherwise, response);
 }

@@ -12,16 +12,16 @@ export type ShownPictures = ReadonlyMap<string, number | undefined>;
 /** How much of a mail's HTML is searched for pictures. */
 const maxHtmlBytes = 512 * 1024;
 /** Just below 640 × 480, the "medium" size at which phones send photos. */
-const leastPixels = 300_000;
-const leastSide = 300;
+const minPixels = 300_000;
+const minSide = 300;
 /** A banner is at least this many times as wide as it is high, and lower than `tallestBanner`. */
 const bannerRatio = 3;
 const tallestBanner = 700;
 /** A picture that the text shows at most this wide is a logo, unless it has the bytes of a photo. */
 const widestLogo = 250;
-const leastPhotoBytes = 300_000;
+const minPhotoBytes = 300_000;
 /** The limit for a picture whose size in pixels is not known. */
-const leastBytes = 30_000;
+const minBytes = 30_000;
 
 /** The names that Outlook and Word give to the pictures of a text. Replies often carry them as attachments. */
 const generatedName = /^(?:image\d{3}|Outlook-[^.]*|OutlookEmoji-.*|ATT\d{5}|~WRD\d+)\.\w+$/i;
@@ -53,7 +53,7 @@ export function isLogo(part: MailPart, shown: ShownPictures): boolean {
   const { contentId = "", name, content } = part;
   if (!part.isInText && !shown.has(contentId) && !generatedName.test(name)) return false;
   const isShownSmall = (shown.get(contentId) ?? Number.POSITIVE_INFINITY) <= widestLogo;
-  return (isShownSmall && content.length < leastPhotoBytes) || isSmall(content);
+  return (isShownSmall && content.length < minPhotoBytes) || isSmall(content);
 }
 
 /** Whether a part is a small picture that is called a logo or a signature. */
@@ -62,11 +62,11 @@ export const isNamedLogo = (part: MailPart): boolean =>
 
 function isSmall(picture: Buffer): boolean {
   const size = readSize(picture);
-  if (!size) return picture.length < leastBytes;
+  if (!size) return picture.length < minBytes;
   const { width, height } = size;
   return (
-    Math.min(width, height) < leastSide ||
-    width * height < leastPixels ||
+    Math.min(width, height) < minSide ||
+    width * height < minPixels ||
     (width >= bannerRatio * height && height < tallestBanner)
   );
 }

@@ -15,7 +15,7 @@ import type { ServiceSubject, User } from "../../../domain/people/user.ts";
 import { featureLevelOf, federationsFrom } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import type { SeenVersion } from "../../seen-version.ts";
-import { type Brought, withBrought } from "../../service-groups.ts";
+import { type ProviderMemberships, withMemberships } from "../../service-groups.ts";
 import type { Stamp, View } from "../../transaction-view.ts";
 import { findAuditChanges } from "../reports/audit-comparison.ts";
 import { appendAuditRow } from "../reports/audit.ts";
@@ -46,7 +46,7 @@ export interface SignInProviderCommands {
       signIn: Omit<ProvenSignIn, "at" | "used">;
       over: readonly string[];
       account?: ProvenAccount;
-      brought?: Brought;
+      brought?: ProviderMemberships;
     };
     answer: { done: true };
   };
@@ -243,7 +243,7 @@ function recordSignIn(
     return refuse("provider-untrusted");
   const refused = user && account && bindAccount(view, user, signIn.provider, account);
   if (refused) return refused;
-  if (user && brought && federates(view)) applyBrought(view, command, user.id, brought);
+  if (user && brought && federates(view)) applyMemberships(view, command, user.id, brought);
   for (const id of over) {
     const old = view.get(keys.signIn(id));
     if (old && Math.abs(at - old.at) >= signInReplayWindowMs) view.delete(keys.signIn(id));
@@ -254,14 +254,19 @@ function recordSignIn(
 }
 
 /** Gives a user the groups and the department that their sign-in brought. */
-function applyBrought(view: View, command: Command<"record-sign-in">, id: UserId, brought: Brought): void {
+function applyMemberships(
+  view: View,
+  command: Command<"record-sign-in">,
+  id: UserId,
+  memberships: ProviderMemberships,
+): void {
   const before = view.get(keys.user(id));
   const provider = view.get(keys.provider(command.signIn.provider));
   if (!before || !provider?.offered) return;
-  const user = withBrought(view, provider, before, brought);
-  const broughtOf = ({ groups, department, serviceGroups }: User): string =>
+  const user = withMemberships(view, provider, before, memberships);
+  const membershipsOf = ({ groups, department, serviceGroups }: User): string =>
     JSON.stringify([groups, department, serviceGroups]);
-  if (broughtOf(user) === broughtOf(before)) return;
+  if (membershipsOf(user) === membershipsOf(before)) return;
   view.put(keys.user(id), { ...user, version: nextVersion(before) });
   if (findAuditChanges(view, "user changed", user.login).length > 0)
     appendAuditRow(view, command, "user changed", user.login);

@@ -11,19 +11,19 @@ export const isObserverBox = (view: View, { box }: Pick<Stamp, "box">): boolean 
   view.get(keys.box(box))?.role === "observer";
 
 /**
- * A box without a vote in the cluster can take in only `most` per day. Counts a payment against that limit,
+ * A box without a vote in the cluster can take in only `takingsLimit` per day. Counts a payment against that limit,
  * or refuses it if it would exceed it.
  */
 export function countObserverTakings(
   view: View,
   box: Stamp["box"],
-  { amount, now, most }: { amount: Money; now: number; most: Money },
+  { amount, now, takingsLimit }: { amount: Money; now: number; takingsLimit: Money },
 ): Refusal | undefined {
   if (!isObserverBox(view, { box })) return undefined;
   const before = view.get(keys.taken(box));
   const taken = currentTakings(before, now);
-  if (taken + amount > most)
-    return refuse("box-takes-no-more", { most: dailyTakingsLimit, left: Math.max(0, most - taken) });
+  if (taken + amount > takingsLimit)
+    return refuse("box-takes-no-more", { most: dailyTakingsLimit, left: Math.max(0, takingsLimit - taken) });
   view.put(keys.taken(box), { ...before, amount: money(taken + amount), at: Math.max(now, before?.at ?? 0) });
   return undefined;
 }

@@ -29,7 +29,7 @@ import { holdPayment } from "../money/held-payments.ts";
 import { endJob, hasJobEnded } from "../jobs/job-ending.ts";
 import { acceptJob, changeJob, claimJob, describeDocument } from "../jobs/jobs.ts";
 import { contraLeg, customerLeg, toRowUserFields } from "../money/legs.ts";
-import { confirmMessage, tellRefusal } from "../reports/notifications.ts";
+import { confirmMessage, notifyRefusal } from "../reports/notifications.ts";
 import { countObserverTakings, isObserverBox } from "./observers.ts";
 import { requestPrintApproval } from "../limits/print-approvals.ts";
 import { type EarlierRows, fingerprintOf, isInLedger } from "../repeated-commands.ts";
@@ -176,7 +176,7 @@ const commandHandlers: {
   "open-session": openSession,
   "see-session": seeSession,
   "end-session": endSession,
-  "tell-refusal": tellRefusal,
+  "tell-refusal": notifyRefusal,
   "confirm-message": confirmMessage,
   "record-refusal": recordRefusal,
   "request-print-approval": requestPrintApproval,
@@ -348,7 +348,7 @@ function bookPayment(
   const isTooMuch =
     account &&
     !isHeld &&
-    countObserverTakings(view, drain.box, { amount, now, most: cutOffTakingsLimit }) !== undefined;
+    countObserverTakings(view, drain.box, { amount, now, takingsLimit: cutOffTakingsLimit }) !== undefined;
   const till = command.till && recordTillLine(view, command.till, command, receipt);
   const against = contraAccountOf(
     till ? { movement: "till-payment", till: till.name } : { movement: "top-up" },

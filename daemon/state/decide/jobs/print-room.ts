@@ -211,9 +211,9 @@ export function answerOrder(command: Command<"answer-order">, view: View): Print
   const job = view.get(keys.job(order.job));
   const forbidden = checkOrderNotForbidden(view, person, hasColor(job));
   if (forbidden) return forbidden;
-  const wish = { activity: job?.activity, purse: chosen ?? chosenPurseOf(view, person, job ?? {}) };
-  const activity = activityOfChoice(view, person, wish);
-  const choice = choosePurse(view, person, { chosen: wish.purse, activity });
+  const payerChoice = { activity: job?.activity, purse: chosen ?? chosenPurseOf(view, person, job ?? {}) };
+  const activity = activityOfChoice(view, person, payerChoice);
+  const choice = choosePurse(view, person, { chosen: payerChoice.purse, activity });
   if (isRefusal(choice)) return choice;
   const { purse } = choice;
   const planned = purse === "credit" ? planOrderOffer(view, order, person, activity) : undefined;

@@ -24,7 +24,8 @@ export function refundToBudget(
   if (id === undefined) return refuse("bad-input", { field: "id", detail: "key" });
   if (reason.trim() === "") return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
   const refused =
-    amount > 0 && countObserverTakings(view, view.box, { amount, now: view.at, most: dailyTakingsLimit });
+    amount > 0 &&
+    countObserverTakings(view, view.box, { amount, now: view.at, takingsLimit: dailyTakingsLimit });
   if (refused) return refused;
   if (amount > 0) reopenBudget(view, owner);
   const account = budgetAccount(owner);

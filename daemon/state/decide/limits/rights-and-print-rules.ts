@@ -135,9 +135,9 @@ function checkPrintRights(
 ): Refusal | undefined {
   const groups = groupsOf(view, user);
   const rights = readRightsOf(view, groups, printer);
-  const check = (printerFunction: PrinterFunction, least: typeof binding): Refusal | undefined => {
+  const check = (printerFunction: PrinterFunction, minBinding: typeof binding): Refusal | undefined => {
     const { allowed, group = "", never } = judgeRight(rights, groups, printerFunction, printer);
-    if (allowed || (least === "never" && !never)) return undefined;
+    if (allowed || (minBinding === "never" && !never)) return undefined;
     return refuse("right-missing", {
       function: printerFunction,
       name: printer.title ?? printer.name,

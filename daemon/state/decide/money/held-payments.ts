@@ -64,7 +64,10 @@ function bookHeldPayment(
   if (isRefusal(held)) return held;
   const { user, amount, permille } = held;
   markTaxedCredit(view, user, { amount, ...defined({ permille }) });
-  return moveCredit({ ...command, user, amount }, view, stamp, { movement: "held-payment", most: "any" });
+  return moveCredit({ ...command, user, amount }, view, stamp, {
+    movement: "held-payment",
+    takingsLimit: "any",
+  });
 }
 
 function dismissHeldPayment(command: Command<"dismiss-held-payment">, view: View): { done: true } | Refusal {

@@ -59,7 +59,7 @@ interface MovementOptions {
    * The most money that the box may take in per day if it is an observer (a box without a vote). "any" means
    * no limit, for a movement that brings no money in.
    */
-  readonly most?: Money | "any";
+  readonly takingsLimit?: Money | "any";
   /** Time of the charge that a refund undoes, ms since 1970. */
   readonly chargedAt?: number;
   /** How far a debit is allowed to lower the balance. Defaults to `overdraft`. */
@@ -79,7 +79,14 @@ export function moveCreditWithRow(
   { box, at: now }: Stamp,
   options: MovementChoice & MovementOptions,
 ): { balance: Money; row: RowId } | Refusal {
-  const { names, refunded, within, most = dailyTakingsLimit, limit = "overdraft", chargedAt } = options;
+  const {
+    names,
+    refunded,
+    within,
+    takingsLimit = dailyTakingsLimit,
+    limit = "overdraft",
+    chargedAt,
+  } = options;
   const { kind, means } = movements[options.movement];
   if (command.id === undefined) return refuse("bad-input", { field: "id", detail: "key" });
   if (Math.abs(command.amount) > maxMovementAmount)
@@ -101,8 +108,8 @@ export function moveCreditWithRow(
   const limitRefusal = amount < 0 ? checkDebitLimit(account, after, limit) : undefined;
   if (limitRefusal) return limitRefusal;
   const refused =
-    command.amount > 0 && !within && most !== "any"
-      ? countObserverTakings(view, box, { amount: command.amount, now, most })
+    command.amount > 0 && !within && takingsLimit !== "any"
+      ? countObserverTakings(view, box, { amount: command.amount, now, takingsLimit })
       : undefined;
   if (refused) return refused;
   view.put(keys.account(account.id), after);

@@ -163,7 +163,7 @@ function topUp(
     movement: "till-payment",
     till: payingTill.name,
     names: rowFields,
-    most: openedTill.till.mostADay,
+    takingsLimit: openedTill.till.mostADay,
   });
   return isRefusal(moved)
     ? moved

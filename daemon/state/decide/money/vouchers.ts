@@ -130,7 +130,7 @@ function redeemVoucher(
   const moved = moveCredit({ ...command, amount, reason: batch.title }, view, stamp, {
     movement,
     names: { voucher: batch.id, ...fields },
-    most: "any",
+    takingsLimit: "any",
   });
   if (isRefusal(moved)) return moved;
   view.put(keys.voucher(command.voucher), { ...voucher, usedAt: stamp.at });

@@ -259,11 +259,11 @@ function quoteCoveredPages(account: Account, { payable, priceWith }: OfferedCopi
   for (const each of payable.toSorted((a, b) => costOf(a) - costOf(b))) {
     // Binary search for the largest count that the credit still covers.
     let fits = 0;
-    let beyond = each.count + 1;
-    while (beyond - fits > 1) {
-      const half = Math.floor((fits + beyond) / 2);
+    let upperBound = each.count + 1;
+    while (upperBound - fits > 1) {
+      const half = Math.floor((fits + upperBound) / 2);
       if (priceWith([...paid, { ...each, count: half }]).total <= credit) fits = half;
-      else beyond = half;
+      else upperBound = half;
     }
     if (fits > 0) paid = [...paid, { ...each, count: fits }];
   }

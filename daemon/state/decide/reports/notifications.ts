@@ -60,7 +60,7 @@ export const notificationCommands: CommandTable<NotificationCommands> = {
     repeat: "by-id",
   },
   "tell-refusal": {
-    decide: tellRefusal,
+    decide: notifyRefusal,
     level: 1,
     observer: "nothing",
     permission: "none",
@@ -158,7 +158,7 @@ function updateMessages(view: View, user: UserId, update: (message: Message) => 
 const repeatWindowMs = 60_000;
 
 /** Notifies a user of a refused document, at most once a minute for the same title and refusal. */
-export function tellRefusal(
+export function notifyRefusal(
   command: Command<"tell-refusal">,
   view: View,
   { secrecy }: Stamp,

@@ -19,7 +19,7 @@ import {
 import type { ProviderName, UserId } from "../../../domain/ids.ts";
 import type { BrowserSession } from "../../../domain/access/session-lifetime.ts";
 import { keys } from "../../keys.ts";
-import { type Brought, listWithheld } from "../../service-groups.ts";
+import { type ProviderMemberships, listWithheld } from "../../service-groups.ts";
 import type { QueryTable } from "../query-table.ts";
 
 export interface CurrentLock {
@@ -47,7 +47,10 @@ export interface SignInQueries {
   provider: { input: { provider: ProviderName }; answer: IdentityProvider | undefined };
   "saml-key": { input: object; answer: SamlKey | undefined };
   /** Those of a service's groups and department that it may not give. */
-  "withheld-by-service": { input: { provider: ProviderName; brought: Brought }; answer: readonly string[] };
+  "withheld-by-service": {
+    input: { provider: ProviderName; brought: ProviderMemberships };
+    answer: readonly string[];
+  };
   /** A stored sign-in response of an identity provider. */
   "sign-in": { input: { id: string }; answer: ProvenSignIn | undefined };
   /** Ids of a user's stored sign-in responses that no browser has used. */

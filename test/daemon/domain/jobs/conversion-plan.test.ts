@@ -38,7 +38,7 @@ const ask = (
 
 function planConversion(...args: Parameters<typeof ask>): {
   making: ConversionSpec;
-  told: Ticket;
+  printerTicket: Ticket;
   ticket: Ticket;
   format: string;
 } {
@@ -57,11 +57,11 @@ test("a printer that supports the requested options gets the document unconverte
     pageRanges: [[1, 2]],
     sides: "two-sided-long-edge",
   };
-  assert.deepEqual(ask(ticket, all), { ticket, told: ticket, format: "application/pdf" });
+  assert.deepEqual(ask(ticket, all), { ticket, printerTicket: ticket, format: "application/pdf" });
 });
 
 test("a printer without PDF gets the first format that it supports, and handles paper and duplex itself", () => {
-  const { making, told, ticket } = planConversion(
+  const { making, printerTicket, ticket } = planConversion(
     { copies: 2, sides: "two-sided-long-edge", pageRanges: [[2, 3]] },
     pwgOnly,
   );
@@ -71,7 +71,7 @@ test("a printer without PDF gets the first format that it supports, and handles 
   );
   assert.deepEqual(making.sheet?.map(Math.round), [595, 842]);
   assert.deepEqual(
-    told,
+    printerTicket,
     { ...plainTicket, sides: "two-sided-long-edge" },
     "range and copies are in the document by now",
   );
@@ -88,15 +88,19 @@ test("a format that the box cannot convert goes only to a printer that supports 
     planPrint({ ...plainTicket, ...ticket }, facts, "application/vnd.hp-PCL", capabilities, gs);
   const old: Capabilities = { ...all, formats: ["application/vnd.hp-PCL"] };
   assert.deepEqual(of(all), { lacks: ["document-format"] });
-  assert.deepEqual(of(old), { ticket: plainTicket, told: plainTicket, format: "application/vnd.hp-PCL" });
+  assert.deepEqual(of(old), {
+    ticket: plainTicket,
+    printerTicket: plainTicket,
+    format: "application/vnd.hp-PCL",
+  });
   assert.deepEqual(of({ ...old, pageRanges: false }, { pageRanges: [[1, 1]] }), { lacks: ["page-ranges"] });
 });
 
 test("the box converts to greyscale, and prices it so, if the printer has no such option", () => {
   const deaf: Capabilities = { ...all, colorModes: ["auto", "color"] };
-  const { making, told, ticket } = planConversion({ color: "monochrome" }, deaf);
+  const { making, printerTicket, ticket } = planConversion({ color: "monochrome" }, deaf);
   assert.deepEqual(
-    [making.target, making.gray, told.color, ticket.color],
+    [making.target, making.gray, printerTicket.color, ticket.color],
     ["application/pdf", true, "auto", "monochrome"],
   );
 });
@@ -108,7 +112,7 @@ test("the box lays out n-up pages only if the printer cannot, and counts the pri
     [undefined, 3],
     "it gets three pages, and puts two on a side",
   );
-  const { making, told } = planConversion(
+  const { making, printerTicket } = planConversion(
     {
       numberUp: 4,
       pageRanges: [
@@ -119,7 +123,10 @@ test("the box lays out n-up pages only if the printer cannot, and counts the pri
     all,
     pages("aaaaaaaa"),
   );
-  assert.deepEqual([making.layout, making.impressions, told.numberUp], [{ numberUp: 4, pages: 8 }, 2, 1]);
+  assert.deepEqual(
+    [making.layout, making.impressions, printerTicket.numberUp],
+    [{ numberUp: 4, pages: 8 }, 2, 1],
+  );
   assert.deepEqual(making.pageRanges, [
     [1, 2],
     [3, 8],
@@ -133,10 +140,10 @@ test("n-up slides and mixed page sizes are printed and priced on paper that the 
   const laid = (word: string, capabilities = both, ticket: Partial<Ticket> = { numberUp: 4 }) => {
     const {
       making,
-      told,
+      printerTicket,
       ticket: paid,
     } = planConversion(ticket, capabilities, pages(word, { across: true }));
-    assert.equal(told.media, paid.media);
+    assert.equal(printerTicket.media, paid.media);
     return [paid.media, making.sheet?.map(Math.round), making.layout?.across];
   };
   const onA4 = [a4, [595, 842], true];
@@ -177,21 +184,25 @@ test("n-up slides and mixed page sizes are printed and priced on paper that the 
 
 test("the box selects the page ranges before a print server lays them out n-up", () => {
   const server: Capabilities = { ...all, passesOn: true };
-  const { making, told } = planConversion({ numberUp: 2, pageRanges: [[3, 4]] }, server, pages("aaaaaaaa"));
+  const { making, printerTicket } = planConversion(
+    { numberUp: 2, pageRanges: [[3, 4]] },
+    server,
+    pages("aaaaaaaa"),
+  );
   assert.deepEqual([making.pageRanges, making.layout, making.impressions], [[[3, 4]], undefined, 2]);
-  assert.deepEqual([told.numberUp, told.pageRanges], [2, undefined]);
+  assert.deepEqual([printerTicket.numberUp, printerTicket.pageRanges], [2, undefined]);
   for (const ticket of [{ numberUp: 2 }, { pageRanges: [[3, 4]] as const }])
     assert.ok(!("making" in ask(ticket, server, pages("aaaaaaaa"))));
 });
 
 test("copies are concatenated into one document only if each starts on a new sheet", () => {
   const single: Capabilities = { ...all, copies: 1 };
-  const { making, told } = planConversion({ copies: 3 }, single);
-  assert.deepEqual([making.copies, making.impressions, told.copies], [3, 9, 1]);
+  const { making, printerTicket } = planConversion({ copies: 3 }, single);
+  assert.deepEqual([making.copies, making.impressions, printerTicket.copies], [3, 9, 1]);
   const severally = (ticket: Partial<Ticket>, capabilities: Capabilities, facts?: PackedFacts) => {
     const way = ask(ticket, capabilities, facts);
     assert.ok(!("lacks" in way), "more than it makes are several jobs");
-    return [way.making?.copies, way.told.copies];
+    return [way.making?.copies, way.printerTicket.copies];
   };
   assert.deepEqual(severally({ copies: 3, sides: "two-sided-long-edge" }, single), [undefined, 3]);
   assert.equal(
@@ -252,14 +263,14 @@ test("an image is converted to PDF without Ghostscript, keeping its copies and d
     more: Partial<Ticket> = {},
   ) => planPrint({ ...plainTicket, copies: 3, ...more }, facts, "image/pwg-raster", capabilities, engines);
   const made = way(all, ["rasters"]);
-  assert.ok("told" in made && made.making);
+  assert.ok("printerTicket" in made && made.making);
   assert.deepEqual(
-    [made.format, made.told.copies, made.told.sides],
+    [made.format, made.printerTicket.copies, made.printerTicket.sides],
     ["application/pdf", 6, "two-sided-long-edge"],
   );
   assert.partialDeepStrictEqual(
     way({ ...all, copies: 1 }, ["rasters"]),
-    { making: { copies: 1 }, told: { copies: 6 } },
+    { making: { copies: 1 }, printerTicket: { copies: 6 } },
     "six jobs",
   );
   assert.deepEqual(way({ ...all, pageRanges: false }, ["rasters"], { pageRanges: [[1, 1]] }), {

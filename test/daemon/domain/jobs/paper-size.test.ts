@@ -44,8 +44,8 @@ const table: readonly (readonly [
   what: string,
   facts: PackedFacts,
   has: string[],
-  told: string | undefined,
-  said: string[],
+  printerTicket: string | undefined,
+  expected: string[],
   price: number,
 ])[] = [
   ["A4 where there is A4", pages("a"), [a4, a3], undefined, [], 1],
@@ -69,7 +69,7 @@ for (const [what, facts, has, media, expectedPaper, price] of table) {
   test(`paper: ${what}`, () => {
     const way = planPrint(plainTicket, facts, "application/pdf", withMedia(...has), ["ghostscript"]);
     assert.ok(!("lacks" in way), JSON.stringify(way));
-    assert.deepEqual([way.told.media, way.ticket.media], [media, media]);
+    assert.deepEqual([way.printerTicket.media, way.ticket.media], [media, media]);
     assert.deepEqual(listOmittedOptions(plainTicket, facts, withMedia(...has)), expectedPaper);
     assert.equal(quoteDocument(facts, way.ticket, prices).total, price * 500);
     assert.equal(
@@ -83,7 +83,7 @@ for (const [what, facts, has, media, expectedPaper, price] of table) {
 test("without a converter the printer is sent the paper size and scales the page itself", () => {
   assert.deepEqual(planPrint(plainTicket, pages("l"), "application/pdf", withMedia(a4)), {
     ticket: { ...plainTicket, media: a4 },
-    told: { ...plainTicket, media: a4 },
+    printerTicket: { ...plainTicket, media: a4 },
     format: "application/pdf",
   });
 });

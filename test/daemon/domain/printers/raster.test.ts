@@ -66,7 +66,10 @@ function plan(
  * Returns two numbers: the copies that the box builds into the document, and the copies made by the printer
  * or by sending the job repeatedly.
  */
-const copiesIn = ({ making, told }: PrintPlan): number[] => [making?.copies ?? 1, told.copies];
+const copiesIn = ({ making, printerTicket }: PrintPlan): number[] => [
+  making?.copies ?? 1,
+  printerTicket.copies,
+];
 
 test("the box makes the copies of a raster, unless the printer announces them for that format", () => {
   assert.deepEqual(copiesIn(plan({ copies: 3 }, document(2), pdf)), [3, 1]);
@@ -91,12 +94,12 @@ test("raster copies that would share a sheet or a staple are sent as separate jo
   assert.deepEqual(copiesIn(plan({ copies: 3, finishing: "staple" }, document(2), pdf)), [1, 3]);
   const single = plan({ copies: 30, sides: longEdge }, document(1), pdf);
   assert.deepEqual(
-    [copiesIn(single), single.told.sides, single.making?.sides],
+    [copiesIn(single), single.printerTicket.sides, single.making?.sides],
     [[30, 1], "one-sided", "one-sided"],
   );
   const twoUp = plan({ copies: 2, numberUp: 2 }, document(3), pdf, { formats: [pdf], copies: 1 });
   assert.deepEqual(
-    [twoUp.making?.impressions, twoUp.told.numberUp],
+    [twoUp.making?.impressions, twoUp.printerTicket.numberUp],
     [4, 1],
     "the printer would make three sides of six pages",
   );

@@ -20,7 +20,7 @@ import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 export const library = "library" as CopierName;
 /** Result of a copier's setup test (its "trial") in which all copies were counted correctly. */
 export const goodTrial = { at: 0, made: 3, counted: 3 } as const;
-const patienceMs = 60_000;
+const maxWaitMs = 60_000;
 
 /**
  * A manual clock whose timeouts never fire, because test time passes faster than a real SNMP agent answers.
@@ -42,7 +42,7 @@ export async function startCopierBox(t: TestContext, copier: Partial<Copier>, sn
   const { execute: propose } = deps.accounting;
   const telling: Accounting["execute"] = async (command) => {
     const outcome = await propose(command);
-    if (command.name === "set-copier") it.box.tell({ kind: "config", revision: world.revision });
+    if (command.name === "set-copier") it.box.emit({ kind: "config", revision: world.revision });
     return outcome;
   };
   Object.assign(deps.accounting, { execute: telling });
@@ -71,7 +71,7 @@ export async function startCopierBox(t: TestContext, copier: Partial<Copier>, sn
   /** Advances the clock until the condition holds. */
   async function passUntil(what: string, isSo: () => boolean): Promise<void> {
     for (const start = systemClock.monotonic(); !isSo(); await systemClock.sleep(1)) {
-      if (systemClock.monotonic() - start > patienceMs) throw new DeadlineError(`waited for ${what}`);
+      if (systemClock.monotonic() - start > maxWaitMs) throw new DeadlineError(`waited for ${what}`);
       clock.advance(250);
     }
   }

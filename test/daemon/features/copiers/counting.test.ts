@@ -35,9 +35,9 @@ for (const profile of ["hp", "xerox-totals", "standard"] as const)
       settler: it.box.deps.box,
     }).id;
     const job = world.get(keys.job(id)) as Job;
-    it.box.tell({ kind: "job", revision: world.revision, job, ended: false });
+    it.box.emit({ kind: "job", revision: world.revision, job, ended: false });
     world.must({ name: "settle", by, reservation, evidence: printedEvidence(2) });
-    it.box.tell({ kind: "job", revision: world.revision, job, ended: true });
+    it.box.emit({ kind: "job", revision: world.revision, job, ended: true });
     const countedBy = clock.now() + 10_000;
     await machine.press({ print: 2 });
 

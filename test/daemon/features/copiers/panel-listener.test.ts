@@ -127,15 +127,15 @@ test("a failed bind leaves a connection anonymous, and a new secret ends the con
 test("LDAP look-ups are queued after a burst, and refused when the queue is full", async (t) => {
   const { panels, setSecret, clock } = startPanels(t);
   await setSecret("one");
-  const fates: string[] = [];
+  const outcomes: string[] = [];
   for (let n = 0; n < lookUpBurst + 11; n++)
     void panels.server?.known.slowDown(host).then(
-      () => fates.push("served"),
-      () => fates.push("refused"),
+      () => outcomes.push("served"),
+      () => outcomes.push("refused"),
     );
   clock.advance(lookUpMs);
   await new Promise(setImmediate);
-  assert.deepEqual(fates.sort(), ["refused", ...Array(lookUpBurst + 1).fill("served")]);
+  assert.deepEqual(outcomes.sort(), ["refused", ...Array(lookUpBurst + 1).fill("served")]);
 });
 
 test("every login round-trips through its LDAP distinguished name", () => {

@@ -34,7 +34,7 @@ async function startPanelBox(t: TestContext, { printer = "", hasStatus = false }
   });
   const copier = (): Copier => deps.accounting.query({ name: "copiers" })[0] as Copier;
   const applySetup = async (): Promise<void> => {
-    it.box.tell({ kind: "config", revision: world.revision });
+    it.box.emit({ kind: "config", revision: world.revision });
     await (await copiers.running(library))?.idle;
   };
   await call("PUT", "copiers/library/panel", {});

@@ -103,8 +103,8 @@ test("pages that are being booked while somebody changes the copier are booked o
     },
     accounting: {
       query: ({ name: query }: { name: string }) => (query === "copiers" ? [copier] : terms),
-      follow: (tell: (fact: object) => void) => {
-        changed = () => tell({ kind: "config" });
+      follow: (listener: (fact: object) => void) => {
+        changed = () => listener({ kind: "config" });
         return () => undefined;
       },
       execute: async ({ job, sides }: Command<"book-copies">) => {

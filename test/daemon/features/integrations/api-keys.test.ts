@@ -40,10 +40,10 @@ test("every route enforces the resource and role scopes of API keys", async () =
       ...(isRole ? [await signInBrowser(it, `a-${scope}`, [scope as "operator"])] : []),
     ]);
   }
-  const isShut = async (door: Endpoint, name: RouteName): Promise<boolean> => {
+  const isShut = async (endpoint: Endpoint, name: RouteName): Promise<boolean> => {
     const [method = "", path = ""] = name.split(" ");
     const options = method === "GET" || method === "DELETE" ? { leave: true } : { body: {} };
-    const { status } = await requestApi(door, method, path.replace(/\{\w+\}/g, "nobody"), options);
+    const { status } = await requestApi(endpoint, method, path.replace(/\{\w+\}/g, "nobody"), options);
     return status === 401 || status === 403;
   };
   for (const name of Object.keys(contract) as RouteName[]) {

@@ -32,7 +32,7 @@ interface ReceivedEvent {
  * A receiver that verifies signatures as Standard Webhooks specifies. While `up` is false, it responds 503.
  */
 class Receiver implements AsyncDisposable {
-  readonly heard: ReceivedEvent[] = [];
+  readonly received: ReceivedEvent[] = [];
   readonly tried: string[] = [];
   up = true;
   secret = "";
@@ -50,7 +50,7 @@ class Receiver implements AsyncDisposable {
       const key = Buffer.from(this.secret.replace(/^whsec_/, ""), "base64");
       const wanted = `v1,${createHmac("sha256", key).update(`${id}.${at}.${body}`).digest("base64")}`;
       const { type, data } = JSON.parse(body);
-      this.heard.push({ id: id ?? "", type, amount: data.amount, isSigned: signed === wanted });
+      this.received.push({ id: id ?? "", type, amount: data.amount, isSigned: signed === wanted });
     });
   });
 
@@ -122,17 +122,17 @@ test("a webhook receiver that was down for an hour gets every event once, signed
     receiver.up = true;
     await later(5 * 60_000);
     assert.deepEqual(
-      receiver.heard.map(({ amount }) => amount),
+      receiver.received.map(({ amount }) => amount),
       Array.from({ length: 61 }, (_, i) => (i + 1) * 100),
     );
-    assert.ok(receiver.heard.every(({ isSigned, type }) => isSigned && type === "money.added"));
+    assert.ok(receiver.received.every(({ isSigned, type }) => isSigned && type === "money.added"));
     const now = (await requestApi(it.socket, "GET", "/api/v1/webhooks")).json.webhooks[0];
     assert.equal(now.failure, undefined);
     const again = await requestApi(it.socket, "POST", `/api/v1/webhooks/${id}/send`, {
       body: { delivery: now.last[0].id },
     });
     assert.deepEqual(again.json, { taken: true, status: 204 });
-    assert.equal(receiver.heard.at(-1)?.id, receiver.heard.at(-2)?.id, "sent again under its own id");
+    assert.equal(receiver.received.at(-1)?.id, receiver.received.at(-2)?.id, "sent again under its own id");
   } finally {
     await close();
   }
@@ -145,9 +145,9 @@ test("one box delivers webhooks, and another takes over when it stops responding
     assert.deepEqual(box.world.must(other), { mine: true });
     pay();
     await later(0);
-    assert.equal(receiver.heard.length, 0);
+    assert.equal(receiver.received.length, 0);
     await later(3 * 60_000);
-    assert.equal(receiver.heard.length, 1);
+    assert.equal(receiver.received.length, 1);
     assert.deepEqual(box.world.must(other), { mine: false });
   } finally {
     await close();

@@ -36,13 +36,13 @@ test("a user can type page ranges freely, and pages outside the document are ref
   const second = (await change({ pages: "2-" })).json;
   assert.deepEqual([second.pages, second.impressions, second.price, second.documentPages], ["2-", 1, 500, 2]);
   assert.equal((await change({ copies: 3 })).json.price, 1500, "what is not named stays");
-  for (const [pages, says] of [
+  for (const [pages, expected] of [
     ["7-9", /2 or less/],
     ["two", /a list of pages like 1-3, 5/],
   ] as const) {
     const refused = await change({ pages });
     assert.deepEqual([refused.status, refused.json.code], [400, "bad-input"]);
-    assert.match(refused.json.detail, says);
+    assert.match(refused.json.detail, expected);
   }
   assert.equal((await requestApi(ann, "GET", "/api/v1/me/jobs")).json.jobs[0].pages, "2-");
   assert.deepEqual((await change({ pages: "" })).json.impressions, 6, "all of them again");
@@ -145,8 +145,8 @@ test("missing credit is shown before release, and a combined quote covers only t
     "what was just sent stands first",
   );
   const jobList = [two.id, one.id, bens.number].join();
-  const quote = async (door: typeof ann) =>
-    (await requestApi(door, "GET", `/api/v1/me/quote?jobs=${jobList}`)).json.places;
+  const quote = async (endpoint: typeof ann) =>
+    (await requestApi(endpoint, "GET", `/api/v1/me/quote?jobs=${jobList}`)).json.places;
   // Jobs that are printed together come out in the order in which they were sent.
   const jobs = [one, two].map(({ id, number }) => ({ id, number, price: 1000 }));
   assert.deepEqual(await quote(ann), [

@@ -40,9 +40,9 @@ test("the list of users printing without TLS covers a month and survives a resta
   assert.deepEqual(later.list(), []);
   await later.close();
   await writeFile(join(it.data, "plain-senders.json"), "{");
-  const anew = await openList(it, new ManualClock(140 * dayMs));
-  assert.equal(anew.since(), 140 * dayMs);
-  await anew.close();
+  const reopened = await openList(it, new ManualClock(140 * dayMs));
+  assert.equal(reopened.since(), 140 * dayMs);
+  await reopened.close();
 });
 
 test("the list of users printing without TLS respects site scope and drops closed accounts", async () => {

@@ -174,9 +174,9 @@ async function* nothing(): AsyncGenerator<Uint8Array> {}
 
 test("hashing the PINs of many simultaneous jobs does not starve sign-ins", async () => {
   let now = 0;
-  let most = 0;
+  let max = 0;
   const hashSecret = async (text: string): Promise<string> => {
-    most = Math.max(most, ++now);
+    max = Math.max(max, ++now);
     await nextTick();
     now -= 1;
     return text;
@@ -203,5 +203,5 @@ test("hashing the PINs of many simultaneous jobs does not starve sign-ins", asyn
       service.submit(submission, "application/pdf", (async function* () {})()),
     ),
   );
-  assert.equal(most, 1);
+  assert.equal(max, 1);
 });

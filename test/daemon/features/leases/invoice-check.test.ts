@@ -135,13 +135,13 @@ test("gaps, resets and other meter problems never get a correct invoice flagged 
       for (const [n, { black, color, large, read, isReset, isReplaced }] of life.entries()) {
         const { black: _black, color: _color, ...base } = dailyReadings[n + 2] ?? assert.fail();
         const take = (hours: number): number => {
-          const told = [{}, { color: counters.color }, { ...counters, blackLarge: 0 }][detail];
+          const reported = [{}, { color: counters.color }, { ...counters, blackLarge: 0 }][detail];
           return readings.push({
             ...base,
             at: base.at + hours * 3_600_000,
             serial,
             total: counters.black + counters.color,
-            ...told,
+            ...reported,
           });
         };
         if (read === "midnight") take(0);

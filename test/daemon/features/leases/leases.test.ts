@@ -148,13 +148,13 @@ test("errors in a Factur-X invoice's page count, price and rent are claimed in o
       },
     });
   const reply = `${it.data}/reply.pdf`;
-  const said = await check(
+  const output = await check(
     await attach(writeCii([rentLine, { ...colorLine, price: 42, base: 1_000 }])),
     ` --out ${reply}`,
   );
-  assert.match(said, /Colour 4210 \(34702\.\.38912\) × 0\.042/);
+  assert.match(output, /Colour 4210 \(34702\.\.38912\) × 0\.042/);
   const letter = execFileSync("pdftotext", [reply, "-"]).toString();
-  for (const text of [said, letter])
+  for (const text of [output, letter])
     assert.match(text, /counted 3,870.*billed €0\.042, agreed €0\.0385.*billed €480\.00, agreed €450\.00/s);
   assert.match(letter, /credit note for €57\.83/);
   assert.match(await check(await attach(writeCii([]))), /only totals.*counted 3,870/s);

@@ -40,7 +40,7 @@ test("a counter missing from a reading is flagged, and a single reading gives no
     total: 20,
     black: 12,
     breaks: [],
-    untold: ["color", "blackLarge", "colorLarge"],
+    missingCounters: ["color", "blackLarge", "colorLarge"],
   });
   assert.equal(countClicks([first]), undefined);
 });

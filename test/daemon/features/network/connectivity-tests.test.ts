@@ -21,18 +21,18 @@ test("the DNS check distinguishes a known name, an unknown name and a silent ser
   t.after(() => server.close());
   assert.deepEqual(await testNameLookup("printer.school.example", server.at), {
     ok: true,
-    said: "name-found",
+    code: "name-found",
     facts: { name: "printer.school.example", address: "192.0.2.7" },
   });
-  assert.equal((await testNameLookup("nobody.school.example", server.at)).said, "name-unknown");
+  assert.equal((await testNameLookup("nobody.school.example", server.at)).code, "name-unknown");
   server.close();
-  assert.equal((await testNameLookup("printer.school.example", server.at)).said, "name-silent");
-  assert.equal((await testNameLookup("localhost", undefined)).said, "name-found", "by the machine's own");
+  assert.equal((await testNameLookup("printer.school.example", server.at)).code, "name-silent");
+  assert.equal((await testNameLookup("localhost", undefined)).code, "name-found", "by the machine's own");
 });
 
 test("the cluster's host name must resolve to one of its boxes", async () => {
-  assert.equal((await testBoxName("localhost", ["192.0.2.7", "127.0.0.1"])).said, "name-of-box");
-  assert.equal((await testBoxName("localhost", ["192.0.2.7"])).said, "name-elsewhere");
+  assert.equal((await testBoxName("localhost", ["192.0.2.7", "127.0.0.1"])).code, "name-of-box");
+  assert.equal((await testBoxName("localhost", ["192.0.2.7"])).code, "name-elsewhere");
 });
 
 test("the NTP check reports the local clock's offset", async (t) => {
@@ -41,18 +41,18 @@ test("the NTP check reports the local clock's offset", async (t) => {
     t.after(() => server.close());
     return testTimeServer(server.at, systemClock);
   };
-  assert.equal((await answers(0)).said, "time-right");
+  assert.equal((await answers(0)).code, "time-right");
   const off = await answers(-90_000);
-  assert.equal(off.said, "time-off");
+  assert.equal(off.code, "time-off");
   assert.ok(Math.abs(Number(off.facts?.["offset"]) + 90_000) < 2_000, String(off.facts?.["offset"]));
-  assert.equal((await answers(0, { stratum: 0 })).said, "time-refuses");
-  assert.equal((await answers(0, { stratum: 16 })).said, "time-unsynchronised");
+  assert.equal((await answers(0, { stratum: 0 })).code, "time-refuses");
+  assert.equal((await answers(0, { stratum: 16 })).code, "time-unsynchronised");
   assert.equal(
-    (await answers(0, { origin: false })).said,
+    (await answers(0, { origin: false })).code,
     "time-silent",
     "an answer to another's question is none",
   );
-  assert.equal((await testTimeServer("no.such.host.invalid", systemClock)).said, "host-unknown");
+  assert.equal((await testTimeServer("no.such.host.invalid", systemClock)).code, "host-unknown");
 });
 
 test("the NTP offset stays correct after the 2036 rollover", () => {
@@ -79,7 +79,7 @@ const startProxyWithStatus = async (t: TestContext, status: number): Promise<str
 
 test("the proxy check distinguishes a working proxy, a password prompt, a web server and no answer", async (t) => {
   const probeWith = async (status: number) =>
-    (await testProxy(await startProxyWithStatus(t, status), "example.org", systemClock)).said;
+    (await testProxy(await startProxyWithStatus(t, status), "example.org", systemClock)).code;
   assert.equal(await probeWith(200), "proxy-answers");
   assert.equal(await probeWith(502), "proxy-answers", "a page it cannot reach is no fault of the proxy's");
   assert.equal(await probeWith(407), "proxy-password");
@@ -88,7 +88,7 @@ test("the proxy check distinguishes a working proxy, a password prompt, a web se
   await once(closed, "listening");
   t.after(() => closed.close());
   assert.equal(
-    (await testProxy(`127.0.0.1:${closed.address().port}`, "example.org", systemClock)).said,
+    (await testProxy(`127.0.0.1:${closed.address().port}`, "example.org", systemClock)).code,
     "proxy-silent",
   );
 });

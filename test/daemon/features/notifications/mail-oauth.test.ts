@@ -164,9 +164,9 @@ test("a permanent SMTP error about the box's own account loses no mail", async (
     "554 5.2.252 SendAsDenied; print@school.example not allowed to send as head@school.example": "sender",
     "550 5.4.5 Daily user sending limit exceeded.": "quota",
   };
-  for (const [told, problem] of Object.entries(replies)) {
-    server.refusesRecipients = told;
-    assert.deepEqual(await mailer.attempt(letter), { problem, told, isFinal: false });
+  for (const [response, problem] of Object.entries(replies)) {
+    server.refusesRecipients = response;
+    assert.deepEqual(await mailer.attempt(letter), { problem, told: response, isFinal: false });
     assert.deepEqual(findings(), ["needs mail-stuck"]);
   }
   server.refusesRecipients = "550 5.1.1 no such mailbox";

@@ -40,8 +40,8 @@ test("a user gets one dismissible message each for a print, low credit, and a fo
     const { facts: _facts, ...document } = job.document as NonNullable<typeof job.document>;
     it.box.world.must({ name: "describe-document", by, job: job.id, document: { ...document, problem } });
   }
-  const messages = async (door: typeof ann) =>
-    (await requestApi(door, "GET", "/api/v1/me/messages")).json.messages;
+  const messages = async (endpoint: typeof ann) =>
+    (await requestApi(endpoint, "GET", "/api/v1/me/messages")).json.messages;
   const received: { id: string; notice: string; sentence: string }[] = await messages(ann);
   assert.deepEqual(
     received.map(({ notice, sentence }) => [notice, stripIsolates(sentence).slice(0, 46)]),

@@ -48,19 +48,19 @@ test("a notification with the wrong amount credits nothing, and the right one co
   const it = await createStripeFixture(t, stripe);
   await it.begin(1_000);
   const payment = onlyPayment(stripe);
-  const hear = async (sent: SentNotification): Promise<void> => {
+  const receive = async (sent: SentNotification): Promise<void> => {
     assert.equal(await it.boxes[0].receive(contract, toNotification(sent)), "heard");
     await it.waitForNotifications();
   };
-  await hear(stripe.event({ ...payment, end: "canceled" }, { type: "checkout.session.expired" }));
+  await receive(stripe.event({ ...payment, end: "canceled" }, { type: "checkout.session.expired" }));
   payment.end = "paid";
-  await hear(stripe.event(payment, { cents: 10_000 }));
+  await receive(stripe.event(payment, { cents: 10_000 }));
   const [listed] = it.box.deps.accounting.query({ name: "payments" });
   assert.deepEqual(
     [listed?.state, listed?.doubt, listed?.reported, it.balance()],
     ["doubt", "amount", 1_000_000, 0],
   );
-  await hear(stripe.event(payment));
+  await receive(stripe.event(payment));
   assert.equal(it.balance(), 100_000, "the right amount counts, however late");
 });
 

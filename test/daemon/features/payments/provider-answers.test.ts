@@ -68,11 +68,11 @@ function contractWith(provider: PaymentProvider, server: ProviderServer, fields:
       : [];
   const report = ({ order, reference }: ProviderPayment) =>
     provider.fetchStatus(tools, account, { id: order as PaymentId, reference });
-  const hear = ({ query = "", body = "", headers }: SentNotification) =>
+  const receive = ({ query = "", body = "", headers }: SentNotification) =>
     provider.parseNotification(tools, account, { query, body, signature: headers["stripe-signature"] ?? "" });
   return {
     report,
-    hear,
+    receive,
     begin: async (change: Partial<CheckoutRequest> = {}): Promise<ProviderPayment> => {
       const order = {
         payment: nextId(),
@@ -93,7 +93,7 @@ function contractWith(provider: PaymentProvider, server: ProviderServer, fields:
     ask: async (payment: ProviderPayment) => brief(await report(payment)),
     /** Handles a notification from the provider, and returns the resulting report on the payment. */
     follow: async (sent: SentNotification) => {
-      const result = hear(sent);
+      const result = receive(sent);
       assert.ok(
         typeof result === "object" && ("report" in result || "subject" in result),
         JSON.stringify(result),
@@ -249,7 +249,7 @@ test("PayZen: the adapter handles retried cards, direct debits and expired payme
   });
   assert.deepEqual(await box.follow(server.notification(payment)), ["paid", 20, undefined]);
   assert.deepEqual(
-    box.hear(server.formNotification(payment)),
+    box.receive(server.formNotification(payment)),
     { reference: payment.order },
     "vads fields only name it",
   );
@@ -370,7 +370,7 @@ test("an unknown status or amount from a payment provider is reported, never gue
     await assert.rejects(box.ask(payment), isUnreachable);
   }
   const event = stripeServer.event(stripeServer.payments[0] ?? assert.fail(), { cents: -1 });
-  assert.deepEqual(contractWith(stripe, stripeServer).hear(event), { unreadable: "amount -1" });
+  assert.deepEqual(contractWith(stripe, stripeServer).receive(event), { unreadable: "amount -1" });
 });
 
 test("a payment provider's temporary error is not mistaken for a refusal or a payment status", async () => {

@@ -25,29 +25,29 @@ test("Stripe: a signed event is accepted for five minutes, and rejected if alter
   // Generated with generateTestHeaderString of the npm package stripe 23.4.0.
   const signature = "t=1700000000,v1=4c04fbe9faccd64f4f2457b9955585f5378b76f560774565ab4b08b88d94a81e";
   const body = `{"id":"evt_1","object":"event","type":"checkout.session.completed","data":{"object":{"id":"cs_1","amount_total":1000,"client_reference_id":"${payment}","currency":"eur","livemode":true,"payment_status":"paid","status":"complete"}}}`;
-  const hear = (
+  const receive = (
     change: { body?: string; signature?: string; endpoint?: string; at?: number } = {},
   ): NotificationResult => {
     const { at = 1_700_000_100_000, endpoint = "whsec_vector_of_the_library", ...sent } = change;
     return stripe.parseNotification({ now: () => at }, { endpoint }, { query: "", body, signature, ...sent });
   };
-  assert.deepEqual(reportIn(hear()), report);
+  assert.deepEqual(reportIn(receive()), report);
   assert.deepEqual(
-    reportIn(hear({ signature: `${signature.replace("v1=", "v1=00,v1=")},v0=1` })),
+    reportIn(receive({ signature: `${signature.replace("v1=", "v1=00,v1=")},v0=1` })),
     report,
     "one of several signatures",
   );
-  assert.equal(hear({ body: body.replace("1000", "9000") }), "forged");
-  assert.equal(hear({ at: 1_700_000_301_000 }), "forged", "an old one, sent again");
-  assert.equal(hear({ endpoint: "" }), "forged", "without a secret nothing is believed");
-  assert.equal(hear({ signature: "" }), "forged");
+  assert.equal(receive({ body: body.replace("1000", "9000") }), "forged");
+  assert.equal(receive({ at: 1_700_000_301_000 }), "forged", "an old one, sent again");
+  assert.equal(receive({ endpoint: "" }), "forged", "without a secret nothing is believed");
+  assert.equal(receive({ signature: "" }), "forged");
 });
 
 test("PayZen: a notification is signed with the REST password, whatever key it names", () => {
   const answer = `{"orderStatus":"PAID","orderDetails":{"orderTotalAmount":1000,"orderCurrency":"EUR","mode":"PRODUCTION","orderId":"${payment}","_type":"V4/OrderDetails"},"_type":"V4/Payment"}`;
   // Made by openssl dgst -sha256 -hmac.
   const hash = "1be96e0435803df80782cd08b14536e36cd84aa65abc03eeac6a7d766761c6eb";
-  const hear = (text: string, given = hash): NotificationResult => {
+  const receive = (text: string, given = hash): NotificationResult => {
     const body = String(
       new URLSearchParams({ "kr-hash": given, "kr-hash-key": "sha256_hmac", "kr-answer": text }),
     );
@@ -57,23 +57,27 @@ test("PayZen: a notification is signed with the REST password, whatever key it n
       { query: "", body, signature: "" },
     );
   };
-  assert.deepEqual(reportIn(hear(answer)), report);
+  assert.deepEqual(reportIn(receive(answer)), report);
   assert.deepEqual(
-    reportIn(hear(answer.replaceAll("/", "\\/"))),
+    reportIn(receive(answer.replaceAll("/", "\\/"))),
     report,
     "slashes that were escaped on the way",
   );
-  assert.equal(hear(answer.replace("1000", "9000")), "forged");
-  assert.equal(hear(answer, ""), "forged");
+  assert.equal(receive(answer.replace("1000", "9000")), "forged");
+  assert.equal(receive(answer, ""), "forged");
 });
 
 test("PayFiP: a notification yields only a payment id, however it is spelt", () => {
-  const hear = (query: string, body = ""): NotificationResult =>
+  const receive = (query: string, body = ""): NotificationResult =>
     payfip.parseNotification({ now: () => 0 }, {}, { query, body, signature: "" });
   const reference = "8c28ab3f-8f2a-4b3a-a6a1-000000000001";
-  for (const result of [hear(`idop=${reference}`), hear(`IDOP=${reference}`), hear("", `idOp=${reference}`)])
+  for (const result of [
+    receive(`idop=${reference}`),
+    receive(`IDOP=${reference}`),
+    receive("", `idOp=${reference}`),
+  ])
     assert.deepEqual(result, { reference });
-  assert.equal(hear("idop=%3Cscript%3E"), "nothing");
+  assert.equal(receive("idop=%3Cscript%3E"), "nothing");
 });
 
 test("a provider's report with the wrong amount, currency, mode or id is flagged and not credited", () => {

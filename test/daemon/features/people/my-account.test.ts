@@ -72,8 +72,8 @@ test("a user enrols a card by tapping it at the chosen reader and confirming", a
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const ben = await signInBrowser(it, "ben");
-  const begin = (door: typeof ann, terminal: string) =>
-    requestApi(door, "POST", "/api/v1/me/cards/reading", { body: { terminal } });
+  const begin = (endpoint: typeof ann, terminal: string) =>
+    requestApi(endpoint, "POST", "/api/v1/me/cards/reading", { body: { terminal } });
   assert.equal((await begin(ann, "nowhere")).json.code, "no-such-thing");
   assert.equal((await begin(ann, "hall")).status, 200);
   assert.equal((await begin(ben, "hall")).json.code, "still-in-use");

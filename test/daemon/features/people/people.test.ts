@@ -97,10 +97,10 @@ test("a password reset by an operator signs the user out everywhere", async () =
 
 test("a request with the session cookie but no CSRF token changes nothing", async () => {
   await using it = await startFurnishedApi();
-  const door = (await signInBrowser(it, "ann")) as Exclude<Endpoint, { socketPath: string }>;
+  const endpoint = (await signInBrowser(it, "ann")) as Exclude<Endpoint, { socketPath: string }>;
   const job = it.box.hold("Essay", userOf(it, "ann"));
   for (const csrf of [undefined, "", "0".repeat(64)]) {
-    const { "quoin-csrf": _, ...headers } = door.headers ?? {};
+    const { "quoin-csrf": _, ...headers } = endpoint.headers ?? {};
     const other: Endpoint = {
       url: it.api.addresses.http,
       headers: { ...headers, ...defined({ "quoin-csrf": csrf }) },
@@ -109,11 +109,11 @@ test("a request with the session cookie but no CSRF token changes nothing", asyn
     assert.deepEqual([response.status, response.json.code], [403, "stale-page"]);
     assert.equal((await requestApi(other, "GET", "/api/v1/me")).status, 200, "reading changes nothing");
   }
-  const foreign = await requestApi(door, "DELETE", `/api/v1/me/jobs/${job.id}`, {
+  const foreign = await requestApi(endpoint, "DELETE", `/api/v1/me/jobs/${job.id}`, {
     headers: { origin: "http://evil.example" },
   });
   assert.equal(foreign.json.code, "foreign-origin");
-  assert.equal((await requestApi(door, "DELETE", `/api/v1/me/jobs/${job.id}`)).status, 200);
+  assert.equal((await requestApi(endpoint, "DELETE", `/api/v1/me/jobs/${job.id}`)).status, 200);
 });
 
 test("users cannot see, change, print or delete each other's jobs", async () => {

@@ -21,14 +21,14 @@ test("a mailed registration code creates one account and signs the user in", asy
       .status,
     403,
   );
-  const door = enableRegistration(it, server.port);
-  const begun = await requestApi(door, "POST", "/api/v1/registration", { body: registration });
+  const endpoint = enableRegistration(it, server.port);
+  const begun = await requestApi(endpoint, "POST", "/api/v1/registration", { body: registration });
   assert.equal(begun.status, 200, begun.text);
   const { text, to } = await server.mail();
   const [, code = ""] = /code is (\d{6})/.exec(text) ?? [];
   assert.deepEqual([to, code.length], [["zoe@school.example"], 6]);
   const confirm = (typed: string, chosen = password) =>
-    requestApi(door, "POST", "/api/v1/registration/confirmation", {
+    requestApi(endpoint, "POST", "/api/v1/registration/confirmation", {
       body: { token: begun.json.token, code: typed, password: chosen },
     });
   assert.equal((await confirm("000000")).json.code, "registration-code");
@@ -40,7 +40,7 @@ test("a mailed registration code creates one account and signs the user in", asy
   assert.deepEqual([email, groups, limited], ["zoe@school.example", ["visitor"], true]);
   assert.equal((await confirm(code)).json.code, "already-exists");
   assert.equal(
-    (await requestApi(door, "POST", "/api/v1/session", { body: { login: "zoe", password } })).status,
+    (await requestApi(endpoint, "POST", "/api/v1/session", { body: { login: "zoe", password } })).status,
     200,
   );
 });
@@ -48,8 +48,8 @@ test("a mailed registration code creates one account and signs the user in", asy
 test("registration is rate-limited, validates logins and does not reveal known mail addresses", async () => {
   await using server = await startSmtpServer();
   await using it = await startTestApi();
-  const door = enableRegistration(it, server.port, ["school.example"]);
-  const begin = (body: object) => requestApi(door, "POST", "/api/v1/registration", { body });
+  const endpoint = enableRegistration(it, server.port, ["school.example"]);
+  const begin = (body: object) => requestApi(endpoint, "POST", "/api/v1/registration", { body });
   assert.equal((await begin({ ...registration, login: "<script>" })).json.code, "bad-input");
   assert.equal(
     (await begin({ ...registration, email: "zoe@elsewhere.example" })).json.code,

@@ -103,8 +103,8 @@ test("anonymous visits are rate-limited per address and in total, and codes leng
 test("a visitor's leftover credit becomes exactly one voucher, which account holders cannot request", async () => {
   await using it = await startTestApi();
   it.box.config.visits = { open: true, queue: "", group: "", offered: false };
-  const door = await visitAt(it);
-  const { code } = (await requestApi(door, "GET", "/api/v1/me/visit")).json;
+  const endpoint = await visitAt(it);
+  const { code } = (await requestApi(endpoint, "GET", "/api/v1/me/visit")).json;
   const by = { kind: "operator", name: "cli" } as const;
   const user = userOf(it, code);
   it.box.world.must({
@@ -116,7 +116,7 @@ test("a visitor's leftover credit becomes exactly one voucher, which account hol
     reason: "coins",
   });
   const give = () =>
-    requestApi(door, "POST", "/api/v1/me/visit/voucher", {
+    requestApi(endpoint, "POST", "/api/v1/me/visit/voucher", {
       headers: { "idempotency-key": "the-same-press" },
     });
   const first = await give();

@@ -87,11 +87,11 @@ test("installers omit an externally issued certificate, and unknown queues or to
   await ownAuthority(it);
   const state = { ...it.box.deps.certificates.state(), source: "given" as const };
   Object.assign(it.box.deps.certificates, { state: () => state });
-  const door = { url: it.api.addresses.http };
-  const { text } = await requestApi(door, "GET", "/add/main/chromeos.json");
+  const endpoint = { url: it.api.addresses.http };
+  const { text } = await requestApi(endpoint, "GET", "/add/main/chromeos.json");
   assert.deepEqual(Object.keys(JSON.parse(text)), ["Printers"]);
   for (const path of ["/add/cellar/quoin.sh", "/add/main/constructor", "/add/main/wrong/quoin.sh"])
-    assert.equal((await requestApi(door, "GET", path)).status, 404, path);
+    assert.equal((await requestApi(endpoint, "GET", path)).status, 404, path);
 });
 
 test("a user's installers contain their personal print URL until they revoke it", async () => {
@@ -100,12 +100,12 @@ test("a user's installers contain their personal print URL until they revoke it"
   const { json: made } = await requestApi(ann, "POST", "/api/v1/me/addresses", {
     body: { queue: "main", device: "Mac" },
   });
-  const door = { url: it.api.addresses.http };
+  const endpoint = { url: it.api.addresses.http };
   const token = made.uri.split("/").at(-1);
   for (const path of [made.profile, made.scripts.shell, made.scripts.powershell])
-    assert.match((await requestApi(door, "GET", path)).text, new RegExp(token), path);
+    assert.match((await requestApi(endpoint, "GET", path)).text, new RegExp(token), path);
   await requestApi(ann, "DELETE", `/api/v1/me/addresses/${made.id}`);
-  assert.equal((await requestApi(door, "GET", made.scripts.shell)).status, 404);
+  assert.equal((await requestApi(endpoint, "GET", made.scripts.shell)).status, 404);
 });
 
 test("queue names in installer scripts are escaped and kept within CUPS's limits", () => {

@@ -49,7 +49,7 @@ test("commands set a group's percentage of the price and the group's members", a
   await using it = await startTestApi();
   const quoin = async (...command: readonly string[]) => {
     const { code, stdout, json } = await runQuoinInProcess([...command, "--data", it.data]);
-    return { code, said: stdout, json };
+    return { code, stdout, json };
   };
   const set = await quoin(
     "price",
@@ -62,7 +62,7 @@ test("commands set a group's percentage of the price and the group's members", a
     "--groups",
     "staff=0.5, visitor=2, guests=0",
   );
-  assert.match(set.said, /By group: staff × 0\.5, visitor × 2, guests × 0\./);
+  assert.match(set.stdout, /By group: staff × 0\.5, visitor × 2, guests × 0\./);
   const { json } = await quoin("price", "set", "default", "--mono", "0.06", "--json");
   assert.deepEqual(json.groups, { staff: 500, visitor: 2000, guests: 0 }, "what is not named stays");
   for (const wrong of ["staff", "=2", "staff=-1", "staff=2=3"])
@@ -71,7 +71,7 @@ test("commands set a group's percentage of the price and the group's members", a
     "staff",
     "chess",
   ]);
-  assert.match((await quoin("user", "show", "ann")).said, /Groups +staff, chess/i);
+  assert.match((await quoin("user", "show", "ann")).stdout, /Groups +staff, chess/i);
   assert.deepEqual((await quoin("user", "change", "ann", "--groups", ",", "--json")).json.groups, []);
 });
 

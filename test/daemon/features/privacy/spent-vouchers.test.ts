@@ -7,16 +7,16 @@ import { removeSpentVouchers } from "../../../../daemon/features/privacy/spent-v
 
 const now = 1_000 * dayMs;
 const longAgo = now - 366 * dayMs;
-const lately = now - 364 * dayMs;
+const recently = now - 364 * dayMs;
 
 const batches: Readonly<Record<string, readonly [Partial<VoucherBatch>, ...Partial<Voucher>[]]>> = {
   used: [{}, { usedAt: longAgo }],
   expired: [{ endsAt: longAgo }, { usedAt: longAgo }, {}],
   canceled: [{ ended: true }, {}],
   "visits-2030-01": [{ imported: true }, { usedAt: longAgo }],
-  "used lately": [{}, { usedAt: longAgo }, { usedAt: lately }],
-  "expired lately": [{ endsAt: lately }, {}],
-  "canceled and new": [{ ended: true, madeAt: lately }, {}],
+  "used lately": [{}, { usedAt: longAgo }, { usedAt: recently }],
+  "expired lately": [{ endsAt: recently }, {}],
+  "canceled and new": [{ ended: true, madeAt: recently }, {}],
   "one card is still good": [{}, { usedAt: longAgo }, {}],
   "from another program": [{ imported: true }, { usedAt: longAgo }],
 };

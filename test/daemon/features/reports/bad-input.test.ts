@@ -94,11 +94,11 @@ test("the report for an empty month shows a zero total in each format", async ()
 test("an overlong PDF report is refused with an alternative, and long exports run in the background", async () => {
   await using it = await startTestApi();
   const sorted = lines.toReversed();
-  const report = async ({ most = count, skip = 0 }: SumsQuery): Promise<ReportResult> => {
-    const n = Math.max(0, count - skip - most);
+  const report = async ({ maxLines = count, skip = 0 }: SumsQuery): Promise<ReportResult> => {
+    const n = Math.max(0, count - skip - maxLines);
     const others = n > 0 ? { others: { n, sums: noSums } } : {};
     return {
-      lines: sorted.slice(skip, skip + most),
+      lines: sorted.slice(skip, skip + maxLines),
       ...others,
       total: { ...noSums, mono: sum },
       unknown: noSums,

@@ -10,12 +10,15 @@ test("commands show a report, and schedule, list, send and stop its mailing", as
   await using it = await startTestApi();
   const quoin = async (...command: readonly string[]) => {
     const { code, stdout, json } = await runQuoinInProcess([...command, "--data", it.data]);
-    return { code, said: stdout, json };
+    return { code, stdout, json };
   };
-  assert.match((await quoin("report", "comparison", "--by", "user")).said, /Person +All pages +Pages before/);
+  assert.match(
+    (await quoin("report", "comparison", "--by", "user")).stdout,
+    /Person +All pages +Pages before/,
+  );
   assert.equal((await quoin("report", "departments", "--by", "user")).code, 1, "its lines are departments");
   assert.equal((await quoin("report", "statement")).code, 1, "a statement needs a person");
-  assert.match((await quoin("report", "environment")).said, /8,333 sheets \(Conservatree\)/);
+  assert.match((await quoin("report", "environment")).stdout, /8,333 sheets \(Conservatree\)/);
   const made = await quoin(
     "report",
     "mail",
@@ -31,7 +34,7 @@ test("commands show a report, and schedule, list, send and stop its mailing", as
     [["a@school.example", "b@school.example"], "week", "xlsx"],
   );
   assert.match(
-    (await quoin("report", "mails")).said,
+    (await quoin("report", "mails")).stdout,
     /Volume by department +Every week +Excel +a@school\.example, b@school\.example/,
   );
   Object.assign(it.box.config.mail, {
@@ -40,7 +43,7 @@ test("commands show a report, and schedule, list, send and stop its mailing", as
     encryption: "none",
     sender: "print@school.example",
   });
-  assert.match((await quoin("report", "send", made.json.id)).said, /2 mails are on their way/);
+  assert.match((await quoin("report", "send", made.json.id)).stdout, /2 mails are on their way/);
   assert.match((await server.mail()).text, /departments-.*\.xlsx/);
   assert.equal((await quoin("report", "stop", made.json.id)).code, 0);
   assert.deepEqual((await quoin("report", "mails", "--json")).json.mails, []);

@@ -34,14 +34,14 @@ test("a scan can be canceled between two pages", async () => {
   const stop = new AbortController();
   const pages = await client.scan({ color: "grey", duplex: false }, stop.signal);
   assert.ok(!("refused" in pages));
-  let came = 0;
+  let received = 0;
   await assert.rejects(async () => {
     for await (const _ of pages) {
-      came++;
+      received++;
       stop.abort();
     }
   });
-  assert.deepEqual([came, device.canceled], [1, 1]);
+  assert.deepEqual([received, device.canceled], [1, 1]);
 });
 
 test("a scan whose final disk write fails frees its reserved space", async () => {
@@ -62,7 +62,7 @@ test("a scan whose final disk write fails frees its reserved space", async () =>
     keepDays: () => 14,
     holds: { count: () => undefined, keep: async () => undefined },
     store: { begin: async () => arriving, list: () => [] },
-    visits: { lately: () => [], follow: () => () => undefined },
+    visits: { listRecentUsers: () => [], follow: () => () => undefined },
     accounting: { query: ({ name }: { name: string }) => (name === "scanning" ? noScanning : []) },
   } as unknown as ScansParts);
   const document = async function* (): AsyncGenerator<Uint8Array> {

@@ -66,11 +66,12 @@ async function runScan(
   assert(!isRefusal(found), JSON.stringify(found));
   const outcome = { pages: 0, broken: undefined as unknown };
   const pieces: Uint8Array[] = [];
-  const hear = {
+  const listener = {
     counted: () => void outcome.pages++,
     broken: (error: unknown) => void (outcome.broken = error),
   };
-  for await (const piece of streamScanPdf(found, { ...hear, hasRoom: async () => true })) pieces.push(piece);
+  for await (const piece of streamScanPdf(found, { ...listener, hasRoom: async () => true }))
+    pieces.push(piece);
   return { ...outcome, pdf: Buffer.concat(pieces) };
 }
 

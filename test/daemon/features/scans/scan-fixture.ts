@@ -123,7 +123,7 @@ export async function createScanFixture(
       },
       recognizer: undefined,
       printingIdle: async () => undefined,
-      clouds: { deliver: async () => ({ problem: "cloud-off", told: "" }) },
+      clouds: { deliver: async () => ({ problem: "cloud-off", response: "" }) },
       ...parts,
     });
     open.push(scans);

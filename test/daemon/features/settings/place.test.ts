@@ -75,7 +75,7 @@ test("printer discovery suggests unused URL-safe names, and omits the box's own 
 
 test("probing an address that is not a printer describes what answered", async () => {
   await using it = await startTestApi();
-  const hears = (troubles: readonly string[]) =>
+  const probeWith = (troubles: readonly string[]) =>
     Object.assign(it.box.deps, {
       discovery: {
         searchNetwork: async () => [],
@@ -85,13 +85,13 @@ test("probing an address that is not a printer describes what answered", async (
   const probe = async (): Promise<string> =>
     (await requestApi(it.web, "POST", "/api/v1/discovery/printers", { body: { address: "printer.example" } }))
       .json.sentence;
-  hears(["printer-unreachable", "printer-unreachable"]);
+  probeWith(["printer-unreachable", "printer-unreachable"]);
   assert.match(await probe(), /^No answer at this address/);
-  hears(["printer-unreachable", "printer-refuses"]);
+  probeWith(["printer-unreachable", "printer-refuses"]);
   assert.match(await probe(), /^No IPP printer at this address.*it refuses the job/);
   const needsDriver = refuse("bad-input", { field: "uri", detail: "needs-driver" });
   Object.assign(it.box.deps, { printers: { ...it.box.deps.printers, refuses: () => needsDriver } });
-  hears(["printer-needs-driver"]);
+  probeWith(["printer-needs-driver"]);
   const refused = await requestApi(it.web, "POST", "/api/v1/discovery/printers", {
     body: { address: "usb:/dev/usb/lp0" },
   });

@@ -13,7 +13,7 @@ function setUp() {
   const checked: string[] = [];
   const tryFrom = (name: string, isRight: boolean): Promise<boolean> =>
     turns.run(
-      { name, mostWaiting: 40 },
+      { name, maxWaiting: 40 },
       async () => {
         checked.push(name);
         await nextTurn();

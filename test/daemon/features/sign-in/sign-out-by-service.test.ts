@@ -14,7 +14,7 @@ test("OpenID Connect: the provider ends a session from server to server, by a to
   const visitor = here.visitor();
   assert.equal(await visitor.back(await logIn(await visitor.leave("sso"), "user", "7")), "done");
   assert.equal((await enter(visitor)).json.login, "amelie");
-  const tell = async (token: string): Promise<number> => {
+  const sendLogout = async (token: string): Promise<number> => {
     const body = new URLSearchParams({ logout_token: token });
     return (await fetch(`${visitor.origin}/sign-in/sso/sign-out`, { method: "POST", body })).status;
   };
@@ -28,19 +28,19 @@ test("OpenID Connect: the provider ends a session from server to server, by a to
     { iss: "http://localhost:1" },
   ])
     assert.deepEqual(
-      [await tell(oidc.logoutToken("7", changed)), await isIn()],
+      [await sendLogout(oidc.logoutToken("7", changed)), await isIn()],
       [400, true],
       JSON.stringify(changed),
     );
   oidc.forge = true;
-  assert.deepEqual([await tell(oidc.logoutToken("7")), await isIn()], [400, true]);
+  assert.deepEqual([await sendLogout(oidc.logoutToken("7")), await isIn()], [400, true]);
   oidc.forge = false;
   assert.deepEqual(
-    [await tell(oidc.logoutToken("8")), await isIn()],
+    [await sendLogout(oidc.logoutToken("8")), await isIn()],
     [200, true],
     "somebody else signed out",
   );
-  assert.deepEqual([await tell(oidc.logoutToken("7")), await isIn()], [200, false]);
+  assert.deepEqual([await sendLogout(oidc.logoutToken("7")), await isIn()], [200, false]);
 });
 
 test("SAML: a signed request ends the session, from server to server and by a form", async (t) => {

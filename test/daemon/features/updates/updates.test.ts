@@ -41,9 +41,9 @@ test("an update bundle is accepted only unaltered and with the right signing key
   assert.equal(openBundle(bundle, [theirs.publicKey]), "unsigned");
   assert.equal(openBundle(bundle, []), "unsigned");
   for (let at = 0; at < signed.length - 1; at++) {
-    const bent = Buffer.from(bundle);
-    bent[at] = (bent[at] ?? 0) ^ 4;
-    const opened = openBundle(bent, [ours.publicKey]);
+    const corrupted = Buffer.from(bundle);
+    corrupted[at] = (corrupted[at] ?? 0) ^ 4;
+    const opened = openBundle(corrupted, [ours.publicKey]);
     // A changed bundle may still open, because different base64 characters can decode to the same bytes.
     if (typeof opened !== "string") assert.deepEqual(opened.header, header, `byte ${at}`);
   }

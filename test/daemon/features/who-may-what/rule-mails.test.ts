@@ -18,7 +18,7 @@ const queue = "main" as QueueName;
 
 test("the office gets one mail for each print that matches a notification rule", async (t) => {
   await using server = await startSmtpServer();
-  const { deps, world, config, hold, tell } = fakeBox();
+  const { deps, world, config, hold, emit } = fakeBox();
   config.mail = mailSettings(server.port);
   const user = "u-ann" as UserId;
   world.must({
@@ -42,8 +42,8 @@ test("the office gets one mail for each print that matches a notification rule",
     const { id } = hold(title, user);
     world.must({ name: "reserve", by, job: id, printer: hall, settler: box });
     const job = world.get(keys.job(id)) as Job;
-    tell({ kind: "job", revision: 1, job, ended: false });
-    tell({ kind: "job", revision: 2, job, ended: false });
+    emit({ kind: "job", revision: 1, job, ended: false });
+    emit({ kind: "job", revision: 2, job, ended: false });
   }
   const { text } = await server.mail();
   assert.match(text, /^Subject: .*Long_/m);

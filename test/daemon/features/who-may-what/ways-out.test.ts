@@ -19,8 +19,8 @@ test("a print-room order shows in advance why placing or accepting it would be r
   const { world } = it.box;
   const [ben, user] = [await signInBrowser(it, "ben"), findUser(it, "ben")];
   const job = it.box.hold("Booklet", user).id;
-  const tryOrder = async (door = ben) =>
-    (await requestApi(door, "GET", `/api/v1/me/order-trial?job=${job}&copies=2`)).json;
+  const tryOrder = async (endpoint = ben) =>
+    (await requestApi(endpoint, "GET", `/api/v1/me/order-trial?job=${job}&copies=2`)).json;
   assert.equal((await tryOrder()).refusal.code, "orders-off");
   world.must({ name: "set-print-room", by, room: { open: true, papers: [], bindings: [] } });
   assert.deepEqual(await tryOrder(), {});

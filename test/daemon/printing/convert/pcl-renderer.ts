@@ -136,7 +136,7 @@ export function renderPclXl(document: Buffer): Pixels {
       for (let column = Math.max(0, x); column < Math.min(toX, width); column++)
         for (let i = 0; i < 3; i++) rgb[(line * width + column) * 3 + i] = brush[i] ?? brush[0] ?? 0;
   };
-  for (const { operator, said: operands, data } of operationsOf(document)) {
+  for (const { operator, operands, data } of operationsOf(document)) {
     const points = Array.from(
       { length: data.length / 4 },
       (_, i) => [data.readInt16LE(4 * i), data.readInt16LE(4 * i + 2)] as const,
@@ -165,7 +165,7 @@ export function renderPclXl(document: Buffer): Pixels {
 interface Operation {
   readonly operator: number;
   /** The operation's arguments, by attribute id. */
-  readonly said: ReadonlyMap<number, readonly number[]>;
+  readonly operands: ReadonlyMap<number, readonly number[]>;
   readonly data: Buffer;
 }
 
@@ -202,7 +202,7 @@ function* operationsOf(document: Buffer): Generator<Operation> {
           : document[at] === 0xfa
             ? [5, document.readUInt32LE(at + 1)]
             : [0, 0];
-      yield { operator: tag, said: operands, data: document.subarray(at + head, at + head + length) };
+      yield { operator: tag, operands, data: document.subarray(at + head, at + head + length) };
       at += head + length;
       operands = new Map();
     }

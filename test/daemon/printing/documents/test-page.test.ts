@@ -47,7 +47,7 @@ async function requestTestPage(
   const outcome = await printTestPage(parts, hall, { kind: "operator", name: "odile (1)" });
   const noted = lines
     .filter(({ msg }) => msg === "test page")
-    .map(({ printer: name, by, outcome: came }) => [name, by, came]);
+    .map(({ printer: name, by, outcome: result }) => [name, by, result]);
   return { printer, outcome, noted, delivery };
 }
 

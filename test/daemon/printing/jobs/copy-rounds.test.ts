@@ -17,7 +17,7 @@ import {
 
 /** Sets up a printer that makes at most 4 copies, of three pages each. */
 async function setUp(t: TestContext, options: FakePrinterOptions = {}, evidence?: Printer["evidence"]) {
-  const printer = await startFakePrinter({ pages: 3, mostCopies: 4, ...options });
+  const printer = await startFakePrinter({ pages: 3, maxCopies: 4, ...options });
   t.after(() => printer.close());
   const ipp = createIppPrinter(printer.uri, {
     clock: createFastClock(10),
@@ -58,7 +58,7 @@ for (const [name, quirks, perCopy] of [
       ["completed", 30, name !== "nothing"],
     );
     assert.ok(
-      following.told.some(({ impressions = 0 }) => impressions >= 21) ||
+      following.updates.some(({ impressions = 0 }) => impressions >= 21) ||
         name === "nothing" ||
         name === "one copy",
     );

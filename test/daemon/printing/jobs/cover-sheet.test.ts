@@ -38,14 +38,14 @@ function setUp() {
   });
   const steps: string[] = [];
   const printed: PrintOrder[] = [];
-  let fates: { sheet: PrinterOutcome; document: PrinterOutcome };
+  let outcomes: { sheet: PrinterOutcome; document: PrinterOutcome };
   const device = {
     print: async (order: PrintOrder) => {
       steps.push(order.reference);
       printed.push(order);
-      const fate = fates[order.reference.startsWith("cover.") ? "sheet" : "document"];
-      if (fate === "refused") throw new Fault("printer-failed", "no", { retry: "later" });
-      if (fate === "stopped")
+      const outcome = outcomes[order.reference.startsWith("cover.") ? "sheet" : "document"];
+      if (outcome === "refused") throw new Fault("printer-failed", "no", { retry: "later" });
+      if (outcome === "stopped")
         return { source: "ipp", final: "canceled", impressions: 0, sent: true } as const;
       return { source: "ipp", final: "completed", impressions: 1, sent: true } as const;
     },
@@ -80,7 +80,7 @@ function setUp() {
     document: PrinterOutcome = "printed",
     sheet: PrinterOutcome = "printed",
   ): Promise<readonly string[]> => {
-    fates = { sheet, document };
+    outcomes = { sheet, document };
     await delivery
       .deliver(
         buildPrintOrder(1, { reference: "r" }),

@@ -97,7 +97,7 @@ test("a second job waits, says so, and is recorded as being sent only when its t
   const second = deliver("b", following);
   await flushPromises();
   assert.deepEqual(
-    [following.told, delivery.waitingAt("p" as PrinterName)],
+    [following.updates, delivery.waitingAt("p" as PrinterName)],
     [[{ state: "waiting", ahead: 1 }], 2],
   );
   assert.ok(!steps.includes("sending b b.r"));
@@ -142,20 +142,20 @@ test("jobs queued behind a jam are notified of it, and again when it is cleared"
   await flushPromises();
   following.progress({ state: "stopped" });
   following.progress({ state: "printing", impressions: 1 });
-  assert.deepEqual(early.told, [
+  assert.deepEqual(early.updates, [
     { state: "waiting", ahead: 1 },
     { state: "waiting", ahead: 1, reasons: ["media-jam-error"] },
     { state: "waiting", ahead: 1, reasons: ["none"] },
     { state: "waiting", ahead: 1 },
   ]);
-  assert.deepEqual(late.told[0], { state: "waiting", ahead: 2, reasons: ["media-jam-error"] });
+  assert.deepEqual(late.updates[0], { state: "waiting", ahead: 2, reasons: ["media-jam-error"] });
   following.progress({ state: "stopped", reasons: ["media-empty"] });
   end(canceled);
   await first;
   const next = await nth(1);
   next.following.progress({ state: "printing" });
   assert.deepEqual(
-    [early.told.at(-1), late.told.at(-1)],
+    [early.updates.at(-1), late.updates.at(-1)],
     [{ state: "printing" }, { state: "waiting", ahead: 1 }],
   );
   next.end(done);
@@ -226,11 +226,11 @@ async function startStalledDelivery(
 test("after a printer has been stopped for 2 minutes, the user may cancel the job", async () => {
   const before = await startStalledDelivery(2 * minute - 1);
   assert.equal(
-    before.following.told.some(({ mayStop }) => mayStop),
+    before.following.updates.some(({ mayStop }) => mayStop),
     false,
   );
   const { call, following, delivering } = await startStalledDelivery(2 * minute);
-  assert.deepEqual(following.told.at(-1), {
+  assert.deepEqual(following.updates.at(-1), {
     state: "stopped",
     reasons: ["media-jam"],
     impressions: 1,

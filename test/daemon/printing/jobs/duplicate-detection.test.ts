@@ -29,14 +29,14 @@ const first: Job = {
 
 /** Tells whether the second job is treated as a duplicate of the first. */
 function isDuplicate(change: Partial<Job>, before: Partial<Job> = {}): boolean {
-  const lately = new DuplicateDetector();
+  const detector = new DuplicateDetector();
   assert.equal(
-    isSentTwice(lately.markDuplicate({ ...first, ...before })),
+    isSentTwice(detector.markDuplicate({ ...first, ...before })),
     false,
     "the first is never marked",
   );
   return isSentTwice(
-    lately.markDuplicate({
+    detector.markDuplicate({
       ...first,
       id: "j2" as JobId,
       number: 2,
@@ -70,23 +70,26 @@ test("duplicate detection uses the sender's address when the owner is unknown", 
 });
 
 test("a job is never its own duplicate, and a third copy is matched to the second", () => {
-  const lately = new DuplicateDetector();
+  const detector = new DuplicateDetector();
   const at = (id: string, ms: number): Job => ({
     ...first,
     id: id as JobId,
     createdAt: first.createdAt + ms,
   });
   const results = [at("j1", 0), at("j1", 0), at("j2", 20_000), at("j3", 40_000), at("j4", 80_000)].map(
-    (job) => isSentTwice(lately.markDuplicate(job)),
+    (job) => isSentTwice(detector.markDuplicate(job)),
   );
   assert.deepEqual(results, [false, false, true, true, false]);
 });
 
 test("duplicate detection has bounded memory and drops the oldest jobs first", () => {
-  const lately = new DuplicateDetector();
-  lately.markDuplicate(first);
+  const detector = new DuplicateDetector();
+  detector.markDuplicate(first);
   for (let n = 0; n < 2_000; n++)
-    lately.markDuplicate({ ...first, id: `o${n}` as JobId, title: `other ${n}` });
-  assert.equal(isSentTwice(lately.markDuplicate({ ...first, id: "j2" as JobId })), false);
-  assert.equal(isSentTwice(lately.markDuplicate({ ...first, id: "o" as JobId, title: "other 1999" })), true);
+    detector.markDuplicate({ ...first, id: `o${n}` as JobId, title: `other ${n}` });
+  assert.equal(isSentTwice(detector.markDuplicate({ ...first, id: "j2" as JobId })), false);
+  assert.equal(
+    isSentTwice(detector.markDuplicate({ ...first, id: "o" as JobId, title: "other 1999" })),
+    true,
+  );
 });

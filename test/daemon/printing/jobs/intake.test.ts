@@ -284,7 +284,7 @@ test("too many simultaneous submissions are told to retry later", async (t) => {
     box: "box-1" as BoxId,
     log: discardingLog,
     accepted: () => {},
-    limits: { mostIncoming: 2, mostIncomingEach: 2, mostOpenJobs: 1 },
+    limits: { maxIncoming: 2, maxIncomingEach: 2, maxOpenJobs: 1 },
   });
   const overloaded = (error: unknown): boolean => isFault(error, "overloaded");
   const clients = [createPausedStream(randomDocument(10)), createPausedStream(randomDocument(10))];
@@ -300,7 +300,7 @@ test("too many simultaneous submissions are told to retry later", async (t) => {
 
 test("one client reaching its limit of open jobs does not block others, and regains its slots", async (t) => {
   const { spool, clock } = await createIntakeFixture(t);
-  const limits = { mostOpenJobsEach: 2, mostIncomingEach: 1 };
+  const limits = { maxOpenJobsEach: 2, maxIncomingEach: 1 };
   const intake = createIntake({
     spool,
     clock,

@@ -47,7 +47,7 @@ test("a spool file of unknown status is kept until the cluster is reachable, and
     books: { findJob: () => undefined, highestNumber: () => 0 },
     shutdown: { add: (_: string, stop: () => void) => t.after(stop) } as never,
   };
-  const documents = { fateAt: async () => leftoverState } as unknown as RemoteDocuments;
+  const documents = { fetchJobState: async () => leftoverState } as unknown as RemoteDocuments;
   const isUnsure = await recoverSpool(parts, { spool, intake, documents });
   assert.deepEqual([isUnsure(job.id), accepted], [true, []]);
   leftoverState = "unknown";

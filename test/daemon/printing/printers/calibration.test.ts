@@ -143,7 +143,7 @@ test("a printer that counts nothing, or too many, stays uncalibrated", async () 
 });
 
 test("calibration uses one copy or one side on printers without copies or duplex", async () => {
-  const { printer, calibration } = await calibrateFakePrinter({ mostCopies: 1, duplex: false, color: false });
+  const { printer, calibration } = await calibrateFakePrinter({ maxCopies: 1, duplex: false, color: false });
   assert.deepEqual(
     [printer.paper.length, calibration.profile && { ...calibration.profile, calibratedAt: 0 }],
     [3, { ...total, calibratedAt: 0, source: "ipp" }],

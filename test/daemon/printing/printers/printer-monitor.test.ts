@@ -144,7 +144,7 @@ test("a sleeping printer that needs 18 s for its first answer is added", async (
   const { monitor } = await setUp(t, await printerAt(t, {}), undefined, {
     clock: { ...systemClock, timeout: (ms) => clock.timeout(ms) },
   });
-  const probed = monitor.probeAnew(hall);
+  const probed = monitor.probeAndTrust(hall);
   const device = monitor.deviceFor(hall);
   const capabilities = device.capabilities.bind(device);
   t.mock.method(device, "capabilities", async (signal: AbortSignal) => {
@@ -237,7 +237,7 @@ async function selfSigned(): Promise<{ key: string; cert: string }> {
 test("a changed printer certificate is reported, and trusted once the operator saves the printer again", async (t) => {
   const first = await startFakePrinter({ tls: await selfSigned() });
   const { monitor } = await setUp(t, first.uri);
-  assert.ok(!isRefusal(await monitor.probeAnew(hall)));
+  assert.ok(!isRefusal(await monitor.probeAndTrust(hall)));
   await first.close();
   const second = await startFakePrinter({ port: first.port, tls: await selfSigned() });
   t.after(() => second.close());
@@ -247,7 +247,7 @@ test("a changed printer certificate is reported, and trusted once the operator s
     ["unreachable", ["certificate-changed"]],
   );
   await assert.rejects(monitor.probe(hall), /another certificate/);
-  assert.ok(!isRefusal(await monitor.probeAnew(hall)));
+  assert.ok(!isRefusal(await monitor.probeAndTrust(hall)));
   await monitor.pollAll();
   assert.equal(monitor.conditions()[0]?.state, "idle");
 });
@@ -397,7 +397,7 @@ test("a manual printer refresh immediately retries an SNMP agent that refused", 
   await monitor.pollAll();
   assert.equal(monitor.condition(hall).snmp, "snmp-user");
   await agent.restart([who]);
-  await monitor.probeAnew(hall);
+  await monitor.probeAndTrust(hall);
   assert.deepEqual(
     [monitor.condition(hall).snmp, monitor.condition(hall).supplies?.[0]?.level],
     [undefined, 9],

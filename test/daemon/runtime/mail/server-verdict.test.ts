@@ -34,16 +34,20 @@ test("Microsoft's headers authenticate senders within the tenant, and external o
 });
 
 test("only a trusted server's newest Authentication-Results header counts, for the author's domain", () => {
-  const says = (checks: string): boolean => confirms("google", verdict(`mx.google.com;\r\n       ${checks}`));
-  assert.equal(says("dkim=pass header.i=@school.example header.s=google"), true);
+  const isConfirmed = (checks: string): boolean =>
+    confirms("google", verdict(`mx.google.com;\r\n       ${checks}`));
+  assert.equal(isConfirmed("dkim=pass header.i=@school.example header.s=google"), true);
   assert.equal(
-    says(`spf=pass (google.com: domain of ${from} designates 192.0.2.1) smtp.mailfrom=${from}`),
+    isConfirmed(`spf=pass (google.com: domain of ${from} designates 192.0.2.1) smtp.mailfrom=${from}`),
     true,
   );
-  assert.equal(says(`auth=pass smtp.auth=${from}`), true);
-  assert.equal(says("auth=pass smtp.auth=hugo@school.example"), false);
-  assert.equal(says("dkim=pass header.d=other.example; dmarc=pass header.from=other.example"), false);
-  assert.equal(says("dkim=pass header.d=school.example; dmarc=fail header.from=school.example"), false);
+  assert.equal(isConfirmed(`auth=pass smtp.auth=${from}`), true);
+  assert.equal(isConfirmed("auth=pass smtp.auth=hugo@school.example"), false);
+  assert.equal(isConfirmed("dkim=pass header.d=other.example; dmarc=pass header.from=other.example"), false);
+  assert.equal(
+    isConfirmed("dkim=pass header.d=school.example; dmarc=fail header.from=school.example"),
+    false,
+  );
   const ours = (checks: string): string => verdict(`mail.school.example; ${checks}`);
   assert.equal(confirms("Mail.school.example", verdict("filter.example; none"), ours(dmarcPass)), true);
   assert.equal(confirms("mail.school.example", ours("dmarc=none"), ours(dmarcPass)), false);

@@ -70,7 +70,7 @@ test("each kind of SMB server failure has its own error code", { skip }, async (
 });
 
 test("a full SMB server is left with no partial scan", { skip }, async () => {
-  await using server = await startFileServer({ password: "secret", mostKiB: 1_000 });
+  await using server = await startFileServer({ password: "secret", maxKiB: 1_000 });
   assert.equal(problemOf(await deliver(server, "")), "folder-full");
   assert.deepEqual(await readdir(server.folder), []);
 });

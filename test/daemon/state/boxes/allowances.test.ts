@@ -84,11 +84,11 @@ test("offline credit never exceeds the free balance, and its cap includes what t
     fc.property(amount, amount, amount, (free, there, amount) => {
       const granted = computeAllowanceIncrease({ free, there, wanted: amount });
       assert.ok(granted >= 0 && granted <= free);
-      const most = Math.max(
-        allowancePolicy.least,
-        Math.min(allowancePolicy.most, Math.round((free + there) / 4)),
+      const max = Math.max(
+        allowancePolicy.min,
+        Math.min(allowancePolicy.max, Math.round((free + there) / 4)),
       );
-      assert.ok(granted === 0 || granted + there <= most);
+      assert.ok(granted === 0 || granted + there <= max);
     }),
   );
 });

@@ -92,11 +92,11 @@ test("a replacement box removes the old one atomically, whose commands are then 
 
 test("a box reports its receipt issuer in a few lines, and an unchanged report writes nothing", () => {
   const world = createCluster();
-  const says = (issuer: string) => world.execute({ name: "report-box", by, box, issuer });
-  says("School");
-  says("School");
+  const reportIssuer = (issuer: string) => world.execute({ name: "report-box", by, box, issuer });
+  reportIssuer("School");
+  reportIssuer("School");
   assert.deepEqual(world.get("/q/issuer/box-1"), [{ name: "School", since: world.now }]);
-  assert.deepEqual(says("S".repeat(301)), {
+  assert.deepEqual(reportIssuer("S".repeat(301)), {
     refused: "bad-input",
     with: { field: "issuer", detail: "too-long", n: 300 },
   });
@@ -198,9 +198,9 @@ test("an unchanged status report from a box writes nothing", () => {
 
 test("the first reported key fingerprint is kept, and a different one later counts as damage", () => {
   const world = createCluster();
-  const tell = (keys: Record<string, string>) => world.must({ name: "report-box", by, box, keys });
-  tell({ "pepper.key": "a" });
-  tell({ "pepper.key": "b", "card-index-2.key": "c" });
+  const reportKeys = (keys: Record<string, string>) => world.must({ name: "report-box", by, box, keys });
+  reportKeys({ "pepper.key": "a" });
+  reportKeys({ "pepper.key": "b", "card-index-2.key": "c" });
   assert.deepEqual((world.get(`/q/box/${box}`) as BoxRecord).keys, {
     "pepper.key": "a",
     "card-index-2.key": "c",

@@ -224,7 +224,7 @@ test("a journaled payment that the cluster had already booked is not booked agai
 });
 
 test("a reservation whose response was lost is voided, whether or not it was committed", () => {
-  for (const came of [true, false]) {
+  for (const wasCommitted of [true, false]) {
     const { world, chain } = setUpCutOffBox();
     const command = {
       name: "reserve",
@@ -237,7 +237,7 @@ test("a reservation whose response was lost is voided, whether or not it was com
     } as const;
     const reservation = chain.reserve("j1");
     world.from = cutOffBox;
-    if (came) world.must(command);
+    if (wasCommitted) world.must(command);
     chain.drain();
     assert.equal(world.get(keys.resolve(reservationId("j1" as JobId, cutOffBox, 1, 1))), "voided");
     assert.equal(account(world).reserved, 0);

@@ -124,7 +124,7 @@ test("the user is warned before printing if the printer ignores orientation, sca
 test("the box does not scale pages requested at actual size", () => {
   const actualSize = ticket({ media: a3, scaling: "none" });
   const way = planPrint(actualSize, fourPages, pdf, { ...printer, scalings: ["none"] }, ["ghostscript"]);
-  assert.deepEqual(way, { ticket: actualSize, told: actualSize, format: pdf });
+  assert.deepEqual(way, { ticket: actualSize, printerTicket: actualSize, format: pdf });
 });
 
 function startSchool() {

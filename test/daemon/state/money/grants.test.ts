@@ -53,7 +53,7 @@ function balancesOf(world: World): readonly [own: number, granted: number] {
   return [ownMoney(found), found.granted ?? 0];
 }
 
-function print(world: World, id: string, sides: number, came = sides): ReservationId {
+function print(world: World, id: string, sides: number, printedSides = sides): ReservationId {
   acceptTestJob(world, jobOf(id, buildDocumentFacts(sides)));
   const held = world.must({ name: "reserve", by: asAmelie, job: id as JobId, printer: hall, settler: box });
   assert.ok(!isRefusal(held));
@@ -61,7 +61,7 @@ function print(world: World, id: string, sides: number, came = sides): Reservati
     name: "settle",
     by: byBox,
     reservation: held.id,
-    evidence: printedEvidence(came, came < sides ? "aborted" : "completed"),
+    evidence: printedEvidence(printedSides, printedSides < sides ? "aborted" : "completed"),
   });
   return held.id;
 }

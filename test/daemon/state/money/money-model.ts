@@ -31,7 +31,7 @@ export interface Paper {
 
 export interface Release {
   readonly paper: Paper;
-  readonly wish: SampleOrder;
+  readonly order: SampleOrder;
   /** The price list at the time of the release; later changes do not affect it. */
   readonly list: PriceList;
   readonly sides: readonly Side[];
@@ -68,7 +68,7 @@ export function release(paper: Paper, options: SampleOrder, list: PriceList): Re
   paper.state = "printing";
   paper.attempts += 1;
   paper.owner.reserved += price;
-  return { paper, wish: options, list, sides, price, state: "open" };
+  return { paper, order: options, list, sides, price, state: "open" };
 }
 
 export interface SettledPrint {
@@ -81,12 +81,12 @@ export interface SettledPrint {
  * trusted only if the job was aborted or canceled. A completed job without a count is charged in full.
  */
 export function settle(release: Release, { sent, impressions: count, final }: Evidence): SettledPrint {
-  const { paper, sides, wish: options, list, price } = release;
+  const { paper, sides, order: options, list, price } = release;
   const counted = count !== undefined && (count > 0 || final === "aborted" || final === "canceled");
   const all = final === "completed" ? sides.length : 0;
-  const came = sent ? Math.min(counted ? count : all, sides.length) : 0;
+  const printedSides = sent ? Math.min(counted ? count : all, sides.length) : 0;
   const heldAgain = !sent || (counted && count === 0);
-  const charged = costOfPartialPrint(sides, came, options.copies, list);
+  const charged = costOfPartialPrint(sides, printedSides, options.copies, list);
   release.state = "settled";
   paper.state = heldAgain ? "held" : "gone";
   paper.owner.reserved -= price;

@@ -203,8 +203,8 @@ class Scenario {
     const answer = this.world.execute({ name: "settle", by: byBox, reservation: id, evidence });
     assert.equal(isRefusal(answer), release.state !== "open", "a reservation ends once");
     if (isRefusal(answer)) return;
-    const came = book.settle(release, evidence);
-    assert.deepEqual([answer.charged, answer.heldAgain], [came.charged, came.heldAgain]);
+    const printedSides = book.settle(release, evidence);
+    assert.deepEqual([answer.charged, answer.heldAgain], [printedSides.charged, printedSides.heldAgain]);
     assert.equal(answer.charged + answer.refunded, release.price);
   }
 

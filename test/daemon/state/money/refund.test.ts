@@ -102,13 +102,13 @@ test("a refund refused after a lost response can be requested again with another
 
 test("a refund cannot exceed the charge, go to another user or be for an unknown print", () => {
   const { world, asked: command } = setUpCharge();
-  const most = refuse("bad-input", { field: "amount", detail: "most-money", total: 999 });
-  assert.deepEqual(world.execute({ ...command, amount: money(1000) }), most);
+  const tooMuch = refuse("bad-input", { field: "amount", detail: "most-money", total: 999 });
+  assert.deepEqual(world.execute({ ...command, amount: money(1000) }), tooMuch);
   assert.deepEqual(
     world.execute({ ...command, amount: money(-1) }),
     refuse("bad-input", { field: "amount", detail: "positive" }),
   );
-  const ben = { ...most, with: { ...most.with, total: 0 } };
+  const ben = { ...tooMuch, with: { ...tooMuch.with, total: 0 } };
   assert.deepEqual(world.execute({ ...command, user: "u-ben" as UserId }), ben);
   const none = "none" as ReservationId;
   assert.deepEqual(

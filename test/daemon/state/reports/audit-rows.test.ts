@@ -125,12 +125,12 @@ test("audit rows hold old and new roles, prices and quotas, but no password or m
   world.must({ name: "set-price", by, profile: { name: price, mono: money(0) } });
   assert.deepEqual(lastChanges(world), [{ field: "mono", before: 500, after: 0 }]);
 
-  for (const whose of [owner, { kind: "group", name: "Élèves" } as const]) {
+  for (const quotaOwner of [owner, { kind: "group", name: "Élèves" } as const]) {
     for (const pages of [100, 250])
       world.must({
         name: "set-quota",
         by,
-        quota: { owner: whose, limits: { pages }, span: "month", zone: "UTC" },
+        quota: { owner: quotaOwner, limits: { pages }, span: "month", zone: "UTC" },
       });
     assert.deepEqual(lastChanges(world), [{ field: "pages", before: 100, after: 250 }]);
   }

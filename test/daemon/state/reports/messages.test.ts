@@ -122,10 +122,10 @@ test("after a top-up, the user is reminded of a job that lacked credit until tha
   const job = "j1" as JobId;
   const refusal = { refused: "account-limit-reached", with: { missing: 4_000 } } as const;
   world.must({ name: "tell-refusal", by: operator, user: amelie, title: "Essay", job, refusal });
-  const says = (): string[] =>
+  const listMessages = (): string[] =>
     messagesOf(world).map((one) => messageSentence("en", one, "EUR", one.title ?? ""));
   assert.match(
-    says().join(),
+    listMessages().join(),
     /^Not enough credit for “Essay”: you need €0\.40 more\. Add credit, then print it/,
   );
   world.must({
@@ -136,9 +136,9 @@ test("after a top-up, the user is reminded of a job that lacked credit until tha
     reason: "cash desk",
     amount: money(10_000),
   });
-  assert.match(says().join(), /^“Essay” is ready/);
+  assert.match(listMessages().join(), /^“Essay” is ready/);
   world.must({ name: "cancel-job", by: { kind: "user", name: "amelie" }, job, reason: "unwanted" });
-  assert.deepEqual(says(), []);
+  assert.deepEqual(listMessages(), []);
 });
 
 test("an unauthenticated sender is told why the job is held and what to do, not that they lack a right", () => {
@@ -169,12 +169,12 @@ test("a user is warned before a job expires, and afterwards told how much paper 
   const job = "j1" as JobId;
   const until = Date.UTC(2026, 0, 9, 14, 30);
   for (let n = 0; n < 2; n++) world.must({ name: "warn-expiry", by: byBox, job, until });
-  const says = (): string[] =>
+  const listMessages = (): string[] =>
     messagesOf(world).map((one) => messageSentence("en", one, "EUR", one.title ?? "", "Europe/Paris"));
-  assert.deepEqual(says(), ["“title of j1” will be deleted at 15:30. Print it before."]);
+  assert.deepEqual(listMessages(), ["“title of j1” will be deleted at 15:30. Print it before."]);
   world.must({ name: "cancel-job", by: byBox, job, reason: "retention" });
   assert.match(
-    says().join(),
+    listMessages().join(),
     /^“title of j1” expired, and \d+ sheets? of paper w\w+ saved\. Send it again to print it\.$/,
   );
 });

@@ -39,17 +39,17 @@ function nameActivity({ site, person }: Scene): string | undefined {
 }
 
 /** What a document has in place of random values. */
-interface DocumentWish {
+interface DocumentOptions {
   readonly sides?: number;
   readonly purse?: Purse;
 }
 
-async function sendDocument(scene: Scene, wish: DocumentWish = {}): Promise<Document | undefined> {
+async function sendDocument(scene: Scene, options: DocumentOptions = {}): Promise<Document | undefined> {
   const { site, box, person } = scene;
   const { chance } = site;
   const document = {
     job: site.nextId<JobId>("job"),
-    sides: wish.sides ?? 1 + chance.below(6),
+    sides: options.sides ?? 1 + chance.below(6),
     isColor: chance.is(0.25),
     isTwoSided: chance.is(0.3),
   };
@@ -70,7 +70,7 @@ async function sendDocument(scene: Scene, wish: DocumentWish = {}): Promise<Docu
     ...defined({ activity: nameActivity(scene) }),
     // The person may not be a member of the budget that they choose.
     ...(site.hasPayers && chance.is(0.2) ? { purse: chance.pick(purses) } : {}),
-    ...defined({ purse: wish.purse }),
+    ...defined({ purse: options.purse }),
   };
   const outcome = await executeWithRetries(scene, { name: "accept-job", by: boxActor(box), job });
   box.announcePresence(person.id);
@@ -135,8 +135,8 @@ async function release(scene: Scene, document: Document, by: Actor, isWhole = fa
   return true;
 }
 
-export async function print(scene: Scene, wish?: DocumentWish): Promise<void> {
-  const document = await sendDocument(scene, wish);
+export async function print(scene: Scene, options?: DocumentOptions): Promise<void> {
+  const document = await sendDocument(scene, options);
   if (!document) return;
   await scene.site.clock.sleep(scene.site.chance.below(2_000));
   if (await release(scene, document, actorOf(scene.person))) return;

@@ -73,7 +73,12 @@ export function ApiPage() {
         {found?.length === 0 && <EmptyState title={say("table.none")}>{say("table.none.hint")}</EmptyState>}
         {document &&
           found?.map((each) => (
-            <SubjectSection key={each.subject} document={document} whoSays={describeAudience} {...each} />
+            <SubjectSection
+              key={each.subject}
+              document={document}
+              describeCallers={describeAudience}
+              {...each}
+            />
           ))}
       </Stack>
     </>
@@ -100,8 +105,8 @@ function SubjectSection({
   document,
   subject,
   calls,
-  whoSays,
-}: SubjectCalls & { readonly document: ApiDocument; readonly whoSays: (call: Call) => string }) {
+  describeCallers,
+}: SubjectCalls & { readonly document: ApiDocument; readonly describeCallers: (call: Call) => string }) {
   const words = useWords();
   const aside = useAside();
   return (
@@ -120,7 +125,7 @@ function SubjectSection({
                 <code className={classes.method}>{call.method}</code>
                 <code className={classes.path}>{call.path}</code>
                 <span className={classes.summary}>{call.summary}</span>
-                <span className={classes.who}>{whoSays(call)}</span>
+                <span className={classes.who}>{describeCallers(call)}</span>
               </span>
             </Accordion.Control>
             <Accordion.Panel>

@@ -30,7 +30,7 @@ export interface ApiParts {
   /** Aborts when the box stops. */
   readonly signal: AbortSignal;
   /** How long one request may wait in all for a busy service. */
-  readonly patienceMs: number;
+  readonly maxWaitMs: number;
 }
 
 /** What differs between the APIs of the clouds. */
@@ -69,7 +69,7 @@ export class CloudApi {
 
   /** Returns an answer with the status 200 or one of the `expected`. Throws for any other. */
   async get(address: string, expected: readonly number[] = []): Promise<CloudAnswer> {
-    const { clock, signal, patienceMs } = this.#parts;
+    const { clock, signal, maxWaitMs } = this.#parts;
     let waitedMs = 0;
     for (let tries = 1; ; tries++) {
       try {
@@ -78,7 +78,7 @@ export class CloudApi {
         if (!(error instanceof CloudError && this.#mayPass(error)) || tries === maxTries) throw error;
         const pauseMs = error.retryAfterMs ?? firstPauseMs * 2 ** (tries - 1);
         waitedMs += pauseMs;
-        if (waitedMs > patienceMs) throw error;
+        if (waitedMs > maxWaitMs) throw error;
         await clock.sleep(pauseMs, signal);
       }
     }

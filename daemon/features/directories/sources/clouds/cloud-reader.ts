@@ -16,7 +16,7 @@ import { type CloudOptions, listAttributes, needsGroups, resolveAttributes } fro
 import { EntraDirectory } from "./entra-directory.ts";
 import { GoogleDirectory } from "./google-directory.ts";
 
-interface TrialParts extends Omit<ApiParts, "patienceMs"> {
+interface TrialParts extends Omit<ApiParts, "maxWaitMs"> {
   readonly options: CloudOptions;
   /** The application's secret, or the service account's key file. */
   readonly secret: string | undefined;
@@ -31,8 +31,8 @@ interface ReadParts extends TrialParts {
   readonly since?: string | undefined;
 }
 
-const runPatienceMs = 6 * minuteMs;
-const trialPatienceMs = 5_000;
+const maxRunWaitMs = 6 * minuteMs;
+const maxTrialWaitMs = 5_000;
 const maxAccounts = 500_000;
 /** Accounts processed before yielding to the event loop. */
 const accountsPerYield = 100;
@@ -41,7 +41,7 @@ const sampleSize = 10;
 /** Yields pages of users. The return value says whether the read was complete or hit a problem. */
 export async function* readCloud(parts: ReadParts): AsyncGenerator<ReadPage, ReadEnd> {
   try {
-    const directory = openDirectory(parts, runPatienceMs);
+    const directory = openDirectory(parts, maxRunWaitMs);
     const unchanged = parts.since && (await directory.confirmUnchanged(parts.since));
     if (unchanged) return { marker: unchanged };
     // The marker is taken first, so that the next run sees what changes during this one.
@@ -63,7 +63,7 @@ export async function tryCloud(trial: TrialParts): Promise<DirectorySample | Sou
       if (value && !examples.has(name)) examples.set(name, value.slice(0, 80));
   };
   try {
-    const directory = openDirectory(parts, trialPatienceMs);
+    const directory = openDirectory(parts, maxTrialWaitMs);
     const attributes = [...listAttributes(parts.options), ...directory.suggestedAttributes];
     for await (const page of readPeople(parts, directory, attributes, noteExamples))
       if (people.push(...page) >= sampleSize) break;
@@ -73,12 +73,12 @@ export async function tryCloud(trial: TrialParts): Promise<DirectorySample | Sou
   return { people: people.slice(0, sampleSize), attributes: new Map([...examples].sort()) };
 }
 
-function openDirectory(parts: ReadParts, patienceMs: number): CloudDirectory {
+function openDirectory(parts: ReadParts, maxWaitMs: number): CloudDirectory {
   const { options, secret, known } = parts;
   if (!secret) throw new ReadFailure("secret-missing");
   return options.preset === "entra"
-    ? new EntraDirectory({ ...parts, patienceMs }, options, secret, (id) => known.get(id)?.isGone === false)
-    : new GoogleDirectory({ ...parts, patienceMs }, options, secret);
+    ? new EntraDirectory({ ...parts, maxWaitMs }, options, secret, (id) => known.get(id)?.isGone === false)
+    : new GoogleDirectory({ ...parts, maxWaitMs }, options, secret);
 }
 
 /** Yields the people who are taken, and known users who are disabled. Fails if anybody would leave wrongly. */

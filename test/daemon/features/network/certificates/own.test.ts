@@ -191,9 +191,9 @@ test("an uploaded certificate serves only its names, and the box's own is used i
   await from.leaf("print", { names: ["print.school.example", "*.school.example"] });
   const files = await Promise.all(["print.pem", "print.key", "middle.pem"].map((name) => from.file(name)));
   assert.equal(await it.certificates.upload(files, ""), undefined);
-  const brought = await it.shown("print.school.example");
-  assert.notEqual(brought, own);
-  assert.equal(await it.shown("kiosk.school.example"), brought);
+  const uploaded = await it.shown("print.school.example");
+  assert.notEqual(uploaded, own);
+  assert.equal(await it.shown("kiosk.school.example"), uploaded);
   for (const host of ["localhost", "a.b.school.example", undefined])
     assert.equal(await it.shown(host), own, host);
   assert.deepEqual(
@@ -205,7 +205,7 @@ test("an uploaded certificate serves only its names, and the box's own is used i
   assert.equal(it.certificates.publicName, "print.school.example");
   assert.ok(it.certificates.isOwnName("kiosk.school.example") && !it.certificates.isOwnName("evil.example"));
   assert.ok(await it.certificates.upload([Buffer.from("nonsense")], ""));
-  assert.equal(await it.shown("print.school.example"), brought, "the old one stays until the new is good");
+  assert.equal(await it.shown("print.school.example"), uploaded, "the old one stays until the new is good");
 
   const kept = join(it.data, "secrets", "tls");
   for (const name of await readdir(kept)) {

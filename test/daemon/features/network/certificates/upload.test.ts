@@ -151,6 +151,6 @@ test("each mistake in an uploaded certificate gets a specific error message", { 
     assertRefused(await readCertificateFiles([cut], { passphrase: "", names: [], now: 0 })),
     "unknown",
   );
-  const spoilt = Buffer.from(String(await it.file(`${host}.pem`)).replace(/[A-Z]/g, "A"));
-  assert.ok(isRefusal(await readCertificateFiles([spoilt], { passphrase: "", names: [], now: 0 })));
+  const corrupted = Buffer.from(String(await it.file(`${host}.pem`)).replace(/[A-Z]/g, "A"));
+  assert.ok(isRefusal(await readCertificateFiles([corrupted], { passphrase: "", names: [], now: 0 })));
 });

@@ -123,7 +123,7 @@ test("a bank card approval that races with its cancellation is refunded", async 
   hall.terminal.cancel();
   await hall.pass(300);
   assert.deepEqual(
-    [hall.result, hall.money, hall.reader.heard.includes("D,END,-1")],
+    [hall.result, hall.money, hall.reader.received.includes("D,END,-1")],
     ["refused", [1_000, 0, []], true],
   );
 });
@@ -157,11 +157,11 @@ test("a bank card tapped before the request pays for that user, but not for the 
 test("a bank card approval lost with the connection is refunded on reconnection", async () => {
   const hall = await new CardTerminalFixture().start();
   await hall.request();
-  hall.isHeard = false;
+  hall.isDelivering = false;
   hall.reader.hold();
   await hall.pass(70_000);
   assert.deepEqual([hall.result, hall.faults, hall.terminal.isReady], ["refused", ["mdb-silent"], false]);
-  hall.isHeard = true;
+  hall.isDelivering = true;
   await hall.open(mdbCardTerminal, hall.terminal.reports, 500);
   assert.deepEqual([hall.money, hall.terminal.isReady], [[1_000, 0, []], true]);
 });

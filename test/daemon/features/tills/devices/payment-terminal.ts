@@ -23,7 +23,7 @@ export class PaymentTerminal {
   disk: CashRecord = { id: "file", next: 1, waiting: [] };
   device: Closable | undefined;
   /** If false, the adapter's messages do not reach the box. */
-  isHeard = true;
+  isDelivering = true;
   /** Number of writes (to the disk, the state or the serial line) left before the simulated kill. */
   stepsLeft = Number.POSITIVE_INFINITY;
   /** If true, accounting commands throw, as they do when the box has lost contact with its cluster. */
@@ -88,10 +88,10 @@ export class PaymentTerminal {
     const port = {
       open: async (_settings: unknown, onData: (bytes: Uint8Array) => void) => {
         const reply = (bytes: Uint8Array): void => {
-          if (this.isHeard) this.clock.after(1, () => lives() && onData(bytes));
+          if (this.isDelivering) this.clock.after(1, () => lives() && onData(bytes));
         };
         return {
-          write: (bytes: Uint8Array) => step(() => this.#adapter?.hear(bytes, reply)),
+          write: (bytes: Uint8Array) => step(() => this.#adapter?.receive(bytes, reply)),
           close: async () => undefined,
         };
       },

@@ -82,7 +82,10 @@ test("a vending request that the machine cancels during booking is not approved"
   await hall.open(mdbVending, { ...hall.point.reports, asked: slow });
   hall.machine.choose(80, 5);
   await hall.pass(300);
-  assert.deepEqual([hall.credit, hall.machine.heard.some((line) => line.startsWith("C,VEND"))], [500, false]);
+  assert.deepEqual(
+    [hall.credit, hall.machine.received.some((line) => line.startsWith("C,VEND"))],
+    [500, false],
+  );
 });
 
 test("a vending sale that ended while the box was down stays paid and is listed, and the next one works", async () => {
@@ -124,7 +127,7 @@ test("a vending refund is booked once the box reconnects, and signing out does n
   await hall.buy();
   hall.point.visit(undefined);
   await hall.pass(6_000);
-  assert.deepEqual([hall.credit, hall.machine.heard.at(-1)], [420, "C,VEND,0.80"]);
+  assert.deepEqual([hall.credit, hall.machine.received.at(-1)], [420, "C,VEND,0.80"]);
   hall.isCutOff = true;
   hall.machine.finish("failure");
   await hall.pass(200);
@@ -145,7 +148,7 @@ test("a vending machine out of service, an unknown error and a silent adapter ar
   assert.deepEqual([hall.point.trouble?.code, hall.point.trouble?.detail], ["mdb-error", "UNKNOWN C"]);
   await hall.pass(6_000);
   assert.deepEqual([hall.point.trouble, hall.machine.credit], [undefined, 500]);
-  hall.isHeard = false;
+  hall.isDelivering = false;
   await hall.pass(10_000);
   assert.deepEqual(hall.faults, ["mdb-silent"]);
 });

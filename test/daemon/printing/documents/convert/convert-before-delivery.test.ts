@@ -38,7 +38,7 @@ test("an iPhone's raster prints on a PCL printer, and on a PDF printer without G
   const conversion = await createTestConversion(t);
   const { path, facts } = await fixture("color.urf");
   assert.ok(facts);
-  const came: { order: PrintOrder; start: string }[] = [];
+  const received: { order: PrintOrder; start: string }[] = [];
   const print = async (
     formats: string[],
     engines: readonly ConversionEngine[],
@@ -50,7 +50,7 @@ test("an iPhone's raster prints on a PCL printer, and on a PDF printer without G
       { accounting: { query: ask as never }, conversion, toPdf: inspection.toPdf, log: quietLog },
       async (order) => {
         for await (const piece of order.document()) {
-          came.push({ order, start: Buffer.from(piece).toString("latin1", 0, 8) });
+          received.push({ order, start: Buffer.from(piece).toString("latin1", 0, 8) });
           break;
         }
         return sent;
@@ -70,7 +70,7 @@ test("an iPhone's raster prints on a PCL printer, and on a PDF printer without G
   };
   await print(["application/vnd.hp-PCL"], ["rasters", "ghostscript"], "monochrome");
   await print(["application/pdf"], ["rasters"], "auto");
-  const [pcl, pdf] = came;
+  const [pcl, pdf] = received;
   assert.deepEqual([pcl?.order.format, pcl?.start.slice(0, 2)], ["application/vnd.hp-PCL", "\x1bE"]);
   assert.deepEqual([pdf?.order.format, pdf?.start], ["application/pdf", "%PDF-1.7"]);
 });

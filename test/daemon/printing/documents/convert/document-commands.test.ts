@@ -181,7 +181,7 @@ async function atPrinter(
   has = able,
 ) {
   const look = (bytes: Buffer) => {
-    const decoder = createPclDecoder(format, { mostPages: 50 });
+    const decoder = createPclDecoder(format, { maxPages: 50 });
     decoder.push(bytes);
     const found = decoder.finish();
     assert.ok(!isRefusal(found), JSON.stringify(found));
@@ -197,9 +197,9 @@ async function atPrinter(
     async (order) => {
       const parts: Uint8Array[] = [];
       for await (const part of order.document()) parts.push(part);
-      const came = Buffer.concat(parts);
-      assert.equal(came.length, order.bytes);
-      const found = look(came);
+      const received = Buffer.concat(parts);
+      assert.equal(received.length, order.bytes);
+      const found = look(received);
       delivered = [found.pages.length, found.copiesInside, order.ticket.copies, found.sidesInside];
       papers = packFacts(found).pages;
       return { source: "ipp", final: "completed", sent: true };
@@ -216,7 +216,7 @@ async function atPrinter(
     ...createRecordingWatcher(),
     left: new AbortController().signal,
   });
-  return { told: delivered, papers };
+  return { printerTicket: delivered, papers };
 }
 
 test("PCL 5 is sent with the job's copies and duplex set exactly once", async (t) => {
@@ -225,7 +225,7 @@ test("PCL 5 is sent with the job's copies and duplex set exactly once", async (t
     "latin1",
   );
   const at = async (wanted: Partial<Ticket>, has?: Capabilities) =>
-    (await atPrinter(t, document, "application/vnd.hp-PCL", wanted, has)).told;
+    (await atPrinter(t, document, "application/vnd.hp-PCL", wanted, has)).printerTicket;
   assert.deepEqual(await at({}), [2, 1, 3, long], "as it asks");
   assert.deepEqual(
     await at({ copies: 2, sides: "one-sided" }),
@@ -255,7 +255,7 @@ test("PCL XL is sent with the job's copies and duplex set exactly once", { skip:
   ];
   const document = execFileSync("gs", args, { maxBuffer: 1e8 });
   const at = async (wanted: Partial<Ticket>, has?: Capabilities) =>
-    (await atPrinter(t, document, "application/vnd.hp-PCLXL", wanted, has)).told;
+    (await atPrinter(t, document, "application/vnd.hp-PCLXL", wanted, has)).printerTicket;
   assert.deepEqual(await at({}), [4, 1, 3, long]);
   assert.deepEqual(await at({ copies: 2, sides: short }), [4, 1, 2, short]);
   assert.deepEqual(await at({}, { ...able, copies: 1 }), [4, 3, 1, long]);

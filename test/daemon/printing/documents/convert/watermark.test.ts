@@ -325,8 +325,8 @@ for (const format of isSweep ? producibleFormats : (["image/pwg-raster"] as cons
       const margins = Object.values(measureMargins(page));
       const nearestMm = (Math.min(...margins) * 297) / Math.max(page.width, page.height);
       // Pages are shrunk for colour PCL 5.
-      const most = format === "application/vnd.hp-PCL" ? 18 : 9;
-      assert.ok(nearestMm > 6 && nearestMm < most, `${nearestMm} mm from the edge`);
+      const max = format === "application/vnd.hp-PCL" ? 18 : 9;
+      assert.ok(nearestMm > 6 && nearestMm < max, `${nearestMm} mm from the edge`);
       assert.ok(
         page.rgb.every((value, i) => value === page.rgb[i - (i % 3)]),
         "every pixel is grey",

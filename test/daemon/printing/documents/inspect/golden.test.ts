@@ -129,7 +129,7 @@ test("a 16-bit scan may have as many pages as any other, because its pages are c
   const inspection = createInspection({
     clock: systemClock,
     log: quietLog,
-    settings: { mostBytes: 2 * 1024 * 1024 },
+    settings: { maxBytes: 2 * 1024 * 1024 },
   });
   try {
     const found = await inspectFixture(inspection, await fixture("deep.tiff"));

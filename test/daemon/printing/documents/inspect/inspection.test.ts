@@ -41,7 +41,7 @@ afterEach(async () => {
  * second to start.
  */
 const single = createInspection({ clock: systemClock, log: quietLog, settings: { inspectors: 1 } });
-const narrow = createInspection({ clock: systemClock, log: quietLog, settings: { mostBytes: 1_000 } });
+const narrow = createInspection({ clock: systemClock, log: quietLog, settings: { maxBytes: 1_000 } });
 after(() => Promise.all([single.close(), narrow.close()]));
 
 const hasPoppler = (await findProgram("pdftoppm")) !== undefined;
@@ -219,7 +219,7 @@ test("forty valid and invalid documents inspected concurrently each get their ow
 });
 
 test("a full inspection queue gives a retry-later error", async () => {
-  const inspection = inspectionWith({ inspectors: 1, mostWaiting: 2 });
+  const inspection = inspectionWith({ inspectors: 1, maxWaiting: 2 });
   const made = await fixture("onepage-a4.pdf");
   const resume = inspection.pause();
   const waiting = [1, 2].map(() => inspectFixture(inspection, made));

@@ -14,7 +14,7 @@ import { needs } from "../../../../setup/tools.ts";
 
 function decodePcl(document: string | Buffer, pieceBytes = 100_000): DocumentFacts | Refusal {
   const bytes = typeof document === "string" ? Buffer.from(document, "latin1") : document;
-  const decoder = createPclDecoder("application/vnd.hp-PCL", { mostPages: 50 });
+  const decoder = createPclDecoder("application/vnd.hp-PCL", { maxPages: 50 });
   for (let at = 0; at < bytes.length; at += pieceBytes)
     if (!decoder.push(bytes.subarray(at, at + pieceBytes))) break;
   return decoder.finish();
@@ -87,18 +87,14 @@ const perPage: readonly (readonly [what: string, setup: string, lines: number])[
   ["across", "\x1b&l1O", 43],
   ["each line twice as wide as the page", "\x1b&s0C", 32],
 ];
-for (const [what, setup, most] of perPage) {
+for (const [what, setup, max] of perPage) {
   test(`a line that no longer fits begins the next page: ${what}`, () => {
     const wide = setup.includes("&s0C") ? "x".repeat(150) : "line";
+    assert.equal(summarize(`\x1bE${setup}${lines(max, wide)}\x1bE`).split(" ")[0]?.length, 1, `${max} lines`);
     assert.equal(
-      summarize(`\x1bE${setup}${lines(most, wide)}\x1bE`).split(" ")[0]?.length,
-      1,
-      `${most} lines`,
-    );
-    assert.equal(
-      summarize(`\x1bE${setup}${lines(most, wide)}one more\x1bE`).split(" ")[0]?.length,
+      summarize(`\x1bE${setup}${lines(max, wide)}one more\x1bE`).split(" ")[0]?.length,
       2,
-      `${most} and one`,
+      `${max} and one`,
     );
   });
 }

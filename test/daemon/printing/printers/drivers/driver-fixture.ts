@@ -56,7 +56,7 @@ export function buildPrintOrder(
 
 export interface RecordingWatcher extends JobWatcher {
   readonly handles: string[];
-  readonly told: Progress[];
+  readonly updates: Progress[];
   /** Resolves with the first progress report that matches. */
   until(matches: (progress: Progress) => boolean): Promise<Progress>;
   stop(): void;
@@ -69,7 +69,7 @@ export function createRecordingWatcher(): RecordingWatcher {
   const waiting: { like: (progress: Progress) => boolean; resolve: (progress: Progress) => void }[] = [];
   return {
     handles,
-    told: reports,
+    updates: reports,
     signal: stop.signal,
     started: async (handle) => void handles.push(handle),
     progress(progress) {

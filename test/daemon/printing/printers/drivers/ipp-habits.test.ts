@@ -92,7 +92,7 @@ for (const [how, say] of Object.entries(temporaryRefusals)) {
     say(printer, 3);
     const following = createRecordingWatcher();
     assert.equal((await device.print(buildPrintOrder(1), following)).final, "completed");
-    assert.equal(following.told.filter(({ state }) => state === "waiting").length, 3);
+    assert.equal(following.updates.filter(({ state }) => state === "waiting").length, 3);
     assert.equal(printer.paper.length, 1);
   });
 

@@ -60,7 +60,7 @@ test("after a restart, a job that is still printing is monitored to its end", as
     [evidence.final, evidence.impressions, printer.paper.length, countSends(printer)],
     ["completed", 10, 10, 1],
   );
-  assert.ok(following.told.some(({ state }) => state === "printing"));
+  assert.ok(following.updates.some(({ state }) => state === "printing"));
 });
 
 test("after a restart, a jammed job can be canceled and its printed pages are counted", async (t) => {

@@ -105,7 +105,7 @@ test("stapling and punching are requested only from printers that advertise them
 });
 
 test("a capability that the printer lost since pricing is reported before a job is created", async (t) => {
-  const { printer, device } = await start(t, { pages: 2, mostCopies: 1 });
+  const { printer, device } = await start(t, { pages: 2, maxCopies: 1 });
   const order = buildPrintOrder(4, { ticket: { copies: 2, numberUp: 16 } });
   const following = createRecordingWatcher();
   await assert.rejects(device.print(order, following), /cannot do copies, number-up/);
@@ -163,9 +163,9 @@ test("a job on a printer that never counts pages is reported as completed with 0
   assert.deepEqual([evidence.final, evidence.impressions], ["completed", 0]);
 });
 
-for (const tellsJam of ["job", "reasons", "printer"] as const) {
-  test(`a jam signalled by the ${tellsJam} is reported, and canceling gives the exact printed count`, async (t) => {
-    const { printer, device } = await start(t, { pages: 5, pageMs: 5, quirks: { tellsJam } });
+for (const reportsJamIn of ["job", "reasons", "printer"] as const) {
+  test(`a jam signalled by the ${reportsJamIn} is reported, and canceling gives the exact printed count`, async (t) => {
+    const { printer, device } = await start(t, { pages: 5, pageMs: 5, quirks: { reportsJamIn } });
     printer.jam(2);
     const following = createRecordingWatcher();
     const printing = device.print(buildPrintOrder(5), following);
@@ -283,7 +283,7 @@ test("a busy printer is waited for", async (t) => {
   printer.refuse(operations.createJob, statuses.busy, 2);
   const following = createRecordingWatcher();
   assert.equal((await device.print(buildPrintOrder(1), following)).final, "completed");
-  assert.equal(following.told.filter(({ state }) => state === "waiting").length, 2);
+  assert.equal(following.updates.filter(({ state }) => state === "waiting").length, 2);
 });
 
 test("a printer that stays busy causes an error with nothing sent", async (t) => {

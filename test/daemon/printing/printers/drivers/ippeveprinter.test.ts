@@ -98,7 +98,7 @@ test("a second job waits while the first prints", { skip }, async (t) => {
   const waiting = device.print(real(3, { reference: "second.1" }), second);
   const one = await printing;
   const two = await waiting;
-  assert.ok(second.told.some(({ state }) => state === "waiting"));
+  assert.ok(second.updates.some(({ state }) => state === "waiting"));
   assert.deepEqual([one.final, two.final], ["completed", "completed"]);
   assert.equal((await documents(printer.spool)).length, 2);
 });

@@ -85,9 +85,13 @@ test("user names and titles cannot inject PJL commands", async (t) => {
 const counting: readonly [name: string, options: PjlPrinterOptions, impressions: number][] = [
   ["of one copy", { counts: "copy" }, 3],
   ["that are always 0, by the pages it told of", { counts: "zero" }, 6],
-  ["that are left out and tells of no page, by its own counter", { counts: "none", untold: ["PAGE"] }, 6],
-  ["never, by its own counter", { untold: ["JOB", "PAGE"] }, 6],
-  ["never, and tells of nothing unasked", { untold: ["JOB", "PAGE", "DEVICE"] }, 6],
+  [
+    "that are left out and tells of no page, by its own counter",
+    { counts: "none", omittedStatus: ["PAGE"] },
+    6,
+  ],
+  ["never, by its own counter", { omittedStatus: ["JOB", "PAGE"] }, 6],
+  ["never, and tells of nothing unasked", { omittedStatus: ["JOB", "PAGE", "DEVICE"] }, 6],
 ];
 for (const [name, options, impressions] of counting) {
   test(`a printer that reports pages ${name} still gives a usable count`, async (t) => {
@@ -101,7 +105,7 @@ for (const [name, options, impressions] of counting) {
 }
 
 test("a document that the printer discards is not reported as printed", async (t) => {
-  const { device } = await start(t, { pages: 0, untold: ["JOB"] });
+  const { device } = await start(t, { pages: 0, omittedStatus: ["JOB"] });
   const evidence = await device.print(buildPrintOrder(2), createRecordingWatcher());
   assert.deepEqual(evidence, { source: "pjl", final: "aborted", sent: true, impressions: 0 });
 });
@@ -139,7 +143,7 @@ test("configured capabilities apply only to a printer that reports none itself",
     const query = new URLSearchParams("takes=PCL&color=no");
     const device = createRawPrinter(
       { host: "127.0.0.1", port: printer.port },
-      { clock: createFastClock(20), said: query },
+      { clock: createFastClock(20), uriOptions: query },
     );
     const { formats, color, duplex } = await device.capabilities(testTimeout());
     assert.deepEqual([formats.length, color, duplex], mute ? [1, false, true] : [4, true, true]);
@@ -276,7 +280,7 @@ test("a PJL printer that is busy with another client is waited for", async (t) =
 });
 
 test("after a restart the printer's counter gives the pages printed, but never proves completion", async (t) => {
-  const { printer } = await start(t, { pages: 8, pageMs: 30, untold: ["JOB"] });
+  const { printer } = await start(t, { pages: 8, pageMs: 30, omittedStatus: ["JOB"] });
   const order = buildPrintOrder(8);
   const following = createRecordingWatcher();
   // Simulates a crash: once this is aborted, the driver's sleeps never end.

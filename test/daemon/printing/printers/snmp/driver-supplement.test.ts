@@ -22,16 +22,16 @@ async function agentOf(t: TestContext, printer: FakePrinterMib) {
     random: systemRandom,
     access: { community: "public", port: agent.port },
   };
-  const beside = (fromDriver: PrinterStatus, tellsState = false): PrinterDevice => {
+  const beside = (fromDriver: PrinterStatus, reportsState = false): PrinterDevice => {
     const able = { makeModel: "", duplex: true } as Capabilities;
     const driver = {
       status: async () => fromDriver,
       capabilities: async () => able,
     } as Partial<PrinterDevice> as PrinterDevice;
-    return withSnmpAgent(driver, { host: "127.0.0.1", tellsState }, deps);
+    return withSnmpAgent(driver, { host: "127.0.0.1", reportsState }, deps);
   };
-  const askAll = (fromDriver: PrinterStatus, tellsState?: boolean) =>
-    beside(fromDriver, tellsState).status(AbortSignal.timeout(10_000));
+  const askAll = (fromDriver: PrinterStatus, reportsState?: boolean) =>
+    beside(fromDriver, reportsState).status(AbortSignal.timeout(10_000));
   const ask = async (...args: Parameters<typeof askAll>) => {
     const { lifeCount: _, ...rest } = await askAll(...args);
     return rest;

@@ -100,25 +100,26 @@ const response = pduOf(Uint8Array.of(7), [berElement(0x30, berElement(6, [0x2b, 
 
 test("SNMPv3 accepts only responses signed and encrypted with the user's passwords", () => {
   const session = new SnmpSession(user, { clock: systemClock, random: systemRandom });
-  const hear = (pdu: Uint8Array, by: SnmpKeys, id = 7) => session.parseResponse(wrapInSnmpV3(pdu, id, by), 7);
-  assert.equal(hear(response, {}), undefined, "before it said who it is");
-  assert.equal(hear(buildUsmReport(4), {}), "again");
+  const receive = (pdu: Uint8Array, by: SnmpKeys, id = 7) =>
+    session.parseResponse(wrapInSnmpV3(pdu, id, by), 7);
+  assert.equal(receive(response, {}), undefined, "before it said who it is");
+  assert.equal(receive(buildUsmReport(4), {}), "again");
   const others = localizeKeys(
     deriveSnmpUser({ user: "quoin", authentication: "sha256", password: "another horse", encryption: "" }),
     agentEngine,
   );
-  assert.equal(hear(response, {}), undefined, "unsigned");
+  assert.equal(receive(response, {}), undefined, "unsigned");
   assert.equal(
-    hear(response, { signs: keys.signs } as SnmpKeys),
+    receive(response, { signs: keys.signs } as SnmpKeys),
     undefined,
     "signed, and for everybody to read",
   );
-  assert.equal(hear(response, others), undefined, "signed by somebody else");
-  assert.equal(hear(response, keys, 8), undefined, "to another question");
+  assert.equal(receive(response, others), undefined, "signed by somebody else");
+  assert.equal(receive(response, keys, 8), undefined, "to another question");
   const altered = wrapInSnmpV3(response, 7, keys);
   altered[altered.length - 1] = (altered.at(-1) ?? 0) ^ 1;
   assert.equal(session.parseResponse(altered, 7), undefined, "changed on the way");
-  assert.deepEqual(hear(response, keys), {
+  assert.deepEqual(receive(response, keys), {
     requestId: 7,
     error: 0,
     bindings: [{ oid: "1.3.6.1", value: 5 }],

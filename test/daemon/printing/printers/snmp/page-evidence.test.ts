@@ -19,12 +19,12 @@ async function printerOf(t: TestContext, first: FakePrinterMib = {}) {
   t.after(() => agent.close());
   const clock = createFastClock(10);
   let driverEvidence = silent;
-  let came: () => Promise<void> = async () => undefined;
+  let onPrint: () => Promise<void> = async () => undefined;
   const driver: Partial<PrinterDevice> = {
     status: async () => ({ state: "idle", reasons: [] }),
     async print(_, { started }) {
       await started("");
-      await came();
+      await onPrint();
       return driverEvidence;
     },
   };
@@ -35,13 +35,13 @@ async function printerOf(t: TestContext, first: FakePrinterMib = {}) {
   };
   const device = withSnmpAgent(
     driver as PrinterDevice,
-    { host: "127.0.0.1", tellsState: false },
+    { host: "127.0.0.1", reportsState: false },
     { ...deps, access: { community: "public", port: agent.port } },
   );
   const look = () => device.status(AbortSignal.timeout(10_000));
   const print = (pages: number, count: number, evidence = silent, ticket = {}): Promise<Evidence> => {
     driverEvidence = evidence;
-    came = () => agent.play({ ...first, count });
+    onPrint = () => agent.play({ ...first, count });
     return device.print(buildPrintOrder(pages, { ticket }), createRecordingWatcher());
   };
   await look();

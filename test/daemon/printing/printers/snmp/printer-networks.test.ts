@@ -18,10 +18,10 @@ async function overhear(networks: readonly string[], ask: Ask): Promise<string> 
   await once(device.bind(0, "127.0.0.1"), "listening");
   const access = { community: "ours-alone", port: device.address().port, networks };
   const clock = { ...systemClock, sleep: () => systemClock.sleep(1) };
-  const heard = new AbortController();
-  const asked = ask({ clock, random: systemRandom, access }, heard.signal).catch(() => undefined);
+  const received = new AbortController();
+  const asked = ask({ clock, random: systemRandom, access }, received.signal).catch(() => undefined);
   const [packet] = await once(device, "message");
-  heard.abort();
+  received.abort();
   await asked;
   return /ours-alone|public/.exec(String(packet))?.[0] ?? "version 3";
 }

@@ -87,19 +87,19 @@ test("an SNMPv1-only device is read on the second poll, even with a site SNMPv3 
 }, async (t) => {
   const old = await startSnmpAgent({ count: 900 });
   t.after(() => old.close());
-  const door = createSocket("udp4");
+  const socket = createSocket("udp4");
   const behind = createSocket("udp4");
-  t.after(() => [door, behind].forEach((socket) => void socket.close()));
+  t.after(() => [socket, behind].forEach((socket) => void socket.close()));
   let asker = 0;
-  door.on("message", (bytes, { port }) => {
+  socket.on("message", (bytes, { port }) => {
     asker = port;
     if (bytes[bytes.indexOf(2) + 2] === snmpVersions.v1) behind.send(bytes, old.port, "127.0.0.1");
   });
-  behind.on("message", (bytes) => door.send(bytes, asker, "127.0.0.1"));
-  await new Promise<void>((resolve) => door.bind(0, "127.0.0.1", resolve));
+  behind.on("message", (bytes) => socket.send(bytes, asker, "127.0.0.1"));
+  await new Promise<void>((resolve) => socket.bind(0, "127.0.0.1", resolve));
   let later = 0;
   const clock = { ...systemClock, monotonic: () => systemClock.monotonic() + later };
-  const access = { community: "public", port: door.address().port };
+  const access = { community: "public", port: socket.address().port };
   const agent = new SnmpAgent("127.0.0.1", {
     clock,
     random: systemRandom,
