@@ -15,11 +15,11 @@ import { planDevices, startDevices } from "../../devices/index.ts";
 import { plugInSerialReader } from "../fakes/serial-line.ts";
 import { needs } from "../setup/tools.ts";
 
-test("accents and signs become letters that every display has", () => {
+test("accents and symbols are replaced by characters that every display has", () => {
   assert.equal(toDisplayAscii("Élève : 0,35 € … œuf"), "Eleve : 0,35 E ... oeuf");
 });
 
-test("both lines are written whole, each at its place", () => {
+test("both display lines are written in full at their own positions", () => {
   const bytes = encodeDisplayLines(["Bonjour", "0,35 €"], 16, "matrix-orbital");
   assert.deepEqual([...bytes.subarray(0, 4)], [0xfe, 0x47, 1, 1]);
   assert.equal(Buffer.from(bytes.subarray(4, 20)).toString("latin1"), "Bonjour         ");
@@ -27,7 +27,7 @@ test("both lines are written whole, each at its place", () => {
   assert.equal(Buffer.from(bytes.subarray(24)).toString("latin1"), "0,35 E          ");
 });
 
-test("a display on a serial line shows what its terminal says, and each change", {
+test("a serial display shows its terminal's text and follows changes", {
   skip: needs("socat"),
 }, async (t) => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-display-"));

@@ -12,7 +12,7 @@ const sentences = (...settings: Partial<DeviceSettings>[]): string[] =>
     { simulated: false },
   ).problems.map(({ name, sentence }) => `${name}: ${sentence}`);
 
-test("good devices are planned as they are named", () => {
+test("valid device settings are accepted as written", () => {
   assert.deepEqual(
     sentences(
       { port: "/dev/serial/by-id/usb-reader" },
@@ -24,7 +24,7 @@ test("good devices are planned as they are named", () => {
   );
 });
 
-test("an unknown driver names those there are; simulated ones are not among them unless switched on", () => {
+test("an unknown driver's error lists the valid drivers, with simulated ones only if enabled", () => {
   assert.deepEqual(sentences({ driver: "serial" }), [
     "hall/1: There is no driver serial. Write one of serial-line, keyboard-wedge, pcsc, network-line, number-pad, two-line-display, cctalk, mdb-card-terminal, mdb-vending, card-dispenser.",
   ]);
@@ -50,7 +50,7 @@ test("an unknown driver names those there are; simulated ones are not among them
   );
 });
 
-test("wrong options are told by name", () => {
+test("invalid device options are reported by name", () => {
   assert.match(
     sentences({ options: { baudRate: "fast" } })[0] ?? "",
     /options do not fit the driver serial-line: baudRate: .*number/,
@@ -62,7 +62,7 @@ test("wrong options are told by name", () => {
   );
 });
 
-test("a name that is given out anew at each plugging in is refused", () => {
+test("a device path that changes on replugging is refused", () => {
   assert.match(sentences({ port: "/dev/ttyUSB0" })[0] ?? "", /given out anew.*\/dev\/serial\/by-id/);
   assert.match(
     sentences({ driver: "keyboard-wedge", port: "/dev/hidraw2" })[0] ?? "",
@@ -71,14 +71,14 @@ test("a name that is given out anew at each plugging in is refused", () => {
   assert.deepEqual(sentences({ port: "/dev/ttyS0" }), [], "a line of the board stays where it is");
 });
 
-test("a reader on the network has an address, and no other has", () => {
+test("an address is required for network readers and refused for others", () => {
   assert.match(sentences({ driver: "network-line" })[0] ?? "", /Write the reader's address/);
   assert.match(sentences({ address: "10.0.0.9:4001" })[0] ?? "", /serial-line has no address/);
   const there = { driver: "network-line", address: "10.0.0.9:4001" };
   assert.match(sentences(there, there)[0] ?? "", /could be the same/);
 });
 
-test("a number pad must be named, and two devices told apart", () => {
+test("settings must identify a number pad explicitly, and distinguish any two devices", () => {
   assert.match(
     sentences({ driver: "number-pad" })[0] ?? "",
     /knows no device by itself\. Write vendorId and productId/,

@@ -10,7 +10,7 @@ import { flushPromises, hidSettings, watchDevices } from "./device-fixture.ts";
 
 const reader = { "hall/reader": hidSettings("keyboard-wedge") };
 
-test("a reader types a card and the box hears its number once", async () => {
+test("a card typed by a keyboard-style reader is reported once", async () => {
   const { bus, reported, pass, states, devices } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw3");
   await pass(500);
@@ -22,7 +22,7 @@ test("a reader types a card and the box hears its number once", async () => {
   assert.equal(bus.isOpen("/dev/hidraw3"), false);
 });
 
-test("a reader that ends with no key ends with silence, and a process that was busy does not cut its number", async () => {
+test("a card number without a terminator ends after a pause, and a busy process does not split it", async () => {
   const { bus, reported, pass, clock } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   await pass(1000);
@@ -37,7 +37,7 @@ test("a reader that ends with no key ends with silence, and a process that was b
   assert.deepEqual(reported.cards, [["hall/reader", "04A1B2C3"]]);
 });
 
-test("what was typed while nobody listened does not stand in front of the next card", async () => {
+test("input from before a reader was opened is not prepended to the next card", async () => {
   const { bus, reported, pass } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   bus.send("/dev/hidraw0", toKeyReports("3456"));
@@ -47,7 +47,7 @@ test("what was typed while nobody listened does not stand in front of the next c
   assert.deepEqual(reported.cards, [["hall/reader", "04A1B2C3"]]);
 });
 
-test("a card that is being typed when listening begins is dropped to its end", async () => {
+test("a card number already being typed when the reader is opened is discarded", async () => {
   const { bus, reported, pass, clock } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   await pass(100);
@@ -80,7 +80,7 @@ test("a reader pulled out and put back under another path reads again within thr
   assert.deepEqual(reported.cards, [["hall/reader", "04A1B2C3"]]);
 });
 
-test("nobody looks around while all devices are open", async () => {
+test("the supervisor does not scan for devices while all are open", async () => {
   const { bus, pass } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   await pass(1000);
@@ -89,7 +89,7 @@ test("nobody looks around while all devices are open", async () => {
   assert.equal(bus.looks, looks);
 });
 
-test("of a reader's interfaces the one that types is opened; of two readers none until the settings say which", async () => {
+test("a reader's keyboard interface is opened, but of two matching readers neither until configured", async () => {
   const one = watchDevices({ ...reader });
   one.bus.plug("/dev/hidraw0", { keyboard: false });
   one.bus.plug("/dev/hidraw1");
@@ -118,7 +118,7 @@ test("of a reader's interfaces the one that types is opened; of two readers none
   ]);
 });
 
-test("a keyboard that no driver knows is nobody's reader, until the settings name it", async () => {
+test("an unknown keyboard is not used as a card reader unless it is configured", async () => {
   const { bus, pass, states } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0", { vendorId: 0x046d, productId: 0xc31c });
   await pass(3000);
@@ -137,7 +137,7 @@ test("a keyboard that no driver knows is nobody's reader, until the settings nam
   );
 });
 
-test("a device that may not be opened says why, and works as soon as it may", async () => {
+test("a device without access permission reports that, and works once it is granted", async () => {
   const { bus, pass, states } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   bus.fails = new DeviceFault("not-allowed", "/dev/hidraw0");
@@ -162,7 +162,7 @@ test("a device that opens and fails at once is tried less and less often", async
   assert.ok(opens <= 15, `opened ${opens} times in 24 s`);
 });
 
-test("opening that never ends is told, and what opens at last works", async () => {
+test("a device that hangs on opening is reported, and works if it finally opens", async () => {
   const { bus, pass, states } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   let open = (): void => undefined;
@@ -193,7 +193,7 @@ test("a box that stops while a device opens leaves nothing open", async () => {
   assert.deepEqual(reported.conditions, []);
 });
 
-test("a bank card is dropped and only that is told", async () => {
+test("a bank card's data is discarded, and only that fact is reported", async () => {
   const { bus, reported, pass } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   await pass(3000);
@@ -201,7 +201,7 @@ test("a bank card is dropped and only that is told", async () => {
   assert.deepEqual([reported.cards, reported.dropped], [[], [["hall/reader", "payment-card"]]]);
 });
 
-test("simulated devices are devices: found, ready, and heard through their drivers", async () => {
+test("simulated devices are discovered and read through their drivers like real ones", async () => {
   const { devices, reported, pass } = watchDevices({
     "hall/reader": { driver: "simulated-reader", options: { reverse: true } },
     "hall/pad": { driver: "simulated-keypad", options: {} },
@@ -219,7 +219,7 @@ test("simulated devices are devices: found, ready, and heard through their drive
   assert.equal(devices.hand("hall/nothing"), undefined);
 });
 
-test("another plan opens and closes what it changes, and leaves the others open", async () => {
+test("new device settings reopen only the devices that changed", async () => {
   const { bus, devices, reported, pass } = watchDevices({
     "hall/keyboard-wedge": hidSettings("keyboard-wedge", { serialNumber: "A" }),
   });

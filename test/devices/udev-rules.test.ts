@@ -8,7 +8,7 @@ import { listDrivers } from "../../devices/index.ts";
 
 const toHex4 = (id: number): string => id.toString(16).padStart(4, "0");
 
-test("each known reader has its rules, and each rule a known reader", async () => {
+test("every known keyboard-style reader has udev rules, and every rule has a reader", async () => {
   const rules = (
     await readFile(join(import.meta.dirname, "../../image/udev/70-quoin-devices.rules"), "utf8")
   ).split("\n");

@@ -20,7 +20,7 @@ async function printAt(box: TestBox, printer: string): Promise<void> {
   await printJob(String(uri), page, "amelie", `At ${printer}`);
 }
 
-test("a Xerox gets its code by IPP with jobs and test pages; no answer, row or log has it", async (t) => {
+test("a Xerox gets its accounting code over IPP, and no response, ledger row or log reveals it", async (t) => {
   const { box, printer } = await startHallInOwnProcess(t, { printer: { accountingCodes: ["Zq7code"] } });
   const params = { printer: "hall" };
   const testPage = () => box.client.call("POST /api/v1/printers/{printer}/test-page", { params });
@@ -41,7 +41,7 @@ test("a Xerox gets its code by IPP with jobs and test pages; no answer, row or l
   assert.doesNotMatch(JSON.stringify([changed, await box.rows(), box.log()]), /Zq7/);
 });
 
-test("a Ricoh gets the payer's code by PJL; who has none is told first, and the copier's file charges no print again", async (t) => {
+test("a Ricoh gets the payer's accounting code by PJL, and its counter file charges no print twice", async (t) => {
   const ricoh = await startPjlPrinter();
   t.after(() => ricoh.close());
   const { box } = await startHall(t, { box: configFor(ricoh.port) });
@@ -89,7 +89,7 @@ test("a Ricoh gets the payer's code by PJL; who has none is told first, and the 
   assert.deepEqual([(await readCounters(1)).pages, (await fetchUser(box)).balance], [0, 49_500]);
 });
 
-test("behind LPD without PJL, a Kyocera gets its code in PostScript and a Sharp in a header", async (t) => {
+test("over LPD without PJL, a Kyocera gets its accounting code in PostScript and a Sharp in a header", async (t) => {
   const server = await startLpdServer();
   t.after(() => server.close());
   const { box } = await startHall(t, { box: configFor(server.port) });

@@ -28,7 +28,7 @@ const waitForJobsFromCups = (
     });
   });
 
-test("the line for Linux, pasted as it stands, adds a printer whose jobs are proven hers; removed, it leads nowhere", {
+test("the pasted Linux command adds a printer that authenticates the user's jobs until it is revoked", {
   skip: needs("chromium-headless-shell", "lp") || noCupsd(),
   timeout,
 }, async (t) => {
@@ -62,7 +62,7 @@ test("the line for Linux, pasted as it stands, adds a printer whose jobs are pro
   assert.equal((await fetchHeldJobs(box)).length, 1);
 });
 
-test("the scripts add her own printer to her computer and the plain one to a shared computer, and take them away again", {
+test("the install scripts add and remove a personal printer, or a public one on a shared computer", {
   skip: needs("chromium-headless-shell", "lp") || noCupsd(),
   timeout,
 }, async (t) => {

@@ -20,7 +20,7 @@ const consoleOn = shareConsole(shared);
 /** Finds the enabled Save button. Each form has one, but only a changed form's is enabled. */
 const save = (page: Page) => page.getByRole("button", { name: "Enregistrer", exact: true, disabled: false });
 
-test("jobs are given to another with a reason, moved and released together; what cannot be is named, and what can is undone", {
+test("the console reassigns, moves and releases jobs in bulk, with error reports and undo", {
   skip,
   timeout,
 }, async (t) => {
@@ -75,7 +75,7 @@ test("jobs are given to another with a reason, moved and released together; what
   await page.getByText("3 impressions sont libérées sur hall, pour 0,90 €.").waitFor();
 });
 
-test("several people get credit and a department together, and both are undone; two administrators at one form lose nothing", {
+test("bulk credit and department changes can be undone, and concurrent edits lose nothing", {
   skip,
   timeout,
 }, async () => {

@@ -10,7 +10,7 @@ import { startHall } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
 
-test("the API is read in French, found by a word, opened, and an example copied", {
+test("the French API reference can be searched, opened and its example copied", {
   skip,
   timeout,
 }, async (t) => {

@@ -51,7 +51,7 @@ test("a backup saved from the console is whole, and restored by the command the 
   assert.deepEqual(await fetchUser(await restartBoxProcess(t, data)), before);
 });
 
-test("nightly backups are set up on the page: the key is shown once, a folder that fails is told with the way out", {
+test("the console sets up nightly backups, shows the key once and explains a failing folder", {
   skip,
   timeout,
 }, async (t) => {
@@ -81,7 +81,7 @@ test("nightly backups are set up on the page: the key is shown once, a folder th
 });
 
 if (isSweep)
-  test("on a phone, at night, in English", { skip, timeout }, async (t) => {
+  test("the backup page works on a phone, in dark mode, in English", { skip, timeout }, async (t) => {
     const { box } = await startHall(t);
     const {
       page,

@@ -17,7 +17,7 @@ const browserZone = "Pacific/Pago_Pago";
 const shared = shareHall({ box: { config: `${hallConfig}timeZone: ${siteZone}\n` } });
 const consoleOn = shareConsole(shared, { zone: browserZone });
 
-test("a verification says how far it is, goes on without its page, and leaves its verdict with the time", {
+test("ledger verification shows progress, continues after its page closes and keeps its result", {
   skip,
   timeout,
 }, async () => {
@@ -42,7 +42,7 @@ test("a verification says how far it is, goes on without its page, and leaves it
   await picture("admin-verified");
 });
 
-test("the ledger's days are the place's: what was paid in today there is found on a device a day behind", {
+test("the ledger page uses the site's dates, even in a browser that is a day behind", {
   skip,
   timeout,
 }, async () => {
@@ -57,7 +57,7 @@ test("the ledger's days are the place's: what was paid in today there is found o
   await page.getByText("Aucun résultat.").or(page.getByText("Aucun mouvement.")).first().waitFor();
 });
 
-test("a timeline's day is the site's, also in a browser that is a day behind", {
+test("a user's timeline uses the site's dates, even in a browser that is a day behind", {
   skip,
   timeout,
 }, async () => {
@@ -81,7 +81,7 @@ test("the log can be searched for the name of its default level", { skip, timeou
   assert.equal(new URL(page.url()).search, "?q=info");
 });
 
-test("the log's filter stands in the address, its minutes are the place's, and all that fits is taken away", {
+test("the log page keeps its filter in the URL, uses the site's time and downloads all matches", {
   skip,
   timeout,
 }, async () => {

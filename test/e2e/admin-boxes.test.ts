@@ -129,7 +129,7 @@ async function continueAlone(boxes: Boxes, window: Window): Promise<void> {
     .waitFor({ state: "detached", ...longTimeout });
 }
 
-test("begun, let in, joined, let decide, removed, emptied, recovered: each told first, in one browser", {
+test("the console explains each cluster action before running it, from creation to recovery", {
   skip,
   timeout: 3 * browserTestMs,
 }, async (t) => {
@@ -201,7 +201,7 @@ const looks: readonly WindowOptions[] = [
   { size: "phone", language: "fr", scheme: "light" },
 ];
 
-test("what cannot be is refused in a sentence, and what is told fits a phone", {
+test("the cluster page explains refused actions, and its messages fit a phone", {
   skip: needs("chromium-headless-shell"),
   timeout: browserTestMs,
 }, async (t) => {

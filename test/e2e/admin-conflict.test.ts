@@ -26,7 +26,7 @@ async function keepTheirs(page: Page): Promise<void> {
   assert.ok(await save.isVisible(), "the form stands open");
 }
 
-test("keeping theirs leaves the form open with theirs, and the next change is saved", {
+test("after an edit conflict, keeping the other version leaves the form open for the next change", {
   skip,
   timeout,
 }, async (t) => {

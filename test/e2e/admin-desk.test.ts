@@ -73,7 +73,7 @@ test("a printer is added with a queue of its own, by its address alone", { skip,
   await picture("desk-queue");
 });
 
-test("colour costs more from Monday on", { skip, timeout }, async () => {
+test("an administrator raises the colour price from Monday in a few clicks", { skip, timeout }, async () => {
   const { box } = await shared();
   const { page, menu, click, write, clicks, picture, assertAccessible: accessible } = await openDesk();
   await menu("Qui peut quoi");
@@ -91,7 +91,7 @@ test("colour costs more from Monday on", { skip, timeout }, async () => {
   assert.equal(new Date(next?.day ?? "").getUTCDay(), 1, `${next?.day} is a Monday`);
 });
 
-test("a class gets 2 € each", { skip, timeout }, async () => {
+test("an administrator gives each pupil of a class 2 € in a few clicks", { skip, timeout }, async () => {
   const { box } = await shared();
   const pupils = Array.from({ length: 55 }, (_, n) => `eleve-${n + 1}`);
   const lines = pupils.map((login) => `${login};Élève ${login.slice(6)};3e B`);

@@ -30,7 +30,7 @@ async function type(page: Page, text: string): Promise<void> {
 const waitForStatus = (page: Page, text: string | RegExp): Promise<void> =>
   page.getByRole("status").filter({ hasText: text }).waitFor({ state: "attached" });
 
-test("credit is given by words: read whole before it is done, and taken back by an entry of its own", {
+test("a top-up typed into the console's search is previewed first, and can be reversed", {
   skip,
   timeout,
 }, async () => {
@@ -92,7 +92,7 @@ test("credit is given by words: read whole before it is done, and taken back by 
   );
 });
 
-test("jobs are released and deleted by their number, and everything else is found where it stands", {
+test("the console's search releases and deletes jobs by number, and finds other records", {
   skip,
   timeout,
 }, async () => {
@@ -175,7 +175,7 @@ test("jobs are released and deleted by their number, and everything else is foun
   assert.equal((await fetchUser(box, "samir")).balance, 50_000);
 });
 
-test("a word such as badge asks whose, and opens that act on the person's record", {
+test('searching for an action such as "badge" asks for a user and opens it on their record', {
   skip,
   timeout,
 }, async () => {

@@ -10,7 +10,7 @@ import { startHall } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
 
-test("a missing program is named with its package; what is not encrypted is encrypted with one button", {
+test("the home page names a missing program's package, and turns on encryption with one button", {
   skip,
   timeout,
 }, async (t) => {

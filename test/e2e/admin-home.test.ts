@@ -16,7 +16,7 @@ import { startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
 
-test("home fits one screen, settles a refund and a shortage, and names the printer that needs a visit", {
+test("the home page fits one screen, resolves a refund and a till shortage, and shows a faulty printer", {
   skip,
   timeout,
 }, async (t) => {

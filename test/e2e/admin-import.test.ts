@@ -17,7 +17,7 @@ const skip = needs("chromium-headless-shell");
 const shared = shareHall();
 const consoleOn = shareConsole(shared);
 
-test("a pasted list is shown before it counts, and one press undoes it; a dropped file is read, too", {
+test("a pasted or dropped user list is previewed before import, and one click undoes it", {
   skip,
   timeout,
 }, async () => {
@@ -54,7 +54,7 @@ test("a pasted list is shown before it counts, and one press undoes it; a droppe
   await page.getByRole("link", { name: "Léa Morel" }).waitFor();
 });
 
-test("one panel adds a person with card, code and credit, and goes on where a card was refused", {
+test("one form adds a user with card, code and credit, and can continue after a refused card", {
   skip,
   timeout,
 }, async () => {
@@ -81,7 +81,7 @@ test("one panel adds a person with card, code and credit, and goes on where a ca
   assert.deepEqual([cards, code, balance], [1, true, 50_000]);
 });
 
-test("the command line takes the same list, and can only look", async (t) => {
+test("the command line imports a user list, or only previews it", async (t) => {
   const { box } = await startHall(t);
   const file = join(box.data, "people.xlsx");
   await writeFile(
@@ -101,7 +101,10 @@ test("the command line takes the same list, and can only look", async (t) => {
   assert.deepEqual(await box.quoin("import", "--undo", last?.id ?? ""), { undone: 1, kept: 0 });
 });
 
-test("prices come from a list of another product, and one press undoes them", { skip, timeout }, async () => {
+test("prices are imported from another product's list, and one click undoes that", {
+  skip,
+  timeout,
+}, async () => {
   const { box } = await shared();
   const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/prices");
   await page.getByRole("button", { name: "Importer des prix" }).click();
@@ -170,7 +173,7 @@ test("PaperCut's shared accounts become activities with a budget, at the page an
   assert.equal((await box.quoin("user", "show", "malik"))["department"], "Chess");
 });
 
-test("a class is given 2.00 each after its cost is shown; neither that nor balances carried over are takings", {
+test("a class gets 2.00 each after a preview, and neither gifts nor carried-over balances count as revenue", {
   skip,
   timeout,
 }, async () => {

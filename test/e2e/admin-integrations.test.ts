@@ -80,7 +80,7 @@ async function openAsPaul(t: TestContext, box: TestBox): Promise<Window> {
   return window;
 }
 
-test("an administrator gives a program a key and events, and an order number is asked for and exported", {
+test("an administrator sets up an API key, a webhook and a required job field, which is exported", {
   skip,
   timeout,
 }, async (t) => {
@@ -144,7 +144,7 @@ test("an administrator gives a program a key and events, and an order number is 
   assert.match(await readDownloadText(file), /N° de commande[\s\S]*PO-4711/);
 });
 
-test("a school year waits for a second administrator, and can be taken back afterwards", {
+test("starting a school year needs a second administrator's approval, and can be undone", {
   skip,
   timeout,
 }, async (t) => {

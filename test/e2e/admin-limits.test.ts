@@ -12,7 +12,7 @@ import { editFact } from "./records.ts";
 
 const skip = needs("chromium-headless-shell");
 
-test("a quota on a person's page, a right in the matrix and a rule in plain words hold for the next print", {
+test("a quota, a right and a print rule set in the console apply to the next print", {
   skip,
   timeout,
 }, async (t) => {
@@ -58,7 +58,7 @@ test("a quota on a person's page, a right in the matrix and a rule in plain word
   assert.equal(loads, 0, "a rule opens without reloading the page");
 });
 
-test("a student reads what is left, says what the document is for, and prints it", {
+test("a student sees their remaining quota, chooses an activity and prints", {
   skip,
   timeout,
 }, async (t) => {

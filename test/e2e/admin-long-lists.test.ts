@@ -42,7 +42,10 @@ test("a rule is found among many, and removing it leaves the others", { skip, ti
   assert.equal(await page.getByRole("switch").count(), 24);
 });
 
-test("a change at many printers is folded until the reader opens it", { skip, timeout }, async () => {
+test("a change affecting many printers is collapsed until the user expands it", {
+  skip,
+  timeout,
+}, async () => {
   const { page, assertAccessible } = await consoleOn("/admin/limit-changes");
   const entry = page.getByRole("listitem").filter({ hasText: "choir" }).filter({ hasText: "room-0" });
   await entry.waitFor();
@@ -96,7 +99,7 @@ test("many uncalibrated printers are one task, which lists them all", { skip, ti
   await assertAccessible();
 });
 
-test("a disagreement is mended although the winning group's card is not shown", {
+test("a conflict between groups can be resolved even when the winning group is not displayed", {
   skip,
   timeout,
 }, async () => {

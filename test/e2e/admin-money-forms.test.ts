@@ -21,7 +21,7 @@ async function readTotal(report: "costs" | "savings", ...heads: readonly string[
   return heads.map((wanted) => total.values[columns.findIndex(({ head }) => head === wanted) - 1]);
 }
 
-test("a charge that is moved to a budget is spent there, and saved sheets stand by their cause", {
+test("reports show a moved charge under its budget, and saved sheets by cause", {
   skip,
   timeout,
 }, async () => {

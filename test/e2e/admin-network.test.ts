@@ -15,7 +15,7 @@ import { startHall } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
 
-test("a fixed address survives a new time server, and DHCP in a VLAN has to be confirmed; a syslog server is tried", {
+test("the network form keeps a static address, asks to confirm a VLAN change and tests a syslog server", {
   skip,
   timeout,
 }, async (t) => {

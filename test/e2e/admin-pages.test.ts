@@ -16,7 +16,7 @@ const skip = needs("chromium-headless-shell");
 const shared = shareHall();
 const consoleOn = shareConsole(shared);
 
-test("somebody signed out elsewhere is asked who they are; somebody whose right was taken is told so", {
+test("the console asks a signed-out user to sign in again, and tells a demoted one why access ended", {
   skip,
   timeout,
 }, async () => {
@@ -34,7 +34,7 @@ test("somebody signed out elsewhere is asked who they are; somebody whose right 
   await page.getByRole("heading", { name: "Connexion" }).waitFor();
 });
 
-test("the list of people is searched by the box, sorted, kept in the address and written to a file", {
+test("the console's user list is searched on the server, sorted, kept in the URL and exported", {
   skip,
   timeout,
 }, async () => {
@@ -65,7 +65,7 @@ test("the list of people is searched by the box, sorted, kept in the address and
   await page.getByText("Aucun résultat.").waitFor();
 });
 
-test("somebody who does not run the service is told so, and shown the way to their own page", {
+test("a user without a role is refused the console and pointed to the portal", {
   skip,
   timeout,
 }, async (t) => {
@@ -85,7 +85,7 @@ test("somebody who does not run the service is told so, and shown the way to the
   await page.getByText("Envoyez un document pour l'imprimer.").waitFor();
 });
 
-test("a language that is chosen stays", { skip, timeout }, async (t) => {
+test("the console remembers the chosen language", { skip, timeout }, async (t) => {
   const { box } = await shared();
   const { page } = await openConsole(t, box, { language: "en" }, "/admin/accounts/amelie?tab=statement");
   await page.getByRole("cell", { name: "+€5.00" }).waitFor();
@@ -109,7 +109,10 @@ test("a language that is chosen stays", { skip, timeout }, async (t) => {
   await other.page.getByText("ne sont pas chiffrées").waitFor();
 });
 
-test("on a phone the heads are in a drawer, and each row is a card", { skip, timeout }, async () => {
+test("on a phone the console's menu is in a drawer, and table rows become cards", {
+  skip,
+  timeout,
+}, async () => {
   const { box } = await shared();
   await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Rapport de stage");
   await waitForPricedJob(box);

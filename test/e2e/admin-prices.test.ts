@@ -9,7 +9,7 @@ import { startHall } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
 
-test("two changes for one day hold both; another day takes the place of the first, and the form says so", {
+test("two price changes for one day are merged, and one for another day replaces them with a warning", {
   skip,
   timeout,
 }, async (t) => {

@@ -50,7 +50,7 @@ const supplies = [
 const shared = shareHall({ printer: { supplies } });
 const consoleOn = shareConsole(shared);
 
-test("toner, ink and paper are shown with their level, what ends is said in a word and on the first page", {
+test("the console shows toner, ink and paper levels, and flags low ones on the home page", {
   skip,
   timeout,
 }, async () => {
@@ -90,7 +90,7 @@ test("toner, ink and paper are shown with their level, what ends is said in a wo
   await picture("admin-printers-supplies");
 });
 
-test("a printer's record says that the box makes the copies, once calibration has missed one", {
+test("a printer's page says that the box makes the copies after calibration found a copy missing", {
   skip,
   timeout,
 }, async (t) => {
@@ -101,7 +101,7 @@ test("a printer's record says that the box makes the copies, once calibration ha
   await picture("admin-printer-single-copies");
 });
 
-test("a test page comes out or the reason is told, nobody pays, the log knows who asked; a printer that moved is found again", {
+test("the console prints a free, logged test page or explains why not, and finds a moved printer again", {
   skip,
   timeout,
 }, async (t) => {
@@ -174,7 +174,7 @@ test("a test page comes out or the reason is told, nobody pays, the log knows wh
   );
 });
 
-test("of a printer that never says a word somebody says what it can, and its pages are made by that", {
+test("an administrator can enter the capabilities of a printer that reports none, and conversion uses them", {
   skip,
   timeout,
 }, async (t) => {
@@ -202,7 +202,7 @@ test("of a printer that never says a word somebody says what it can, and its pag
   assert.match(mute.documents.at(-1)?.subarray(0, 200).toString("latin1") ?? "", /\x1bE/, "PCL, not PDF");
 });
 
-test("a printer that is switched on while the search stays open is proposed with its model, and is not added by that", {
+test("a printer switched on during discovery is suggested with its model, but not added automatically", {
   skip: skip || noIppeveprinter(),
   timeout,
 }, async (t) => {
@@ -225,7 +225,7 @@ test("a printer that is switched on while the search stays open is proposed with
   assert.deepEqual(await added(), before);
 });
 
-test("one click switches a queue, another takes it back", { skip, timeout }, async () => {
+test("one click changes a queue's mode, and another undoes it", { skip, timeout }, async () => {
   const { box } = await shared();
   const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/queues");
   const mode = async () =>
@@ -280,7 +280,7 @@ test("an administrator gives a printer its accounting code, and the test page ca
   assert.equal(printer.paper.length, 1);
 });
 
-test("other networks find the queues by lines for a name server, shown ready to copy", {
+test("the console shows copyable DNS records that advertise the queues to other networks", {
   skip,
   timeout,
 }, async (t) => {

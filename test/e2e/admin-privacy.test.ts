@@ -61,7 +61,10 @@ test("an administrator shortens how long titles are kept, downloads a person's d
   await assert.rejects(fetchUser(box), /amelie/);
 });
 
-test("credit from Gespage adds up before and after, and is given once", { skip, timeout }, async () => {
+test("credit imported from Gespage shows totals before and after, and is granted once", {
+  skip,
+  timeout,
+}, async () => {
   const { box } = await shared();
   const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/accounts", "phone");
   await page.getByRole("button", { name: "Importer une liste" }).click();

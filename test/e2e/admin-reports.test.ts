@@ -64,7 +64,7 @@ test("a department's pages stand in the report after a print, and in no other pe
   await page.getByText("Rien n'a été imprimé sur cette période.").waitFor();
 });
 
-test("who changed a price is two clicks from home", { skip, timeout }, async () => {
+test("the audit of a price change is two clicks from the home page", { skip, timeout }, async () => {
   const { page } = await consoleOn("/admin");
   await page.getByRole("link", { name: "Rapports", exact: true }).click();
   await page.getByRole("link", { name: "Qui a modifié quoi" }).click();
@@ -75,7 +75,7 @@ test("who changed a price is two clicks from home", { skip, timeout }, async () 
     .waitFor();
 });
 
-test("a report goes to an address every month, and at once when asked", { skip, timeout }, async () => {
+test("a report is mailed monthly, and immediately on request", { skip, timeout }, async () => {
   await using server = await startSmtpServer();
   const { box } = await shared();
   const values = {
@@ -99,7 +99,7 @@ test("a report goes to an address every month, and at once when asked", { skip, 
   await page.getByText(/Chaque mois · Excel/).waitFor({ state: "detached" });
 });
 
-test("a report leads to the jobs behind a line, and the newer reports show what was printed", {
+test("a report line links to its jobs, and the other reports show what was printed", {
   skip,
   timeout,
 }, async () => {

@@ -18,7 +18,7 @@ async function directory(t: TestContext): Promise<string> {
   return made;
 }
 
-test("backed up, topped up by mistake, restored: the old credit, and everybody signs in again", {
+test("restoring a backup in the console undoes a later top-up and signs everybody out", {
   skip,
   timeout,
 }, async (t) => {
@@ -82,7 +82,7 @@ test("backed up, topped up by mistake, restored: the old credit, and everybody s
   assert.ok(await page.getByText("La sauvegarde est restaurée.").isVisible(), "she is still signed in");
 });
 
-test("a wrong file, one cut off, one of a box nobody ran: a sentence each, also on a phone at night", {
+test("the restore page explains a wrong file, a truncated one and a backup with no administrator", {
   skip,
   timeout,
 }, async (t) => {

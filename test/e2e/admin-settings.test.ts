@@ -14,7 +14,7 @@ const skip = needs("chromium-headless-shell");
 const shared = shareHall();
 const consoleOn = shareConsole(shared);
 
-test("settings are found, typed, refused, kept over a reload, saved, and in effect after a restart", {
+test("the settings page searches, validates and saves settings, which apply after a restart", {
   skip,
   timeout,
 }, async () => {
@@ -58,7 +58,7 @@ test("settings are found, typed, refused, kept over a reload, saved, and in effe
 });
 
 if (isSweep)
-  test("on a phone, at night, in English", { skip, timeout }, async (t) => {
+  test("the settings page works on a phone, in dark mode, in English", { skip, timeout }, async (t) => {
     const { box } = await startHall(t);
     const {
       page,
@@ -75,7 +75,7 @@ if (isSweep)
     await accessible();
   });
 
-test("mail is a card whose test stays after a reload, and each server has a test of its own", {
+test("the mail test's result survives a reload, and each server can be tested separately", {
   skip,
   timeout,
 }, async () => {
@@ -121,7 +121,7 @@ test("mail is a card whose test stays after a reload, and each server has a test
   if (isSweep) await accessible();
 });
 
-test("the old status page leads to the box's record, which survives a new name", {
+test("the old status URL leads to the box's page, which still works after a rename", {
   skip,
   timeout,
 }, async () => {
@@ -142,7 +142,7 @@ test("the old status page leads to the box's record, which survives a new name",
   await picture("admin-services-phone");
 });
 
-test("a service that is off has no tab, but its address opens it", { skip, timeout }, async () => {
+test("a disabled service has no tab, but its URL still opens it", { skip, timeout }, async () => {
   const { page } = await consoleOn("/admin/scans");
   const tab = page.getByRole("link", { name: "Numérisations", exact: true });
   await tab.waitFor();

@@ -33,7 +33,7 @@ const buildRealms = (count: number): Record<string, Realm> => ({
   },
 });
 
-test("a directory is connected, read and watched from its page", {
+test("a directory is connected, synced and monitored in the console", {
   skip: needs("chromium-headless-shell", "slapd", "openssl"),
   timeout,
 }, async (t) => {
@@ -94,7 +94,7 @@ test("a directory is connected, read and watched from its page", {
   await picture("admin-sources-phone");
 });
 
-test("a client certificate is chosen and a second server trusted, which reads while the first is gone", {
+test("the console sets up an LDAP client certificate and a fallback server, which takes over", {
   skip: needs("chromium-headless-shell", "slapd", "openssl"),
   timeout,
 }, async (t) => {

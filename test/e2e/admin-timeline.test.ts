@@ -31,7 +31,7 @@ function createClickCounter() {
 const linesOf = async (page: Page): Promise<string[]> =>
   (await page.locator("ol > li").allTextContents()).map((text) => text.replaceAll(/\s+/g, " "));
 
-test("why somebody could not print is two clicks away: refused with what was missing, and what mends it", {
+test("two clicks show why a user could not print, the missing amount and the remedy", {
   skip,
   timeout,
 }, async (t) => {
@@ -109,7 +109,7 @@ test("why somebody could not print is two clicks away: refused with what was mis
   await page.waitForURL(/state=deleted/);
 });
 
-test("a stuck job is deleted with a reason and brought back with three clicks; left alone it is gone, and its owner is told", {
+test("a stuck job is deleted and restored in three clicks, and without undo its owner is notified", {
   skip,
   timeout,
 }, async (t) => {

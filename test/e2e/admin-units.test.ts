@@ -15,7 +15,7 @@ const skip = needs("chromium-headless-shell");
 const shared = shareHall();
 const consoleOn = shareConsole(shared);
 
-test("a group that stands on a person has its page: a title, members who come and go, its prices and its prints", {
+test("a group named on a user's record gets a page with its title, members, prices and prints", {
   skip,
   timeout,
 }, async () => {
@@ -83,7 +83,7 @@ test("a group that stands on a person has its page: a title, members who come an
   );
 });
 
-test("a person has no input until one fact is edited, a card is lent, and a guest gets a slip that works", {
+test("the console edits a user's fields in place, lends a card and issues a working guest slip", {
   skip,
   timeout,
 }, async () => {
@@ -212,7 +212,7 @@ test("a class is put into a group that may never print in colour, and people joi
   assert.equal(rights.find((each) => each.function === "print-color")?.never, true);
 });
 
-test("a department's page follows a print, and home leads to who has used up their quota in two clicks", {
+test("a department's page updates after a print, and exhausted quotas are two clicks from home", {
   skip,
   timeout,
 }, async () => {

@@ -17,7 +17,7 @@ const skip = needs("chromium-headless-shell");
 const shared = shareHall();
 const consoleOn = shareConsole(shared);
 
-test("from an empty box to a printer, a queue, a terminal with its screen, all by the pages", {
+test("the console sets up a printer, a queue and a terminal with its screen on an empty box", {
   skip,
   timeout,
 }, async (t) => {
@@ -114,7 +114,7 @@ test("from an empty box to a printer, a queue, a terminal with its screen, all b
   if (isSweep) await accessible();
 });
 
-test("a person is added, gets 5,00 € with a reason, a card and a code; the statement shows it; the account is closed", {
+test("the console adds a user, gives credit, a card and a code, and closes the account", {
   skip,
 }, async () => {
   const { box } = await shared();
@@ -169,7 +169,7 @@ test("a person is added, gets 5,00 € with a reason, a card and a code; the sta
   await page.getByRole("link", { name: "Karim Benali" }).waitFor();
 });
 
-test("an answer that is lost on the way is asked for again, and the money is paid in once", {
+test("the console retries a top-up whose response was lost, and it is booked once", {
   skip,
   timeout,
 }, async () => {
@@ -191,7 +191,7 @@ test("an answer that is lost on the way is asked for again, and the money is pai
   assert.deepEqual([lost, (await fetchUser(box)).balance], [2, 75_000]);
 });
 
-test("jobs that wait are seen, assigned with a reason, released and deleted", {
+test("held jobs are listed, assigned, released and deleted in the console", {
   skip,
   timeout,
 }, async (t) => {
@@ -265,7 +265,7 @@ test("jobs that wait are seen, assigned with a reason, released and deleted", {
   if (isSweep) await accessible();
 });
 
-test("eight heads never unfold, and their tabs fit one line of a small laptop", {
+test("the console's eight menu sections stay flat, and their tabs fit one line on a small laptop", {
   skip,
   timeout,
 }, async () => {
@@ -289,7 +289,7 @@ test("eight heads never unfold, and their tabs fit one line of a small laptop", 
   }
 });
 
-test("an undo covers nothing, lasts ten seconds, and ends at the next action", {
+test("the undo notice hides no content, and closes after ten seconds or at the next action", {
   skip,
   timeout,
 }, async (t) => {

@@ -6,7 +6,7 @@ import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.
 import { printJob } from "./box-process.ts";
 import { startHall, waitForEndedJobs } from "./hall.ts";
 
-test("a job of a tracked queue that its printer would not take at first is printed all the same, once", async (t) => {
+test("a job on a tracking-only queue is printed once after its printer first refuses it", async (t) => {
   const { box, printer } = await startHall(t);
   await box.client.call("PUT /api/v1/queues/{queue}", {
     params: { queue: "main" as never },

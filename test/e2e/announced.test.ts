@@ -16,7 +16,7 @@ import {
 
 const skip = needs("root", "avahi-browse", "avahi-daemon", "dbus-daemon", "ip", "unshare");
 
-test("a neighbour resolves quoin-XXXX.local and sees the console in its list, until the box says goodbye", {
+test("another computer resolves quoin-XXXX.local and discovers the console until the box stops", {
   skip,
   timeout: 120_000,
 }, async (t) => {
@@ -63,7 +63,7 @@ test("a neighbour resolves quoin-XXXX.local and sees the console in its list, un
   await until("the goodbye", async () => ((await browse()).includes(local) ? undefined : true));
 });
 
-test("two boxes of one mark: the second finds the name taken and has one of its own, and the first keeps it", {
+test("if two boxes want the same mDNS name, the first keeps it and the second picks another", {
   skip,
   timeout: 120_000,
 }, async (t) => {

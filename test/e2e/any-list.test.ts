@@ -13,7 +13,7 @@ const skip = needs("chromium-headless-shell");
 const shared = shareHall();
 const consoleOn = shareConsole(shared);
 
-test("unknown columns are chosen by hand, and next year asks which namesake is which", {
+test("unknown import columns are mapped by hand, and next year's import asks about duplicate names", {
   skip,
   timeout,
 }, async () => {
@@ -61,7 +61,7 @@ test("unknown columns are chosen by hand, and next year asks which namesake is w
   await pictures("any-list-year");
 });
 
-test("a source shows how its file is read before it takes it", { skip, timeout }, async () => {
+test("a user source previews how its file is read before importing it", { skip, timeout }, async () => {
   const { box } = await shared();
   const { page, picture } = await consoleOn("/admin/sources");
   await page.getByRole("button", { name: "Ajouter un annuaire" }).click();
@@ -79,7 +79,7 @@ test("a source shows how its file is read before it takes it", { skip, timeout }
   assert.equal((await box.quoin("user", "show", "zoe.noir"))["department"], "6C");
 });
 
-test("the command line writes a model, and makes 300 accounts of names and classes", async () => {
+test("the command line writes an import template, and creates 300 accounts from names and classes", async () => {
   const { box } = await shared();
   const file = join(box.data, "model.csv");
   await box.quoin("import", "--model", file);

@@ -122,7 +122,7 @@ test("an auditor of one site reads only the changes and refusals of its people, 
   assert.equal((await nora("GET", "/log")).status, 403);
 });
 
-test("refusals of right name who asked, from where and for what, and an auditor reads them in the log", async () => {
+test("denied requests are logged with caller, address and action, for an auditor to read", async () => {
   const { box } = await hall();
   const ulla = await addAndSignIn(box, "ulla", "auditor");
   const otto = await addAndSignIn(box, "otto", "operator");
@@ -166,7 +166,7 @@ test("a wrong password and a sign-in are listed, and a login that matches nobody
   assert.doesNotMatch(await (await vera("GET", "/log/lines")).text(), /misplaced|wrong guess/);
 });
 
-test("the page filters the changes, and the command line lists the same", {
+test("the audit page filters changes, and the command line lists the same ones", {
   skip: needs("chromium-headless-shell"),
   timeout: browserTestMs,
 }, async (t) => {

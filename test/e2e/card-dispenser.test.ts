@@ -23,7 +23,7 @@ terminals:
         options: { price: 1.50 }
 `;
 
-test("coins buy a card and its account; a box killed while the card comes sells it once, and loses no coin", async (t) => {
+test("coins buy a card with an account, and a crash while dispensing sells it once and loses no coin", async (t) => {
   let out = (_card: string): void => undefined;
   const dispenser = await startDispenser(["CAFE0001", "CAFE0002"], (card) => out(card));
   t.after(() => dispenser.close());

@@ -62,7 +62,7 @@ async function holdCard(card: CardOnReader): Promise<void> {
 const cash = async (box: TestBox) =>
   (await box.client.call("GET /api/v1/tills", {})).tills.find(({ name }) => name === "coins-hall")?.held;
 
-test("a card pays what a print without an account costs, whole or not at all", { skip }, async (t) => {
+test("a bank card pays for a visitor's print in full or not at all", { skip }, async (t) => {
   const card = new CardOnReader(1_000);
   const { box, printer } = await hallWith(t, "mdb-card-terminal", card);
   const code = await sendAsVisitor(box);
@@ -90,7 +90,7 @@ test("a card pays what a print without an account costs, whole or not at all", {
   });
 });
 
-test("after a jam the rest of a card payment without an account is a code, and all of it goes back onto the card where nothing came out", {
+test("after a jam a visitor's unused card payment becomes a voucher, or is refunded if nothing printed", {
   skip,
 }, async (t) => {
   const card = new CardOnReader(1_000);
@@ -137,7 +137,7 @@ test("after a jam the rest of a card payment without an account is a code, and a
   assert.equal(card.balance, 970);
 });
 
-test("a vending machine takes from the credit of who is signed in, and gives it back if nothing came out", {
+test("a vending machine charges the signed-in user, and refunds if nothing is dispensed", {
   skip,
 }, async (t) => {
   const machine = new VendingMachine();

@@ -49,7 +49,7 @@ const uploadCertificate = async (page: Page, directory: string, files: readonly 
   await page.getByRole("button", { name: "Vérifier et utiliser" }).click();
 };
 
-test("a certificate is brought: what is wrong is said, the right one is in force at once, and the way back is open", {
+test("the console validates an uploaded certificate, applies it at once and can revert it", {
   skip: needs("chromium-headless-shell", "openssl", "curl"),
   timeout,
 }, async (t) => {
@@ -97,7 +97,7 @@ test("a certificate is brought: what is wrong is said, the right one is in force
   await assert.rejects(curl(root), /60/);
 });
 
-test("a certificate is ordered: why it fails is said, then it arrives; a phone, English, at night", {
+test("the console explains a failed certificate order and then completes it, on a phone in dark mode", {
   skip: needs("chromium-headless-shell", "openssl", "pebble", "curl"),
   timeout,
 }, async (t) => {

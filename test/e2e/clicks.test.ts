@@ -16,7 +16,7 @@ import { expandSections, openPortalAsAmelie, tab } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
 
-test("a phone that read the code at the hall printer: two pages in black come out there, by six touches at most", {
+test("printing two black pages from a phone takes at most six taps after scanning the QR code", {
   skip,
   timeout,
 }, async (t) => {
@@ -75,7 +75,7 @@ test("a phone that read the code at the hall printer: two pages in black come ou
   }
 });
 
-test("at the screen beside the printer: two touches after the card, though another printer is cheaper", {
+test("printing at the touch screen takes two taps after the card, even if another printer is cheaper", {
   skip,
   timeout,
 }, async (t) => {
@@ -122,7 +122,7 @@ test("at the screen beside the printer: two touches after the card, though anoth
   await keySigns.getByText("*").first().waitFor();
 });
 
-test("a voucher, credit for somebody else, a refund and one's own data: three acts each on a phone, a filled field included", {
+test("a voucher, a transfer, a refund request and a data export each take three steps on a phone", {
   skip,
   timeout,
 }, async (t) => {

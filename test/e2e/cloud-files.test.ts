@@ -12,7 +12,7 @@ import { browserTestMs as timeout } from "./browser.ts";
 import { startHall, waitForPricedJobs } from "./hall.ts";
 import { openPortalAsAmelie } from "./portal-person.ts";
 
-test("a file of her Nextcloud is priced like any other, and no password of it is typed at the box", {
+test("a user's Nextcloud file is priced like any other, without typing its password at the box", {
   skip: needs("apache2", "chromium-headless-shell"),
   timeout,
 }, async (t) => {

@@ -104,7 +104,7 @@ async function connectGoogle(box: TestBox, { google }: Clouds, folder: string): 
   assert.doesNotMatch(JSON.stringify([await box.quoin("sources", "list"), await box.rows()]), /PRIVATE KEY/);
 }
 
-test("a school without LDAP gets its people in and its leavers out", {
+test("a school without LDAP syncs new and departed users from Microsoft and Google", {
   skip: needs("chromium-headless-shell", "openssl"),
   timeout,
 }, async (t) => {

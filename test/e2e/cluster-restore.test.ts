@@ -13,7 +13,7 @@ const skip = needs("etcd");
 const credit = async (box: BoxProcess): Promise<number> =>
   (await box.client.call("GET /api/v1/users/{login}", { params: { login: "amelie" } })).balance;
 
-test("burnt and restored on a new box: the credit of the backup, sound books, and what a survivor did alone, once", {
+test("a destroyed cluster is restored on a new box, and a survivor's offline activity is booked once", {
   skip,
   timeout: 240_000,
 }, async (t) => {

@@ -56,7 +56,7 @@ const waitForSameLedgers = (boxes: Boxes, of: readonly number[] = [...boxes.all.
     return new Set(all).size === 1 && all[0];
   }, "the books are equal to the byte");
 
-test("three boxes become one, know the same, keep the same books, and go on when the one that decides dies", {
+test("three boxes form a cluster, share state and ledger, and survive the leader's death", {
   skip,
   timeout: timeoutMs,
 }, async () => {
@@ -179,7 +179,7 @@ async function checkCutOffNotice(apps: Awaited<ReturnType<typeof openWebApps>>):
   }
 }
 
-test("an observer makes no money; cut off, it says so on every face and has all the books", {
+test("a non-voting box cannot create money, and when offline says so everywhere and keeps the ledger", {
   skip: skip || needs("chromium-headless-shell"),
   timeout: timeoutMs,
 }, async (t) => {
@@ -193,7 +193,7 @@ test("an observer makes no money; cut off, it says so on every face and has all 
   await checkCutOffNotice(apps);
 });
 
-test("a box with money on it joins nobody, and nothing of it is lost", {
+test("a box that already holds money cannot join a cluster, and loses nothing", {
   skip,
   timeout: timeoutMs,
 }, async () => {

@@ -148,7 +148,7 @@ async function startCoinSite(t: TestContext): Promise<CoinSite> {
   return corridor;
 }
 
-test("a box that is killed and a cable that is pulled lose no coin, and list none", options, async (t) => {
+test("killing the box or pulling the cable loses no coin and leaves none to review", options, async (t) => {
   const hall = await startCoinSite(t);
   for (let round = 0; hall.count < coinsInAll; round++) {
     const chance = new Chance(7, round);
@@ -170,35 +170,39 @@ test("a box that is killed and a cable that is pulled lose no coin, and list non
   t.diagnostic(`${hall.count} coins`);
 });
 
-test("coins that an acceptor forgets with its power are listed by their number", options, async (t) => {
-  const hall = await startCoinSite(t);
-  for (let round = 0; hall.count < coinsInAll; round++) {
-    const chance = new Chance(11, round);
-    await hall.visit(chance, async () => {
-      hall.machine.power(false);
-      const dies = shouldKill(chance, round);
-      if (dies) await hall.box.kill();
-      await systemClock.sleep(chance.below(1_000));
-      hall.machine.power(true);
-      if (dies) await hall.start();
+test(
+  "the number of coins that an acceptor forgets in a power loss is listed for review",
+  options,
+  async (t) => {
+    const hall = await startCoinSite(t);
+    for (let round = 0; hall.count < coinsInAll; round++) {
+      const chance = new Chance(11, round);
+      await hall.visit(chance, async () => {
+        hall.machine.power(false);
+        const dies = shouldKill(chance, round);
+        if (dies) await hall.box.kill();
+        await systemClock.sleep(chance.below(1_000));
+        hall.machine.power(true);
+        if (dies) await hall.start();
+      });
+    }
+    const rows = async () =>
+      (await hall.box.rows()).filter((row) => row.kind === "top-up" && row.till?.act === "paid").length;
+    const listed = async () => (await hall.unclaimed()).reduce((sum, { coins: n = 0 }) => sum + n, 0);
+    await until(
+      "each coin to be credited or listed",
+      async () => ((await rows()) + (await listed()) === hall.count ? true : undefined),
+      20_000,
+    ).catch(async (error: Error) => {
+      throw new Error(
+        `${error.message}: ${await rows()} credited and ${await listed()} listed of ${hall.count}`,
+      );
     });
-  }
-  const rows = async () =>
-    (await hall.box.rows()).filter((row) => row.kind === "top-up" && row.till?.act === "paid").length;
-  const listed = async () => (await hall.unclaimed()).reduce((sum, { coins: n = 0 }) => sum + n, 0);
-  await until(
-    "each coin to be credited or listed",
-    async () => ((await rows()) + (await listed()) === hall.count ? true : undefined),
-    20_000,
-  ).catch(async (error: Error) => {
-    throw new Error(
-      `${error.message}: ${await rows()} credited and ${await listed()} listed of ${hall.count}`,
-    );
-  });
-  for (const { login } of people)
-    assert.ok(
-      (await hall.credited(login)) <= (hall.given.get(login) ?? 0),
-      "nobody gets more than they gave",
-    );
-  t.diagnostic(`${hall.count} coins, ${await listed()} of them listed`);
-});
+    for (const { login } of people)
+      assert.ok(
+        (await hall.credited(login)) <= (hall.given.get(login) ?? 0),
+        "nobody gets more than they gave",
+      );
+    t.diagnostic(`${hall.count} coins, ${await listed()} of them listed`);
+  },
+);

@@ -40,7 +40,7 @@ const runCommand = (...args: string[]): Promise<CommandResult> =>
 const runInChildProcess = (...args: string[]): Promise<CommandResult> =>
   runQuoin([...args, "--data", box.data]);
 
-test("a job is listed, released by command, charged for what came out, and verified in the books", async () => {
+test("the command line lists and releases a job, whose charge then verifies in the ledger", async () => {
   await printJob(box.ready.ipp, buildCalibrationPdf("By command"));
   const number = String(await waitForPricedJob(box));
   const shown = (await runCommand("job", "show", number, "--json")).json;
@@ -58,7 +58,7 @@ test("a job is listed, released by command, charged for what came out, and verif
   assert.equal((await runCommand("ledger", "verify", "--json")).json.ok, true);
 });
 
-test("the same key is the same top-up also after the box was killed and started again", async () => {
+test("a top-up stays idempotent after the box is killed and restarted", async () => {
   const topUp = (): Promise<CommandResult> =>
     runCommand("topup", "amelie", "1.00", "--reason", "cash", "--key", "till-17-0042", "--json");
   const first = await topUp();
@@ -71,7 +71,7 @@ test("the same key is the same top-up also after the box was killed and started 
   assert.deepEqual([other.code, /already used for something else/.test(other.stderr)], [1, true]);
 });
 
-test("the same key is the same release also after the job ended and the box was started again", async () => {
+test("a release stays idempotent after the job has ended and the box has restarted", async () => {
   await printJob(box.ready.ipp, buildCalibrationPdf("Once"));
   const number = await waitForPricedJob(box);
   const release = (body: object): Promise<ApiAnswer> =>
@@ -134,7 +134,7 @@ test("a backup holds the people, their credit and their cards; a restore needs a
   await runCommand("sim", "key", "*", "--terminal", "hall");
 });
 
-test("over HTTP the token opens and nothing else does; the metrics are this box's", async () => {
+test("HTTP access needs the token, and the metrics describe this box", async () => {
   const token = (await readFile(join(box.data, "secrets", "api-token"), "utf8")).trim();
   const url = box.ready.http;
   assert.equal((await requestApi({ url }, "GET", "/api/v1/users")).status, 401);
@@ -155,7 +155,7 @@ test("over HTTP the token opens and nothing else does; the metrics are this box'
   assert.ok(!box.log().includes(token), "the log never holds the token");
 });
 
-test("a terminal is used from a pipe to the last page", async () => {
+test("a terminal session driven through a pipe prints a whole job", async () => {
   await printJob(box.ready.ipp, buildCalibrationPdf("At the terminal"));
   await waitForPricedJob(box);
   const ran = await runQuoin(["terminal", "hall", "--json", "--data", box.data], {
@@ -169,7 +169,7 @@ test("a terminal is used from a pipe to the last page", async () => {
   assert.deepEqual(states.slice(0, 3), ["idle", "list", "list"]);
 });
 
-test("doctor of a real box finds nothing that needs hands, and says so when a printer goes", async () => {
+test("doctor finds no problem on a healthy box, and reports a printer that goes offline", async () => {
   const well = await runInChildProcess("doctor", "--json");
   assert.equal(well.code, 0, well.stdout);
   assert.equal(
@@ -188,7 +188,7 @@ test("doctor of a real box finds nothing that needs hands, and says so when a pr
   assert.equal((await runCommand("printer", "remove", "attic")).code, 0);
 });
 
-test("no printer is where the box itself listens", async () => {
+test("a printer cannot be added at one of the box's own ports", async () => {
   const refused = await runCommand(
     "printer",
     "add",

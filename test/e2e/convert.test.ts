@@ -23,7 +23,7 @@ import {
   waitForPricedJobs,
 } from "./hall.ts";
 
-test("a PDF is printed in grey by a printer of PWG raster that cannot be told so, and in colour by one of Apple raster", {
+test("a PDF is converted to greyscale PWG raster for one printer and colour Apple raster for another", {
   skip: needs("gs"),
 }, async (t) => {
   const { box, printer } = await startHall(t, {
@@ -67,7 +67,7 @@ test("a PDF is printed in grey by a printer of PWG raster that cannot be told so
   assert.equal((await fetchUser(box)).balance, 50_000 - 1500 - 3000);
 });
 
-test("an inkjet that prints a raster once puts out every copy that is charged", {
+test("an inkjet that ignores the copy count still prints every charged copy", {
   skip: needs("gs"),
 }, async (t) => {
   const urf = ["CP1", "RS75", "W8", "SRGB24", "DM3"] as const;
@@ -148,7 +148,7 @@ async function ghostscriptOf(box: number): Promise<number | undefined> {
   return engines.find(isOfBox);
 }
 
-test("a box killed while a document is made for its printer leaves nothing behind, charges nobody, and prints it when asked again", {
+test("a box killed during conversion leaves no file, charges nobody and prints the job on retry", {
   skip: needs("gs"),
 }, async (t) => {
   const { box, printer } = await startHallInOwnProcess(t, { printer: { formats: ["image/pwg-raster"] } });

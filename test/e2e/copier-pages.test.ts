@@ -129,7 +129,7 @@ test("a copier is added, tried with three copies and locked; then a card opens i
   await page.getByText(words("admin.copier.codes.done", { n: 2 })).waitFor();
 });
 
-test("the console shows what a machine counts and what is unknown, and why its trial failed", {
+test("the console shows which counters a copier has, and why its setup test failed", {
   skip: skip || needs("snmpd"),
   timeout,
 }, async (t) => {

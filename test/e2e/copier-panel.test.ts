@@ -67,7 +67,7 @@ async function markConfidential(box: TestBox, job: string | undefined): Promise<
 const setRelease = (box: TestBox, release: "automatic" | "manual") =>
   box.client.call("PATCH /api/v1/users/{login}", { params: amelie, body: { release } });
 
-test("a card at the panel releases what waits and opens the session that pays; without credit it is refused", {
+test("a card at a copier's panel releases held jobs and starts a paid session, unless credit is missing", {
   skip: skip || needs("snmpd"),
 }, async (t) => {
   const copier = await startCopier("kyocera");
@@ -115,7 +115,7 @@ test("a card at the panel releases what waits and opens the session that pays; w
   await restarted?.kill();
 });
 
-test("a panel prints no named, delegated, confidential or PIN job, nothing by card where a PIN is wanted, and nothing for manual release", {
+test("sign-in at a copier's panel releases no job that needs a PIN, a confirmation or manual release", {
   skip,
 }, async (t) => {
   const { box, printer } = await startHall(t, { box: { config: panelConfig } });
@@ -188,7 +188,7 @@ async function freshPanel() {
   return { box, ...(await connectPanel(box)) };
 }
 
-test("a copier searches and binds in the forms of the makers' manuals", { skip }, async () => {
+test("the LDAP searches and binds from copier vendors' manuals all work", { skip }, async () => {
   const { panel, plain } = await freshPanel();
   for (const filter of [
     "(&(objectClass=person)(uid=Amelie))",
@@ -224,7 +224,9 @@ test("a copier searches and binds in the forms of the makers' manuals", { skip }
   );
 });
 
-test("nothing lists people, and an entry holds only what a sign-in needs", { skip }, async () => {
+test("the copiers' LDAP server never lists users, and returns only what a sign-in needs", {
+  skip,
+}, async () => {
   const { box, panel } = await freshPanel();
   for (const filter of [
     "(objectClass=*)",
@@ -261,7 +263,7 @@ test("nothing lists people, and an entry holds only what a sign-in needs", { ski
   assert.equal((await search(...asAmelie, "(cardNumber=A1B2C3D4)")).code, 50);
 });
 
-test("only the named copier is answered, with its own secret, over TLS, and until it is turned off", {
+test("the LDAP server answers only an enabled copier, with its own secret, over TLS", {
   skip,
 }, async () => {
   const { box, panel, plain, secret } = await freshPanel();
@@ -287,7 +289,7 @@ test("only the named copier is answered, with its own secret, over TLS, and unti
   assert.equal((await renewed.showCard("C0FFEE")).code, 255);
 });
 
-test("a reader that writes numbers in another notation is noticed, and understood once that is chosen", {
+test("a copier reader's different number format is detected, and works once it is selected", {
   skip,
 }, async () => {
   const { box, panel } = await freshPanel();
@@ -334,7 +336,7 @@ test("the panel admits a card without its owner's PIN, and refuses a spent quota
   assert.equal((await panel.search("(uid=lea)")).output, "");
 });
 
-test("five wrong passwords lock the login, and twenty unknown cards the panel's reader, until it is lifted", {
+test("five wrong passwords lock a login, and twenty unknown cards a copier's reader, until unlocked", {
   skip,
 }, async () => {
   const { box, panel } = await freshPanel();
@@ -353,7 +355,7 @@ test("five wrong passwords lock the login, and twenty unknown cards the panel's 
   assert.match((await panel.showCard("FACADE")).output, /yanis/);
 });
 
-test("after 90 damaged requests no connection is stuck, and a login still works", { skip }, async () => {
+test("after 90 malformed LDAP requests no connection hangs, and sign-in still works", { skip }, async () => {
   const { box, ...access } = await freshPanel();
   const { answered, stuck } = await fuzzPanelListener(access, 11, 90);
   assert.deepEqual(stuck, []);

@@ -19,7 +19,7 @@ import { signInToOwnPage } from "./own-page.ts";
 
 const params = { copier: "library" as never };
 
-test("three trial copies are compared, seven copies are charged at the copy price, and the usage chart shows them", {
+test("after a copier's setup test, seven copies are charged and appear in the usage chart", {
   skip: needs("snmpd"),
 }, async (t) => {
   const copier = await startCopier("kyocera");
@@ -77,7 +77,7 @@ test("three trial copies are compared, seven copies are charged at the copy pric
   assert.equal((await box.quoin("ledger", "verify"))["ok"], true);
 });
 
-test("a box is killed during a visit at a locked copier: pages before and after the kill are charged once, and it is closed again", async (t) => {
+test("a box killed during a copier session charges every page once and locks the copier again", async (t) => {
   const module = await startModule();
   const { box } = await startHallInOwnProcess(t);
   const isOpen = (wanted: boolean) =>

@@ -324,7 +324,7 @@ const everyRelease = [
 const decisive = everyRelease.slice(0, 4);
 const isDecisive = (point: CrashPoint): boolean => decisive.includes(kindOf(point, point.place));
 
-test("kill −9 at every call of a release that writes, syncs, removes or sends", {
+test("a job is charged at most once if the box is killed at any write, sync, removal or send", {
   skip,
   timeout: wholeTimeout,
 }, async (t) => {
@@ -336,7 +336,7 @@ test("kill −9 at every call of a release that writes, syncs, removes or sends"
 });
 
 if (isSweep)
-  test("kill −9 at every send to a printer that takes a job in one request and tells its number last", {
+  test("a job on a Print-Job-only printer is charged at most once if the box is killed at any send", {
     skip,
     timeout: wholeTimeout,
   }, async (t) => {

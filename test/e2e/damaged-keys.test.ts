@@ -13,7 +13,7 @@ const damage = async (box: TestBox): Promise<readonly string[]> =>
     .map(({ code }) => code)
     .filter((code) => /keys-damaged|documents-unreadable/.test(code));
 
-test("damaged keys of people and of documents are found at the next start, and no more once they are back", {
+test("damaged encryption keys are reported at start-up until they are restored", {
   timeout: 300_000,
 }, async (t) => {
   const { box } = await startHallInOwnProcess(t);

@@ -93,7 +93,7 @@ async function asThemselves(box: TestBox, login: string) {
   };
 }
 
-test("the boss delegates until Friday: the assistant prints three of five, one is only the boss's, and Saturday's try is refused", {
+test("a delegate can print the owner's non-private jobs until the delegation's last day", {
   skip: needs("faketime"),
 }, async (t) => {
   const clock = await createJumpingClock(t);
@@ -163,7 +163,7 @@ test("an operator prints somebody's document at the terminal after their PIN, an
   assert.deepEqual([row?.login, row?.by], ["amelie", { kind: "user", name: "odile" }]);
 });
 
-test("the screen beside the printer and the portal show them under the owner's name", {
+test("the touch screen and the portal list delegated jobs under their owner's name", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {

@@ -9,7 +9,7 @@ import { findLeftoverProcesses } from "./demo-run.ts";
 
 const demo = join(import.meta.dirname, "../../daemon/demo-cluster.ts");
 
-test("a demonstration that cannot go on ends with a sentence and code 1, and leaves nothing running", {
+test("a failing cluster demo prints a message, exits with 1 and leaves nothing running", {
   timeout: 120_000,
 }, async (t) => {
   const directory = await newDirectory();

@@ -79,7 +79,7 @@ const getSharedSchool = (): Promise<School> => (shared ??= startSchool());
 const linkOf = ({ output }: School, name: string): string =>
   new RegExp(`^ +${name} +(\\S+)`, "m").exec(output)?.[1] ?? assert.fail(output);
 
-test("a ready school: two years whose books add up, nine printers, one jammed, and documents that wait", {
+test("the demo school has two years of consistent ledger, nine printers, a jam and held jobs", {
   timeout,
 }, async () => {
   const it = await getSharedSchool();
@@ -188,7 +188,7 @@ const listsByRoute = {
   webhooks: "webhooks",
 };
 
-test("every feature has something in it", { timeout }, async () => {
+test("the demo has sample data for every feature", { timeout }, async () => {
   const it = await getSharedSchool();
   const authorization = `Bearer ${(await readFile(join(it.data, "secrets/api-token"), "utf8")).trim()}`;
   const empty: string[] = [];
@@ -205,7 +205,7 @@ test("every feature has something in it", { timeout }, async () => {
   await until("a backup", async () => (await readdir(join(it.data, "../backups")))[0]);
 });
 
-test("a printer's page tells its toner in days, and the reading of any day", {
+test("a printer's page shows its days of toner left and the meter reading of any day", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
@@ -224,7 +224,7 @@ test("a printer's page tells its toner in days, and the reading of any day", {
   await page.getByRole("cell", { name: first.total.toLocaleString("fr"), exact: true }).waitFor();
 });
 
-test("one click shows the pages as somebody else, and the box itself offers no such thing", {
+test("the demo switches user with one click, which the box itself does not allow", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
@@ -264,7 +264,7 @@ async function jamAfterNextSide(page: Page): Promise<void> {
   });
 }
 
-test("the strip: a card by name, a jam in the middle, mended again, the pages in the tray, and a copy", {
+test("the demo's toolbar simulates a card, a jam and a copy, and shows the printed pages", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
@@ -377,7 +377,7 @@ test("a guest pays on the simulated page, and gets a code", {
   await page.getByText(say("fr", "visit.paid"), { exact: true }).waitFor();
 });
 
-test("Ctrl-C ends the school, and its data go with it", { timeout }, async () => {
+test("Ctrl-C stops the demo and deletes its data", { timeout }, async () => {
   const { demo, directory, data } = await getSharedSchool();
   await end(demo);
   await assert.rejects(access(data));

@@ -110,7 +110,7 @@ async function printAll(site: Site, round: string): Promise<void> {
   await Promise.all(releases);
 }
 
-test(`a department's pages are counted at every box, and ${people.length} people never print more than it has, with a line cut too`, {
+test(`${people.length} users at three boxes never exceed their department's quota, even during an outage`, {
   skip: needs("etcd"),
   timeout: 400_000,
 }, async (t) => {

@@ -23,7 +23,7 @@ import {
 
 const run = promisify(execFile);
 
-test("a desk printer is counted, and a long document is offered a cheaper printer", {
+test("a desk printer's pages are counted, and a cheaper printer is offered for a long document", {
   skip: noCupsd(),
 }, async (t) => {
   const inkjet: Buffer[] = [];
@@ -154,7 +154,7 @@ test("a desk printer is counted, and a long document is offered a cheaper printe
   assert.equal(await readSavedQueues(computer), before);
 });
 
-test("the desk script counts sheets by the driver's option, by sides, and by the driver's default", {
+test("the desk printer script detects duplex from the driver's option, `sides` or the driver's default", {
   skip: noCupsd(),
 }, async (t) => {
   const sink = createServer((socket) => void socket.resume().on("error", () => undefined));

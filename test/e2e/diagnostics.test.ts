@@ -20,7 +20,7 @@ import {
 
 const skip = needs("chromium-headless-shell");
 
-test("the log is filtered and followed", { skip, timeout }, async (t) => {
+test("the log can be filtered and followed live", { skip, timeout }, async (t) => {
   const { box } = await startHall(t);
   const { page, picture, assertAccessible: accessible } = await openConsole(t, box, {}, "/admin/log");
   const lines = page.getByRole("list", { name: "Lignes" });
@@ -34,7 +34,7 @@ test("the log is filtered and followed", { skip, timeout }, async (t) => {
   await lines.getByText("settings changed").waitFor();
 });
 
-test("the diagnostics and the kept log hold no card, code, PIN, password, token, key or title, and outlive a restart", async (t) => {
+test("the support bundle and the log contain no secret or title, and the log survives a restart", async (t) => {
   const { box } = await startHallInOwnProcess(t);
   await addAdministrator(box);
   await printJob(box.ready.ipp, buildCalibrationPdf("x"), "amelie", "Lettre de licenciement");

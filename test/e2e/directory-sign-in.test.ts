@@ -13,7 +13,7 @@ import { tab } from "./portal-person.ts";
 const skip = needs("chromium-headless-shell", "slapd", "openssl");
 const realm = "lycee";
 
-test("zoe signs in with her school's password, also while the directory is away; who never did is told to use a card", {
+test("a directory password works during a directory outage, but only for users who signed in before", {
   skip,
   timeout,
 }, async (t) => {

@@ -21,7 +21,7 @@ function startMonitor(t: TestContext, { data }: TestBox): () => string {
   return () => text;
 }
 
-test("a new box shows its address and code, then its terminal, at each step of a visit", async (t) => {
+test("a new box's monitor shows its address and setup code, and later each terminal screen", async (t) => {
   const { box } = await startHallInOwnProcess(t, {
     box: { config: "version: 1\ndevices: { simulated: true }\n" },
   });

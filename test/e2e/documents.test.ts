@@ -14,7 +14,7 @@ const sent = [
   ["scan-color.tiff", "image/tiff", 2, 2500],
 ] as const;
 
-test("text, PostScript and a scan of several pages are announced, priced, and printed as PDF", {
+test("text, PostScript and multi-page scans are advertised, priced and printed as PDF", {
   skip: needs("gs", "tiff2pdf"),
 }, async (t) => {
   const { box, printer } = await startHall(t);

@@ -37,7 +37,7 @@ const waitForEmptySpools = (boxes: Boxes): Promise<unknown> =>
     "no copy is left",
   );
 
-test("sent at one box, released by card at another, printed and charged once", {
+test("a job sent to one box and released at another is printed and charged once", {
   skip,
   timeout: timeoutMs,
 }, async () => {
@@ -73,7 +73,7 @@ test("sent at one box, released by card at another, printed and charged once", {
   }
 });
 
-test("of two cards at two boxes one prints; of a box that is away only what has a second copy, and else nobody is charged", {
+test("a job released at two boxes prints once, and one from an unreachable box only if it was replicated", {
   skip,
   timeout: timeoutMs,
 }, async () => {

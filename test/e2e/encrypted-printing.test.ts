@@ -55,7 +55,7 @@ test("a Chromebook's policy names the IPP port with TLS, and its job finds the o
   assert.deepEqual(await listPlainLogins(box), []);
 });
 
-test("a CUPS queue that was set up with ipp:// goes on printing, encrypted, after plain IPP is closed", {
+test("a CUPS queue set up with ipp:// keeps printing over TLS after plain IPP is disabled", {
   skip: needs("lp") || noCupsd(),
 }, async (t) => {
   const { box } = await startHall(t, shipped);
@@ -85,13 +85,13 @@ test("a CUPS queue that was set up with ipp:// goes on printing, encrypted, afte
   assert.deepEqual(textsOf(message.groups[1], "uri-security-supported"), ["tls"]);
 });
 
-test("a box without TLS refuses to close plain IPP", async (t) => {
+test("a box without TLS refuses to disable plain IPP", async (t) => {
   const { box } = await startHall(t);
   await assert.rejects(box.quoin("plain-printing", "close"), /no encrypted printing|ne chiffre pas/);
   assert.equal((await print(box, "amelie", false)).http, 200);
 });
 
-test("the console shows who prints in the clear and closes plain IPP; it warns before a new name is set", {
+test("the console lists who prints without TLS, disables plain IPP and warns before a host name change", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {

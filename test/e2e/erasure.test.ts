@@ -117,7 +117,7 @@ async function leaveTraces(box: TestBox, her: Send, office: Send): Promise<void>
   );
 }
 
-test("after an erasure no file, record or support bundle names the person, and the rest stands", async (t) => {
+test("after an erasure no file, record or support bundle names the person, and other data is intact", async (t) => {
   const { box } = await startHall(t);
   const socketPath = join(box.data, "quoin.sock");
   const office = createSender((...request) => requestApi({ socketPath }, ...request));

@@ -128,7 +128,7 @@ async function checkPage(
 }
 
 for (const language of isSweep ? (["fr", "en"] as const) : (["fr"] as const)) {
-  test(`every page stands bad names, in ${language}`, { skip, timeout }, async (t) => {
+  test(`every page displays malicious names safely, in ${language}`, { skip, timeout }, async (t) => {
     const box = await startHostileBox(t);
     const browser = await openBrowser(t);
     const seeAs = await startSeeAs({ box: box.ready.http, password, isPasswordSecret: false });
@@ -158,7 +158,7 @@ for (const language of isSweep ? (["fr", "en"] as const) : (["fr"] as const)) {
         seen.add(path);
         await window.page.evaluate(goTo, path);
         await waitUntilLoaded(window.page);
-        await t.test(`${login} at ${path}`, () =>
+        await t.test(`the pages under ${path} display safely for ${login}`, () =>
           checkPage(window, language, `${login}${path.replaceAll(/\W+/g, "-").slice(0, 80)}`),
         );
         await window.page.setViewportSize(sizes.desk);

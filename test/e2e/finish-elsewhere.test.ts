@@ -32,7 +32,7 @@ const range = (from: number, to: number): number[] =>
 const wide = { width: 1280, height: 800 };
 const narrow = { width: 390, height: 844 };
 
-test("a jam at page 37 of 120: the card at the next printer brings 38 to 120, and 120 are paid", {
+test("after a jam at page 37 of 120, a card tap at another printer prints the rest, and 120 are charged", {
   timeout,
 }, async (t) => {
   const { box, printer: hall } = await startHall(t, { printer: { pageMs: 0 } });
@@ -108,7 +108,7 @@ test("a command that waits at a stopped printer says why, and how to finish else
   assert.deepEqual(await exit, [1, null]);
 });
 
-test("after a jam at a printer that does not count, the screen and the phone ask for the page", {
+test("after a jam at a printer without a page count, the user is asked which page to resume from", {
   skip,
   timeout,
 }, async (t) => {

@@ -129,7 +129,7 @@ async function sendWithSlip(
   return window;
 }
 
-test(`from an empty box to a school that prints, in at most ${maxActs} acts`, {
+test(`the setup assistant takes a school from an empty box to printing in at most ${maxActs} actions`, {
   skip: needs("chromium-headless-shell", "pdftoppm"),
   timeout,
 }, async (t) => {
@@ -303,7 +303,7 @@ test(`from an empty box to a school that prints, in at most ${maxActs} acts`, {
   assert.equal((await box.client.call("GET /api/v1/place", {})).zone, "Europe/Paris");
 });
 
-test("skipped steps wait on the home page; a restart and a second browser resume the run; a restored box has none", {
+test("setup resumes after a restart or in another browser, lists skipped steps, and is off after a restore", {
   skip,
   timeout,
 }, async (t) => {

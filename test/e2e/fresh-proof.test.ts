@@ -62,7 +62,7 @@ test("an hour later the console asks for the password before a download, and bef
   assert.match(file.suggestedFilename(), /\.pdf$/);
 });
 
-test("an administrator without a password gives the proof in a window of the sign-in service", {
+test("an administrator without a password re-authenticates in a single sign-on window", {
   skip: needs("chromium-headless-shell", "faketime"),
   timeout,
 }, async (t) => {

@@ -86,7 +86,7 @@ const balance = async (box: TestBox): Promise<number> =>
 
 // Test ext4 here only in `npm run sweeps`, because the last test of this file always covers it.
 for (const kind of isSweep ? (["tmpfs", "ext4"] as const) : (["tmpfs"] as const)) {
-  test(`a full ${kind}: refused in a sentence, nothing acknowledged is lost, and work goes on once there is room`, {
+  test(`with a full ${kind} the box refuses work clearly, loses nothing and recovers when space is freed`, {
     skip: needs("root"),
   }, async (t) => {
     const disk = await smallDisk(t, kind);
@@ -183,7 +183,7 @@ for (const kind of isSweep ? (["tmpfs", "ext4"] as const) : (["tmpfs"] as const)
   });
 }
 
-test("the disk fills while a document is made for its printer: nobody pays, the person is told, and it prints once there is room", {
+test("a full disk during conversion charges nobody, and the job prints once space is freed", {
   skip: needs("root", "gs"),
 }, async (t) => {
   const disk = await smallDisk(t, "tmpfs", "16M");

@@ -51,7 +51,7 @@ async function copyStoppedBox(t: TestContext): Promise<StoppedBox> {
   return { data, id, backup: join(data, "monday.backup") };
 }
 
-test("box.json lost: the store knows who the box is", async (t) => {
+test("if box.json is lost, the box recovers its identity from the store", async (t) => {
   const { data, id } = await copyStoppedBox(t);
   await rm(join(data, "box.json"));
   const box = await restartBoxProcess(t, data);
@@ -60,7 +60,7 @@ test("box.json lost: the store knows who the box is", async (t) => {
   assert.equal((await fetchUser(box)).balance, 60_000);
 });
 
-test("box.json of another box, or of nobody: told, and nothing is changed", async (t) => {
+test("a foreign or invalid box.json is reported, and nothing is changed", async (t) => {
   const { data, id } = await copyStoppedBox(t);
   const file = join(data, "box.json");
   for (const [text, words] of [
@@ -76,7 +76,7 @@ test("box.json of another box, or of nobody: told, and nothing is changed", asyn
   assert.equal((await restartBoxProcess(t, data)).ready.box, id);
 });
 
-test("secrets lost: no start makes new ones in silence; a backup brings the cards back", async (t) => {
+test("lost secrets are never silently regenerated, and a backup restores card sign-in", async (t) => {
   const { data, backup } = await copyStoppedBox(t);
   await rm(join(data, "secrets"), { recursive: true });
   for (const start of [1, 2]) {
@@ -90,7 +90,7 @@ test("secrets lost: no start makes new ones in silence; a backup brings the card
   assert.equal((await box.quoin("sim", "card", "C0FFEE", "--terminal", "hall"))["state"], "list");
 });
 
-test("the store lost beside full books: no start makes an empty one of it; a backup brings the money back", async (t) => {
+test("a lost store is never silently recreated empty, and a backup restores the balances", async (t) => {
   const { data, backup } = await copyStoppedBox(t);
   await rm(join(data, "store"), { recursive: true });
   for (const start of [1, 2]) {

@@ -21,7 +21,7 @@ interface Icon {
 /** A launcher may crop a maskable icon to a circle of this radius, as a share of its side. */
 const safeRadius = 0.4;
 
-test("nothing keeps a browser from installing the portal: its manifest, its icons, its page without a box", {
+test("the portal is installable as an app, with a manifest, icons and an offline page", {
   skip,
   timeout,
 }, async (t) => {

@@ -47,7 +47,7 @@ async function joinWithToken(token: string): Promise<string> {
   return "refused" in answer ? (answer as JoinRefusal).refused : (answer.welcome.name ?? "");
 }
 
-test("200 boxes are expected from one list, and each that comes does so once, under its name", {
+test("200 boxes are invited from one list, and each can join once under its listed name", {
   skip,
   timeout: 240_000,
 }, async (t) => {

@@ -14,7 +14,7 @@ import { openPortalAsAmelie, tab } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
 
-test("what costs less elsewhere is asked about, for one document and for several, and the card shown again says yes", {
+test("the touch screen asks before printing jobs that are cheaper elsewhere, and a second tap confirms", {
   skip,
   timeout,
 }, async (t) => {

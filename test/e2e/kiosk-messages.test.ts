@@ -13,7 +13,7 @@ import { openKioskScreen } from "./kiosk-screen.ts";
 
 const skip = needs("chromium-headless-shell");
 
-test("a refund is told before the list; its button leads on, # alone asks which document, and 1 # # prints the first", {
+test("a refund message appears before the job list without swallowing the usual print keys", {
   skip,
   timeout,
 }, async (t) => {

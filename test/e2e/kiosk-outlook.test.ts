@@ -38,7 +38,7 @@ async function twoPrinters(t: TestContext): Promise<TestBox> {
   return box;
 }
 
-test("a jam is said before yes, with the printer beside it; what that one cannot do, too", {
+test("the touch screen warns of a jam before confirmation, and suggests the next printer with its limits", {
   skip,
   timeout,
 }, async (t) => {
@@ -97,7 +97,7 @@ test("a jam is said before yes, with the printer beside it; what that one cannot
   }
 });
 
-test("who leaves while it prints: the next person sees that it goes on, begins at once, and nothing is lost", {
+test("if a user leaves mid-print, the next user can sign in at once and the print completes", {
   skip,
   timeout,
 }, async (t) => {
@@ -137,7 +137,7 @@ test("who leaves while it prints: the next person sees that it goes on, begins a
   assert.equal((await fetchUser(box)).reserved, 0);
 });
 
-test("a login and a password by the keys on the screen, or by a keyboard alone; a wrong one is told", {
+test("login and password can be typed on screen or by keyboard, and a wrong one shows an error", {
   skip,
   timeout,
 }, async (t) => {
@@ -200,7 +200,7 @@ test("a login and a password by the keys on the screen, or by a keyboard alone; 
   }
 });
 
-test("a part that cannot be fetched does not blank the screen for good: it begins anew by itself", {
+test("the touch screen reloads itself if part of the page fails to load", {
   skip,
   timeout,
 }, async (t) => {

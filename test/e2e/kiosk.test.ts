@@ -29,7 +29,7 @@ const send = (box: TestBox, ...titles: string[]): Promise<unknown> =>
     titles.map((title) => printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", title)),
   ).then(() => waitForPricedJobs(box, titles.length));
 
-test("a card, the list with its price, one chosen, printed, the result, and the next person", {
+test("at the touch screen a user taps a card, picks a priced job and prints it", {
   skip,
   timeout,
 }, async (t) => {
@@ -87,7 +87,7 @@ for (const look of isSweep ? looks : looks.slice(0, 1)) {
   const { size, language, scheme } = look;
   const name = `${size.width}-${language}-${scheme}`;
   const en = language === "en";
-  test(`every choice at ${size.width}×${size.height}, ${language}, ${scheme}: options, copies, all, delete`, {
+  test(`options, copies, print all and delete work at ${size.width}×${size.height}, ${language}, ${scheme}`, {
     skip,
     timeout,
   }, async (t) => {
@@ -159,7 +159,7 @@ for (const look of isSweep ? looks : looks.slice(0, 1)) {
   });
 }
 
-test("a code and a PIN on the touched pad; a wrong PIN and an unknown card are told in a sentence", {
+test("the on-screen keypad takes a code and a PIN, and a wrong PIN or unknown card shows an error", {
   skip,
   timeout,
 }, async (t) => {
@@ -194,7 +194,7 @@ test("a code and a PIN on the touched pad; a wrong PIN and an unknown card are t
   await page.getByRole("heading", { name: /Présentez votre carte/ }).waitFor();
 });
 
-test("a keypad alone: code, first row, print, leave; and Tab reaches what a finger does", {
+test("the touch screen is fully usable with only a keypad or the Tab key", {
   skip,
   timeout,
 }, async (t) => {
@@ -238,7 +238,10 @@ async function tabTo(page: Page, name: RegExp): Promise<void> {
   assert.fail(`Tab does not lead to ${name}`);
 }
 
-test("a jam: what stopped, waiting or being refunded, and what came back", { skip, timeout }, async (t) => {
+test("the touch screen explains a jam, offers to wait or cancel, and shows the refund", {
+  skip,
+  timeout,
+}, async (t) => {
   const clock = await createJumpingClock(t);
   const { box, printer } = await startHallInOwnProcess(t, {
     box: { env: clock.env },
@@ -271,7 +274,7 @@ test("a jam: what stopped, waiting or being refunded, and what came back", { ski
   assert.equal((await fetchUser(box)).reserved, 0);
 });
 
-test("more than a page of documents, credit for a part of them, and a quiet visit that ends", {
+test("the touch screen pages a long job list, handles partial credit and signs out an idle user", {
   skip,
   timeout,
 }, async (t) => {
@@ -332,7 +335,7 @@ test("more than a page of documents, credit for a part of them, and a quiet visi
   }
 });
 
-test("a screen without a token says what to do; one whose box goes away says so, and comes back by itself", {
+test("an unpaired screen shows instructions, and one that loses its box reconnects by itself", {
   skip,
   timeout,
 }, async (t) => {

@@ -12,7 +12,7 @@ import { isInSight } from "./in-page.mjs";
 
 const words = (key: Key, values = {}): string => fill("fr", key, values);
 
-test("a lease is entered, and a dropped invoice is confirmed, checked and answered by a PDF", {
+test("the console takes a lease, checks an uploaded invoice and produces a PDF reply", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {

@@ -13,7 +13,7 @@ import { needs } from "../setup/tools.ts";
 import { hallConfig, printJob, until } from "./box-process.ts";
 import { releaseWithCard, startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 
-test("toner at 9 % is told, a job is proven by the life count, and twenty pages past the box are told with their price", {
+test("SNMP alone reveals low toner, a job's page count and twenty pages that bypassed the box", {
   skip: needs("snmpd"),
 }, async (t) => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-paper-"));
@@ -61,7 +61,7 @@ test("toner at 9 % is told, a job is proven by the life count, and twenty pages 
   assert.deepEqual([days.length, days[0]?.pages, days[0]?.amount], [1, 20, 20 * 500]);
 });
 
-test("a counter that names sheets and counts sides: a two-sided job, its cover sheet and a test page leave twenty pages twenty", {
+test("a counter that claims sheets but counts sides still shows exactly twenty unexplained pages", {
   skip: needs("snmpd"),
 }, async (t) => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-paper-"));

@@ -20,7 +20,7 @@ const change = (box: TestBox, body: object) =>
 const right = (box: TestBox, group: string, body: object) =>
   box.client.call("PUT /api/v1/rights/{group}", { params: { group }, body: body as { ticks: object } });
 
-test("a group of printers is named in a printer's record, and ticked in the matrix", {
+test("a printer group is set on a printer's page and given rights in the rights matrix", {
   skip,
   timeout,
 }, async (t) => {
@@ -57,7 +57,7 @@ test("a group of printers is named in a printer's record, and ticked in the matr
   );
 });
 
-test("groups of a directory and those of the place are rows of the matrix, and what is ticked there holds for the next print", {
+test("rights set for directory and local groups in the matrix apply to the next print", {
   skip: skip || needs("slapd", "openssl"),
   timeout,
 }, async (t) => {
@@ -117,7 +117,7 @@ test("where colour is refused, the same document is offered in black", { skip, t
   assert.deepEqual([row?.impressions, row?.impressionsColor], [3, 0]);
 });
 
-test("at the printer the colours come back for who may, and an activity is found among many", {
+test("at the terminal a permitted user restores colour and searches a long list of activities", {
   skip,
   timeout,
 }, async (t) => {

@@ -37,7 +37,7 @@ const send = async (title: string, pages: number): Promise<string> => {
 const usedPages = async (who: string): Promise<number> =>
   (await runCommand("quota", "show", who, "--json")).json.pages.used;
 
-test("of three quotas the one that lacks pages is named and none moves; what fits is taken from all three", async () => {
+test("a print is debited from all three quotas, or refused by the exhausted one without touching any", async () => {
   const owners = ["user:amelie", "department:Physics", "activity:P-2026"] as const;
   assert.equal(
     (await runCommand("user", "change", "amelie", "--department", "Physics", "--activities", "P-2026,P-2027"))
@@ -77,7 +77,7 @@ test("of three quotas the one that lacks pages is named and none moves; what fit
   assert.deepEqual(await Promise.all(owners.map(usedPages)), [5, 5, 5]);
 });
 
-test("free credit is spent first, shown apart from her own, and given back where it came from", async () => {
+test("free credit is spent first, shown separately and refunded as free credit", async () => {
   const given = await runCommand(
     "grant",
     "add",
@@ -108,7 +108,7 @@ test("free credit is spent first, shown apart from her own, and given back where
   assert.equal((await runCommand("ledger", "verify", "--json")).json.ok, true);
 });
 
-test("a group's people are given credit at once and see when the next comes; it stops when the group's does", async () => {
+test("a group's recurring grant is paid at once, shows its next date and can be stopped", async () => {
   assert.equal((await runCommand("user", "change", "amelie", "--groups", "pupils")).code, 0);
   assert.equal((await runCommand("grant", "set", "pupils", "2.00", "--period", "month")).code, 0);
   const user = (await runCommand("user", "show", "amelie", "--json")).json;
@@ -118,7 +118,7 @@ test("a group's people are given credit at once and see when the next comes; it 
   assert.equal((await runCommand("user", "show", "amelie", "--json")).json.nextGrant, undefined);
 });
 
-test("an allowed debt lets her go below 0 by that much, and no further", async () => {
+test("a user can go negative by exactly their allowed overdraft", async () => {
   const { spendable } = (await runCommand("user", "show", "amelie", "--json")).json;
   assert.equal((await runCommand("user", "change", "amelie", "--overdraft", "1.00")).code, 0);
   assert.equal((await runCommand("user", "show", "amelie", "--json")).json.spendable, spendable + 10_000);

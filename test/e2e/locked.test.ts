@@ -11,7 +11,7 @@ import { fetchHeldJobs, startHallInOwnProcess, waitForEndedJobs } from "./hall.t
 import { openKioskScreen } from "./kiosk-screen.ts";
 import { openPortalAsAmelie } from "./portal-person.ts";
 
-test("typed on the owner's page, then at the screen beside the printer: counted, priced, printed, and the box remembers no word of it", {
+test("a protected PDF is unlocked in the portal or at the touch screen, and its password is not stored", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {

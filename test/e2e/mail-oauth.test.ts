@@ -22,7 +22,7 @@ const automaticMail = (id: string): Buffer =>
     `From: a@school.example\r\nMessage-ID: <${id}@x>\r\nAuto-Submitted: auto-replied\r\n\r\nAway.\r\n`,
   );
 
-test("an administrator connects Microsoft 365 on the page, then Google by command: mail goes and comes", {
+test("mail is sent and received after connecting Microsoft 365 in the console, or Google by command", {
   skip,
   timeout,
 }, async (t) => {

@@ -18,7 +18,7 @@ import { fetchUser, releaseWithCard, startHall, waitForEndedJobs, waitForPricedJ
 const run = promisify(execFile);
 const skip = noCupsd() || needs("openprinting-ppds", "python3", "gs");
 
-test("a job of Ricoh's driver is held, released by card, stapled under its user code, and charged; labels keep every byte", {
+test("a Ricoh driver's job keeps its stapling and user code, and raw label jobs pass unchanged", {
   skip,
 }, async (t) => {
   const [copier, labels] = await Promise.all([startPjlPrinter({ pages: 3 }), startSocketSink(t)]);

@@ -17,7 +17,7 @@ import { shareHall } from "./hall.ts";
 const skip = needs("chromium-headless-shell");
 const shared = shareHall();
 
-test(`${isSweep ? "every picture" : "each picture of the portal"} in the manual still shows what its page says, in both languages`, {
+test(`${isSweep ? "every picture" : "each picture of the portal"} in the manual matches its page's current text, in both languages`, {
   skip,
   timeout,
 }, async (t) => {
@@ -46,7 +46,7 @@ function firstChange(before: string, now: string): string {
   return `  it said: ${was[at] ?? "nothing more"}\n  it says: ${is[at] ?? "nothing more"}`;
 }
 
-test("a page leads to its place in the manual, in its language; search and the other language lead on", {
+test("a page's help link opens its manual section, where search and the language switch work", {
   skip,
   timeout,
 }, async (t) => {
@@ -85,7 +85,7 @@ const looks = [
   { size: "desk", language: "en", scheme: "dark" },
 ] as const;
 for (const look of isSweep ? looks : looks.slice(0, 1))
-  test(`the manual on a ${look.size}, ${look.language}, ${look.scheme}: nothing runs over the edge, and it prints`, {
+  test(`the manual fits and prints on a ${look.size}, ${look.language}, ${look.scheme}`, {
     skip,
     timeout,
   }, async (t) => {

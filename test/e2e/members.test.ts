@@ -69,7 +69,7 @@ const waitForRole = (boxes: Boxes, i: number, role: string, voters: number): Pro
     `it is ${role}, one of ${voters} that decide`,
   );
 
-test("one goes on alone, the lost follow it, another decides, one leaves and takes a dead one's place", {
+test("a cluster loses no money through recovery, rejoining, promotion and the replacement of a box", {
   skip,
   timeout: timeoutMs,
 }, async () => {

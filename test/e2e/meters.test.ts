@@ -16,7 +16,7 @@ const stateOf = (count: number, level: number, serial = "CN4711") => ({
   supplies: [{ name: "Yellow", color: "yellow", level }],
 });
 
-test("yellow lasts about 9 days and is ordered by one mail; a changed board leaves each day's reading for the lessor", {
+test("low toner is forecast and ordered by one mail, and daily readings survive a board replacement", {
   skip: needs("snmpd", "faketime"),
 }, async (t) => {
   // Begin at noon, so that no midnight passes by itself.

@@ -36,7 +36,7 @@ const findingsAt = async (box: TestBox): Promise<string[]> =>
 const mount = (...args: string[]): void =>
   assert.equal(spawnSync(args[0] ?? "", args.slice(1)).status, 0, args.join(" "));
 
-test("a backup each night; a disk that is away or full is told, and the next night heals it", {
+test("a nightly backup reports a missing or full disk, and succeeds again the next night", {
   skip: needs("faketime", "root"),
   timeout: 300_000,
 }, async (t) => {
@@ -107,7 +107,7 @@ test("a backup each night; a disk that is away or full is told, and the next nig
   assert.deepEqual(await findingsAt(other), ["backup-paused"]);
 });
 
-test("on a file server: sealed with a key that is shown once, read back, and only as many as wished", {
+test("nightly backups on a file server are encrypted, verified and pruned to the configured number", {
   skip: needs("smbd", "smbclient", "root"),
   timeout: 120_000,
 }, async (t) => {

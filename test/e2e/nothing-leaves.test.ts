@@ -19,7 +19,7 @@ async function watchedBox(t: TestContext, ipp: string): Promise<BoxProcess> {
 const search = (box: BoxProcess, query = {}): Promise<unknown> =>
   box.client.call("GET /api/v1/discovery/printers", { query });
 
-test("a box that only this machine reaches sends nothing beyond it, even while it searches printers", {
+test("a box that listens only on loopback sends no packets, even during printer discovery", {
   skip,
 }, async (t) => {
   const box = await watchedBox(t, "127.0.0.1:0");
@@ -28,7 +28,7 @@ test("a box that only this machine reaches sends nothing beyond it, even while i
   assert.equal(countOutgoingPackets(box.pid), 0);
 });
 
-test("a box that others reach searches its network when it is asked to, and not for what is on its own cable", {
+test("a networked box scans for printers only on request, and not when asked for USB printers", {
   skip,
 }, async (t) => {
   const box = await watchedBox(t, "0.0.0.0:0");

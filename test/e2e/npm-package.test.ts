@@ -97,7 +97,7 @@ async function assertHasInstalledPrograms(built: string): Promise<void> {
   await assert.rejects(runIn(built, process.execPath, updater), /updater: install, trial, settle/);
 }
 
-test("the package's tree has the programs of image/, no types and no tests, and starts a box with its pages", {
+test("the npm package includes image/'s programs but no types or tests, and starts a working box", {
   timeout,
 }, async (t) => {
   const built = join(root, "built");
@@ -122,7 +122,7 @@ test("the package's tree has the programs of image/, no types and no tests, and 
 
 // Run only in `npm run sweeps`, because each case installs some 500 packages, which takes minutes.
 if (isSweep)
-  test("packed: it is installed elsewhere, prints the demonstration's job, and starts a box with its pages", {
+  test("the packed tarball installs in another project, runs the demo and starts a box", {
     timeout,
   }, async (t) => {
     const packed = await folder(t);
@@ -178,7 +178,7 @@ const fromGit = [
   [", where npm may run no scripts", ["--ignore-scripts"]],
 ] as const;
 for (const [how, options] of isSweep ? fromGit : [])
-  test(`from git${how}: it is built, and prints the demonstration's job`, {
+  test(`an install from git${how} builds and runs the demo`, {
     timeout,
   }, async (t) => {
     const project = await projectWith(t, `git+file://${await repository(t)}`, ...options);

@@ -20,7 +20,7 @@ import { createJumpingClock } from "./jumping-clock.ts";
 
 const twoDaysS = 2 * 24 * 60 * 60;
 
-test("a job outlasts a step of two days, and ends after two days without power once the clock is confirmed", {
+test("a held job survives a two-day clock jump, but expires after two real days without power", {
   skip: needs("faketime"),
 }, async (t) => {
   const clock = await createJumpingClock(t);

@@ -47,7 +47,7 @@ test("100 pages a month cost the pupil nothing; page 101 is refused, or paid", a
   assert.equal((await quoin("ledger", "verify")).json.ok, true);
 });
 
-test("pages offered in the console stand in place of the price in the portal and at the terminal", {
+test("free pages set in the console replace the price in the portal and at the terminal", {
   skip,
   timeout,
 }, async (t) => {

@@ -12,7 +12,7 @@ import { openConsole } from "./console.ts";
 import { fetchUser, startHall, waitForEndedJobs } from "./hall.ts";
 import { openPortalAsAmelie } from "./portal-person.ts";
 
-test("two booklets with a spiral: ordered on a phone, quoted, accepted, printed and charged as quoted", {
+test("a print-room order is placed on a phone, quoted, accepted, printed and charged as quoted", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {

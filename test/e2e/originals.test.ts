@@ -54,7 +54,7 @@ async function tiedBox(
   return { box, send };
 }
 
-test("a file that prints 500 pages for 2 is cancelled, is a finding, and its sender's next file is converted", {
+test("a 2-page driver file that prints 500 is canceled and flagged, and its sender loses pass-through", {
   skip,
 }, async (t) => {
   const printer = await startFakePrinter({ pages: 500, pageMs: 20 });
@@ -78,7 +78,7 @@ test("a file that prints 500 pages for 2 is cancelled, is a finding, and its sen
   assert.deepEqual(await box.quoin("queue", "overruns"), { overruns: [] });
 });
 
-test("the console says what originals risk and clears an overrun; portal and terminal say what a conversion loses", {
+test("the console explains driver pass-through and clears an overrun, and users see what conversion loses", {
   skip: skip || needs("chromium-headless-shell"),
   timeout: browserTestMs,
 }, async (t) => {
@@ -128,7 +128,9 @@ test("the console says what originals risk and clears an overrun; portal and ter
   await screen.picture("originals-terminal");
 });
 
-test("a locked print is charged as the box counted it, though nothing has come out", { skip }, async (t) => {
+test("a PIN-locked print is charged by the box's page count before anything is printed", {
+  skip,
+}, async (t) => {
   const printer = await startPjlPrinter({ pages: 2 });
   t.after(() => printer.close());
   const { box, send } = await tiedBox(t, `socket://127.0.0.1:${printer.port}`);
@@ -156,7 +158,7 @@ test("a locked print that an IPP printer holds for its PIN is charged, and is no
   );
 });
 
-test("by LPD an original arrives without its harmful lines, and with the printer's code where it has none", {
+test("a driver file sent by LPD loses its harmful commands and gets the accounting code if it has none", {
   skip,
 }, async (t) => {
   const server = await startLpdServer();

@@ -13,7 +13,7 @@ import { addVirtualAuthenticator } from "./virtual-authenticator.ts";
 
 const words = (key: Key, values = {}): string => fill("fr", key, values);
 
-test("an administrator adds a passkey, signs in with it, and proves a large top-up with it", {
+test("an administrator adds a passkey, signs in with it and confirms a large top-up with it", {
   skip: needs("chromium-headless-shell", "faketime"),
   timeout,
 }, async (t) => {

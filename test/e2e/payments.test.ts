@@ -43,7 +43,7 @@ const openContract = (box: TestBox, { address }: StripeServer): Promise<unknown>
 
 const addButtonLabel = (amount: string): string => fill("fr", "pay.add", { amount });
 
-test("on a phone: ten euros by card at a box that the provider cannot reach; they print at once", {
+test("a card payment on a phone is spendable at once, even if the provider cannot reach the box", {
   skip,
   timeout,
 }, async (t) => {
@@ -96,7 +96,7 @@ test("on a phone: ten euros by card at a box that the provider cannot reach; the
   await desk.picture("refund-requests");
 });
 
-test("the console: a contract is added, tested and opened; its payments are listed; leavers are paid back", {
+test("the console sets up a payment contract, lists its payments and pays out former users", {
   skip,
   timeout,
 }, async (t) => {
@@ -152,7 +152,7 @@ test("the console: a contract is added, tested and opened; its payments are list
   assert.equal((await fetchUser(box, "amelie")).balance, 0);
 });
 
-test("three boxes: a notification five times, two at once at two of them, one after the box that decides has died, one forged", {
+test("a cluster credits a payment once despite duplicate and forged notifications and the leader's death", {
   skip: needs("etcd"),
   timeout: 240_000,
 }, async (t) => {

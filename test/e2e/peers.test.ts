@@ -74,7 +74,7 @@ test("ipptool's ipp-1.1 and get-printer-attributes suites: no FAIL, and more PAS
   assert.deepEqual((await runSuite(box.ready.ipp, "get-printer-attributes-suite.test")).failed, [wrongTest]);
 });
 
-test("CUPS's lp, twice in a row: both jobs are held, then released by card and charged", {
+test("two jobs sent with lp are both held, then released by card and charged", {
   skip: needs("lp"),
 }, async (t) => {
   const { box, printer } = await startHall(t);
@@ -120,7 +120,7 @@ for (const { how, command, review } of [
     review: "no-count",
   },
 ] as const) {
-  test(`released to CUPS's own printer ${how}`, { skip: noIppeveprinter() }, async (t) => {
+  test(`a job is released to CUPS's sample printer ${how}`, { skip: noIppeveprinter() }, async (t) => {
     const { box } = await startHall(t);
     const peer = await startIppeveprinter(command === undefined ? {} : { command });
     t.after(() => peer.close());

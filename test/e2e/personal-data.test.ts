@@ -38,7 +38,7 @@ async function waitUntilErased(directory: string, text: string): Promise<void> {
   );
 }
 
-test("a title is gone from every file after its time; an erased person, too, and the totals stay", {
+test("expired titles and erased people disappear from every file, while totals stay", {
   skip: needs("faketime"),
 }, async (t) => {
   const clock = await createJumpingClock(t);

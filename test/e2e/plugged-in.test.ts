@@ -28,7 +28,7 @@ const candidates = [
   { driver: "number-pad", kind: "keypad" },
 ];
 
-test("a reader is plugged in: one click gives it to its terminal, at once, where it can learn how cards are written", {
+test("one click assigns a newly plugged-in reader to a terminal, where it can learn the card format", {
   skip,
   timeout,
 }, async (t) => {
@@ -80,7 +80,7 @@ test("a reader is plugged in: one click gives it to its terminal, at once, where
   );
 });
 
-test("where the operator's file says which terminals there are, the box says so", { skip }, async (t) => {
+test("the console says so when terminals are fixed by the operator's settings file", { skip }, async (t) => {
   const { box } = await startHall(t);
   const { kind: _kind, ...body } = reader;
   await assert.rejects(

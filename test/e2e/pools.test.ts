@@ -42,8 +42,8 @@ const printerOf = (box: TestBox, title: string): Promise<string> =>
     async () => (await waitForEndedJobs(box, 0)).find((row) => row.title === title)?.printer,
   );
 
-describe("a pool", () => {
-  test("sends nothing to a printer that ran out of paper a moment ago, and uses it again once it has some", async (t) => {
+describe("a printer pool", () => {
+  test("a pool skips a printer that just ran out of paper, and uses it again once refilled", async (t) => {
     const { box, first, second, print } = await startPool(t, "paper");
     const before = (await fetchUser(box)).balance;
     first.say(withoutPaper, Number.POSITIVE_INFINITY);
@@ -65,7 +65,7 @@ describe("a pool", () => {
     assert.equal(await printerOf(box, "waits"), "paper-1");
   });
 
-  test("tries the next printer where one refuses a job before its first byte", async (t) => {
+  test("a pool tries the next printer if one refuses a job before any data is sent", async (t) => {
     const { box, first, second, print } = await startPool(t, "refusing");
     first.refuse(operations.createJob, statuses.notPossible, 10);
     await print("refused");
@@ -76,7 +76,7 @@ describe("a pool", () => {
     assert.deepEqual([first.documents.length, second.documents.length], [0, 2]);
   });
 
-  test("leaves a jammed job where it is, and sends the next one to the other printer", async (t) => {
+  test("a pool leaves a jammed job at its printer, and sends the next one to another", async (t) => {
     const { box, first, second, print } = await startPool(t, "jam");
     first.jam(1);
     await print("jammed");
@@ -88,7 +88,7 @@ describe("a pool", () => {
     assert.deepEqual([first.documents.length, second.documents.length], [1, 1]);
   });
 
-  test("sends a colour document to the printer that has colour", async (t) => {
+  test("a pool sends a colour document to the colour printer", async (t) => {
     const { box, print } = await startPool(t, "mixed", { color: false });
     await print("colour", buildCalibrationPdf("Colour"));
     assert.equal(await printerOf(box, "colour"), "mixed-2");

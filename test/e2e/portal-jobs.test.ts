@@ -12,7 +12,7 @@ import { openPortalAsAmelie, sharePortal, tab } from "./portal-person.ts";
 const skip = needs("chromium-headless-shell");
 const shared = sharePortal({ size: "phone" }, { printer: { finishings: [3, 4, 5] } });
 
-test("three documents: some pages of one, two together at one price, the one that is too dear says what is missing and becomes a booklet", {
+test("the portal prints page ranges and several jobs at once, and shows the credit missing for another", {
   skip,
   timeout,
 }, async () => {
@@ -97,7 +97,7 @@ test("three documents: some pages of one, two together at one price, the one tha
   );
 });
 
-test("an address is copied where the browser keeps its clipboard from pages without TLS", {
+test("the copy button works on plain HTTP, where the browser withholds the clipboard API", {
   skip,
   timeout,
 }, async () => {
@@ -117,7 +117,7 @@ test("an address is copied where the browser keeps its clipboard from pages with
   assert.equal(await page.getByLabel("Titre, imprimante").inputValue(), address);
 });
 
-test("a phone that calls itself mobile: its document is nobody's until its owner opens the page there, and the next is theirs at once", {
+test("a user claims a phone's anonymous job in the portal, and its next job is theirs at once", {
   skip,
   timeout,
 }, async (t) => {

@@ -12,7 +12,10 @@ import { sharePortal } from "./portal-person.ts";
 const skip = needs("chromium-headless-shell");
 const shared = sharePortal({ size: "phone" });
 
-test("a printer is searched among many, for one job and for several", { skip, timeout }, async () => {
+test("the portal's printer list is searchable when long, for one job and for several", {
+  skip,
+  timeout,
+}, async () => {
   const { box, printer, page, picture } = await shared();
   const socket = { socketPath: `${box.data}/quoin.sock` };
   const printers = Array.from({ length: 45 }, (_, n) => `room-${n}`);

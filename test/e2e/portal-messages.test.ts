@@ -13,7 +13,7 @@ import { expandSections, openPortalAsAmelie, tab } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
 
-test("a print is told with its price as chosen: to be confirmed, after a reload, on another device and at the printer too", {
+test("a print message that needs confirming survives a reload, and shows on other devices and the terminal", {
   skip,
   timeout,
 }, async (t) => {

@@ -11,7 +11,7 @@ import { expandSections, openPortalAsAmelie, password, tab } from "./portal-pers
 
 const skip = needs("chromium-headless-shell");
 
-test("signed out elsewhere: what was typed is still there after signing in again; a job deleted a moment before signing out is deleted all the same", {
+test("the portal keeps typed text across an expired session, and completes a pending deletion on sign-out", {
   skip,
   timeout,
 }, async (t) => {

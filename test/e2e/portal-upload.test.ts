@@ -28,7 +28,7 @@ const png = Buffer.from(
   "base64",
 );
 
-test("several at once, a PNG among them: each waits with its pages and price, and is printed from there", {
+test("several uploaded files, including a PNG, are each priced and printed from the portal", {
   skip,
   timeout,
 }, async (t) => {
@@ -73,7 +73,7 @@ test("several at once, a PNG among them: each waits with its pages and price, an
   if (isSweep) await accessible();
 });
 
-test("empty, too large, of the wrong kind, sent twice, with a name that lies or never ends: a sentence each, and the good one arrives", {
+test("each kind of bad upload gets its own error message, while a valid file is accepted", {
   skip,
   timeout,
 }, async () => {
@@ -102,7 +102,7 @@ test("empty, too large, of the wrong kind, sent twice, with a name that lies or 
     .waitFor();
 });
 
-test("cut in the middle, twice: the page says so, keeps the file, and sends it when asked", {
+test("an interrupted upload is reported and can be retried without choosing the file again", {
   skip,
   timeout,
 }, async (t) => {

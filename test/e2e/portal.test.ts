@@ -23,7 +23,7 @@ import { expandSections, openPortalAsAmelie, password, sharePortal, signIn, tab 
 const skip = needs("chromium-headless-shell");
 const shared = sharePortal({ size: "phone" });
 
-test("on a phone: what waits, with its price; changed to two copies; printed; in the history", {
+test("on a phone a user sees a priced job, changes its copies, prints it and finds it in the history", {
   skip,
   timeout,
 }, async () => {
@@ -89,7 +89,10 @@ test("on a phone: what waits, with its price; changed to two copies; printed; in
   await accessible();
 });
 
-test("the account: use, code, language; signed out elsewhere it asks again", { skip, timeout }, async () => {
+test("the account page shows usage, sets code and language, and notices a remote sign-out", {
+  skip,
+  timeout,
+}, async () => {
   const { box, page, picture, assertAccessible: accessible } = await shared();
   await page.setViewportSize(sizes.desk);
   await tab(page, "portal.account").click();
@@ -145,7 +148,7 @@ test("the account: use, code, language; signed out elsewhere it asks again", { s
   await page.getByText("Ce que vous avez imprimé").waitFor();
 });
 
-test("over TLS: cookies of the safe names only, live news, no way in by the other door with it, and a wrong password told in a sentence", {
+test("over TLS the portal uses secure cookies that fail on plain HTTP, and live updates work", {
   skip,
   timeout,
 }, async (t) => {
@@ -186,7 +189,7 @@ test("over TLS: cookies of the safe names only, live news, no way in by the othe
   assert.match((await page.getByRole("alert").textContent()) ?? "", /Identifiant ou mot de passe incorrect/);
 });
 
-test("the box is switched off and on under an open page: the page says so, keeps what it shows, and catches up", {
+test("the portal reports a box restart, keeps its content and catches up afterwards", {
   skip,
   timeout,
 }, async (t) => {

@@ -17,7 +17,7 @@ import {
 import { hallConfig, until } from "./box-process.ts";
 import { fetchHeldJobs, startHall } from "./hall.ts";
 
-test("documents in the text, in a forwarded mail and in a winmail.dat wait with their price, or print on a direct queue", async (t) => {
+test("inline, forwarded and winmail.dat attachments are held with a price, or print on a direct queue", async (t) => {
   await using answers = await startSmtpServer();
   const port = await freePort();
   const config = `${hallConfig}language: en

@@ -94,7 +94,7 @@ ATTR keyword print-scaling none
 FILE $filename
 STATUS successful-ok }`;
 
-test("ipptool asks for letterhead from tray 2, two staples left, folded: the printer is told that, and the price holds it", {
+test("tray, paper, staples and folding requested by ipptool reach the printer and are priced", {
   skip: needs("ipptool") || noIppeveprinter(),
   timeout,
 }, async (t) => {
@@ -185,7 +185,7 @@ test("CUPS, set up by the box's script, starts from a queue's defaults, and what
   );
 });
 
-test("an administrator prices card and folds and makes letterhead the default; Amélie changes her document in the portal", {
+test("paper and finishing prices and defaults set in the console apply to a job in the portal", {
   skip: skipPages,
   timeout,
 }, async (t) => {
@@ -236,7 +236,7 @@ test("an administrator prices card and folds and makes letterhead the default; A
   await page.getByText(/Papier cartonné, 3 feuilles à 0,10\s€/).waitFor();
 });
 
-test("at the terminal Amélie chooses the tray with letterhead and two staples, and sees the price follow", {
+test("choosing a tray and staples at the terminal updates the price", {
   skip: skipPages,
   timeout,
 }, async (t) => {

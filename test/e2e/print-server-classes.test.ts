@@ -62,7 +62,7 @@ const namesAt = async (box: TestBox): Promise<readonly string[]> => {
   return [...queues, ...printers].map(({ name }) => name);
 };
 
-test("a class prints round a printer without paper, for the same people, and gets its members back", {
+test("a redirected CUPS class skips a printer without paper, keeps its users and can be restored", {
   skip,
 }, async (t) => {
   const place = await startHall(t);
@@ -114,7 +114,7 @@ test("a class prints round a printer without paper, for the same people, and get
   assert.deepEqual(await namesAt(box), ["school", "hall"]);
 });
 
-test("a class that was stopped half-way is finished by a second run, and goes back with its job while the box is off", {
+test("an interrupted redirection of a CUPS class can be resumed, and undone while the box is off", {
   skip,
 }, async (t) => {
   const place = await startHallInOwnProcess(t);

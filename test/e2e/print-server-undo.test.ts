@@ -14,7 +14,7 @@ import { startHallInOwnProcess } from "./hall.ts";
 
 const run = promisify(execFile);
 
-test("undo gives back queues that are trying to reach a box that is off, and their jobs print", {
+test("undoing a redirection while the box is off restores the CUPS queues, and their jobs print", {
   skip: noCupsd(),
 }, async (t) => {
   const { box, printer } = await startHallInOwnProcess(t);

@@ -125,7 +125,7 @@ const twentyQueues = (printer: string, port: number): readonly QueueToMake[] => 
   { name: "matricielle", device: `socket://127.0.0.1:${port}`, model: epson },
 ];
 
-test("twenty queues print through the box under their names, and get their printers, options and passwords back", {
+test("twenty CUPS queues are redirected through the box, and restored with their options and passwords", {
   skip,
 }, async (t) => {
   const place = await startSite(t, twentyQueues);
@@ -200,7 +200,7 @@ test("twenty queues print through the box under their names, and get their print
 const endedTitles = async (box: TestBox): Promise<readonly string[]> =>
   (await box.rows()).flatMap((row) => (row.kind === "job" ? [row.title] : []));
 
-test("a queue of the same name needs a prefix; a document that waits at the box outlives the way back", {
+test("redirecting a queue whose name is taken needs a prefix, and held jobs survive the undo", {
   skip,
 }, async (t) => {
   const place = await startSite(t, (printer) => [{ name: "school", device: printer }]);
@@ -246,7 +246,7 @@ const firstQueues = (box: TestBox): Promise<true> =>
     async () => (await box.client.call("GET /api/v1/queues", {})).queues.length > 2 || undefined,
   );
 
-test("stopped half-way, the command is run again, or everything is given back", { skip }, async (t) => {
+test("an interrupted queue redirection can be run again or fully undone", { skip }, async (t) => {
   const { box, server, quoin } = await startSite(t, classrooms);
   const before = await readSavedQueues(server);
   const places = ["--cups", server.at("etc"), "--socket", server.at("socket"), "--data", box.data];
@@ -269,7 +269,7 @@ test("stopped half-way, the command is run again, or everything is given back", 
   assert.deepEqual((await fetchHeldJobs(box)).length, 0);
 });
 
-test("without its driver a queue sends documents that the box reads, and gets the driver back", {
+test("a queue redirected without its driver sends readable documents, and undo restores the driver", {
   skip,
 }, async (t) => {
   const place = await startSite(t, (printer, port) => [
@@ -340,7 +340,7 @@ test("without its driver a queue sends documents that the box reads, and gets th
   );
 });
 
-test("CUPS stops half-way: a sentence for each queue, and all go back once it runs again", {
+test("if CUPS stops during a redirection each queue gets an error, and all can be restored later", {
   skip,
 }, async (t) => {
   const { box, server, quoin } = await startSite(t, classrooms);
@@ -364,7 +364,7 @@ test("CUPS stops half-way: a sentence for each queue, and all go back once it ru
   );
 });
 
-test("from another machine, with the box's own certificate: a second run changes nothing, and the way back needs no box", {
+test("redirection from another machine over TLS is idempotent, and undo works without the box", {
   skip,
 }, async (t) => {
   const { box, printer } = await startHallInOwnProcess(t, { box: { args: ["--https", "127.0.0.1:0"] } });
@@ -408,7 +408,7 @@ test("from another machine, with the box's own certificate: a second run changes
   assert.equal(await readSavedQueues(server), before);
 });
 
-test("a job that prints is left to end, or starts over where that is asked", { skip }, async (t) => {
+test("redirection lets a printing job finish, or restarts it on request", { skip }, async (t) => {
   // This printer accepts the connection but never responds, so CUPS keeps the job in progress.
   const place = await startSite(t, (_, port) => [
     { name: "busy", device: `lpd://127.0.0.1:${port}/lp?reserve=none` },

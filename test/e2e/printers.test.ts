@@ -28,7 +28,7 @@ const large = Buffer.concat([
 
 const skip = needs("faketime");
 
-test("a printer that stops taking bytes, never seen to count: after two minutes its owner may stop, nothing is charged, a person is told to look", {
+test("a job at a stalled printer with no page count can be canceled for free, and is flagged for review", {
   skip,
 }, async (t) => {
   const clock = await createJumpingClock(t);
@@ -54,7 +54,7 @@ test("a printer that stops taking bytes, never seen to count: after two minutes 
   );
 });
 
-test("a jam after its owner has left: after two minutes it is canceled, one side is charged, and who waits is told why, then printed", {
+test("an unattended jam is canceled after two minutes and charged one side, and the next job prints", {
   skip,
 }, async (t) => {
   // The jam is reported only after she has left, because leaving a stopped print cancels it at once.
@@ -115,7 +115,7 @@ test("a printer that vanishes mid-job and comes back: everything that came out i
   );
 });
 
-test("a printer that vanishes for good: after five minutes its pages so far are charged, and a person is asked to look", {
+test("if a printer vanishes for good, its pages so far are charged after five minutes and flagged for review", {
   skip,
 }, async (t) => {
   const clock = await createJumpingClock(t);
@@ -140,7 +140,7 @@ test("a printer that vanishes for good: after five minutes its pages so far are 
   assert.equal((await fetchUser(box)).reserved, 0);
 });
 
-test("a printer that vanishes amid the document and comes back switched off and on: nothing printed, nothing charged, the job is told of", async (t) => {
+test("a printer power-cycled mid-transfer prints nothing, and the job is reported and not charged", async (t) => {
   const { box, printer } = await startHall(t);
   printer.vanish({ bytes: 1_000_000 });
   await printJob(box.ready.ipp, large);
@@ -187,7 +187,7 @@ const miscounts: readonly {
   },
 ];
 for (const lie of miscounts) {
-  test(`a printer that counts ${lie.says}: charged ${lie.charged}, ${lie.review === undefined ? "by its sheets" : "and a person is asked to look"}`, async (t) => {
+  test(`a printer that counts ${lie.says} leads to a charge of ${lie.charged}, ${lie.review === undefined ? "by its sheets" : "and a person is asked to look"}`, async (t) => {
     const { box, printer } = await startHall(t, { printer: { quirks: lie.quirks } });
     await printJob(box.ready.ipp, buildCalibrationPdf("Essay"));
     await waitForPricedJobs(box, 1);
@@ -205,7 +205,7 @@ for (const lie of miscounts) {
   });
 }
 
-test("a printer that forgets the job it prints: its pages so far are charged, and a person is asked to look", async (t) => {
+test("if a printer forgets a running job, its pages so far are charged and flagged for review", async (t) => {
   const { box, printer } = await startHall(t, { printer: { quirks: { reportsJamIn: "nowhere" } } });
   await printJob(box.ready.ipp, buildCalibrationPdf("Essay"));
   await waitForPricedJobs(box, 1);
@@ -220,7 +220,7 @@ test("a printer that forgets the job it prints: its pages so far are charged, an
   t.diagnostic(await waitForScreen(box, /charged|printed/));
 });
 
-test("a printer that answers nonsense before it has the document: nothing is printed or charged, the job waits, and it works later", async (t) => {
+test("if a printer sends garbage before it gets the document, the job stays held and uncharged", async (t) => {
   const { box, printer } = await startHall(t);
   await printJob(box.ready.ipp, buildCalibrationPdf("Essay"));
   await waitForPricedJobs(box, 1);
@@ -252,7 +252,7 @@ test("a printer that answers nonsense before it has the document: nothing is pri
   assert.equal(printer.paper.length, 3);
 });
 
-test("a printer that answers nonsense once it has the document: told as stopped, ended after five minutes, and a person is asked to look", {
+test("if a printer sends garbage after it gets the document, the job times out and is flagged for review", {
   skip,
 }, async (t) => {
   const clock = await createJumpingClock(t);
@@ -275,7 +275,7 @@ test("a printer that answers nonsense once it has the document: told as stopped,
   assert.deepEqual([(await fetchUser(box)).balance, (await fetchUser(box)).reserved], [50_000, 0]);
 });
 
-test("killed amid a print, the printer silent ever after: after fifteen minutes nothing is reserved, and a person is asked to look", {
+test("after a crash mid-print with a silent printer, the reservation is freed in 15 minutes and flagged", {
   skip,
 }, async (t) => {
   const { box, printer } = await startHallInOwnProcess(t, { printer: { pageMs: 2_000 } });

@@ -48,7 +48,7 @@ async function findFilesContaining(directory: string, text: string): Promise<str
   return found;
 }
 
-test("after a visit with everything secret in it, neither data nor log nor backup holds a secret", async (t) => {
+test("no secret used in a terminal session appears in the data, the log or a backup", async (t) => {
   const { box, printer } = await startHallInOwnProcess(t, { box: { args: ["--ipps", "127.0.0.1:0"] } });
   const params = { login: "karim" };
   await addPerson(box, { login: "karim", name: "Karim", card: secrets.card });
@@ -126,7 +126,7 @@ test("after a visit with everything secret in it, neither data nor log nor backu
   }
 });
 
-test("titles of documents that wait, were printed, refused and told by mail are on no disk, and its pages show them after a restart", async (t) => {
+test("job titles are never on disk in plaintext, yet the pages show them after a restart", async (t) => {
   const beside = await newDirectory();
   t.after(() => removeDirectory(beside));
   await using server = await startSmtpServer();
@@ -188,7 +188,7 @@ test("titles of documents that wait, were printed, refused and told by mail are 
   assert.match((await server.mail()).text, /Thesis-4712/);
 });
 
-test("a box of a cluster shows the titles of the others' documents, and no disk holds them", {
+test("a cluster's boxes show each other's job titles without storing them in plaintext", {
   skip: needs("etcd"),
   timeout: 240_000,
 }, async (t) => {

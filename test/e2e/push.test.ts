@@ -25,7 +25,7 @@ import { launchOptions } from "./shared-browser.ts";
 const skip = needs("chromium", "certutil");
 const run = promisify(execFile);
 
-test("after a print the price is on the device, though no page is open", { skip, timeout }, async (t) => {
+test("a print's price is pushed to the device while no page is open", { skip, timeout }, async (t) => {
   const making = { clock: systemClock, random: systemRandom };
   const authority = await makeAuthority("push services", making);
   const { key, chain: cert } = await issueCertificate(

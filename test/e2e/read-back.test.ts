@@ -10,7 +10,7 @@ import { shareHall } from "./hall.ts";
 const hall = shareHall();
 const rounds = 5;
 
-test("a job that IPP has accepted is in the API", async () => {
+test("a job accepted over IPP is immediately visible in the API", async () => {
   const { box } = await hall();
   for (let round = 0; round < rounds; round++) {
     const number = await printJob(box.ready.ipp, buildCalibrationPdf(`Essay ${round}`));
@@ -19,7 +19,7 @@ test("a job that IPP has accepted is in the API", async () => {
   }
 });
 
-test("a top-up is in the ledger, by whichever route it is read", async () => {
+test("a top-up is immediately visible through every ledger route", async () => {
   const { box } = await hall();
   const params = { login: "amelie" };
   const topUp = (reason: string) =>

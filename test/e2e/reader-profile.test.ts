@@ -15,7 +15,7 @@ import { startHall } from "./hall.ts";
 
 const params = { terminal: "hall" as never };
 
-test("a reader on the network writes bytes the other way round: learnt from a known card, and its owner signs in", async (t) => {
+test("a network reader's reversed byte order is learned from a known card, whose owner then signs in", async (t) => {
   const { box } = await startHall(t, { box: { config: "version: 1\ndevices: { simulated: true }\n" } });
   const { client } = box;
   await client.call("PUT /api/v1/terminals/{terminal}", { params, body: { printers: ["hall" as never] } });

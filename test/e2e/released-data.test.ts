@@ -33,7 +33,7 @@ for (const archive of globSync(join(folder, "data-*.tar.gz")).sort()) {
   const held = JSON.parse(readFileSync(join(folder, `${name}.json`), "utf8")) as ReleasedData;
   const options = { config: releasedConfig, env: timeOf(held) };
 
-  test(`${name}: opened, and all that it holds works`, {
+  test(`data written by release ${name} opens and works`, {
     skip: needs("faketime", "tar"),
     timeout,
   }, async (t) => {
@@ -56,7 +56,10 @@ for (const archive of globSync(join(folder, "data-*.tar.gz")).sort()) {
     await assertPrintsHeldJobs(t, box, held);
   });
 
-  test(`${name}: its backup restores`, { skip: needs("faketime", "tar"), timeout }, async (t) => {
+  test(`a backup written by release ${name} restores`, {
+    skip: needs("faketime", "tar"),
+    timeout,
+  }, async (t) => {
     const directory = await unpackArchive(t, archive);
     const data = join(directory, "afresh");
     await mkdir(data);

@@ -22,7 +22,7 @@ const bothOnOne = [
   attribute("page-ranges", tags.rangeOfInteger, { from: 3, to: 4 }),
 ];
 
-test("two chosen pages on a side, sent by a print server: they come out, on one side, at its price", {
+test("two selected pages sent 2-up by a print server print on one side and cost one side", {
   skip: noCupsd(),
   timeout: 120_000,
 }, async (t) => {
@@ -43,7 +43,7 @@ test("two chosen pages on a side, sent by a print server: they come out, on one 
   );
 });
 
-test("two chosen pages on a side, at the printer of a print server: the same, where it would choose among the sides", {
+test("two selected pages sent 2-up to a print server's printer also print on one side", {
   skip: noCupsd() || needs("gs"),
   timeout: 120_000,
 }, async (t) => {
@@ -71,7 +71,7 @@ test("two chosen pages on a side, at the printer of a print server: the same, wh
 const completed = 9;
 
 for (const tell of ["held", "completed"] as const) {
-  test(`two jobs in a row through cupsd to a queue that tells ${tell}: both leave cupsd, both wait at the box`, {
+  test(`cupsd sends two jobs in a row to a queue that reports held jobs as ${tell}`, {
     skip: noCupsd(),
     timeout: 120_000,
   }, async (t) => {

@@ -10,7 +10,7 @@ import { pagesOn, sendThesis } from "./finish-fixture.ts";
 import { fetchUser, waitForEndedJobs } from "./hall.ts";
 import { startTwoPrinters } from "./rerouting-fixture.ts";
 
-test("a jammed printer's page sends two documents to the library, and names the confidential one", {
+test("a jammed printer's page reroutes two jobs to another printer, and lists the confidential one", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {

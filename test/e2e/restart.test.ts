@@ -25,7 +25,7 @@ async function restart(box: TestBox): Promise<void> {
   });
 }
 
-test("a setting takes effect by a restart at the same addresses, and the box still prints and is stopped", async (t) => {
+test("a restart applies a setting and keeps the addresses, and the box still prints and shuts down", async (t) => {
   const { box } = await startHallInOwnProcess(t);
   const changed = await set(box, { "box.name": "library", "spool.maxJobs": "40000" });
   assert.deepEqual([changed.waits, changed.revision], [true, 1]);

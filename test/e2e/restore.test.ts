@@ -69,7 +69,7 @@ async function restore(box: TestBox, { id, confirm }: RestoreView): Promise<void
   });
 }
 
-test("restored while the box runs: the credit, the people and the certificate of then, and the books say who did it", {
+test("restoring on a running box brings back credit, users and certificate, and is audited", {
   skip: needs("pdftoppm"),
 }, async (t) => {
   const { box } = await startHallInOwnProcess(t, { box: { args: ["--https", "127.0.0.1:0"] } });
@@ -146,7 +146,7 @@ test("restored while the box runs: the credit, the people and the certificate of
   assert.equal(await box.stop(), 0);
 });
 
-test("a file that is no whole backup of a box somebody runs: each fault has its sentence, and nothing is touched", async (t) => {
+test("each kind of invalid backup is refused with its own message, and no data changes", async (t) => {
   const { box } = await startHall(t);
   const unclaimed = await backup(t, box);
   await addAdministrator(box);
@@ -179,7 +179,7 @@ test("a file that is no whole backup of a box somebody runs: each fault has its 
   assert.equal((await fetchUser(box)).balance, 50_000);
 });
 
-test("a backup the box cannot start with: the old data is in force again, and the page and the log say why", async (t) => {
+test("if a restored backup cannot start, the old data returns and the reason is shown and logged", async (t) => {
   const other = await startBoxProcess({ config: `${hallConfig}currency: CHF\n` });
   t.after(async () => {
     await other.kill();
@@ -210,7 +210,7 @@ test("a backup the box cannot start with: the old data is in force again, and th
   );
 });
 
-test("over the pages, whoever is signed in shows their password once more", async (t) => {
+test("a restore from the console requires the administrator's password again", async (t) => {
   const { box } = await startHall(t);
   await addAdministrator(box);
   const { body } = await uploadBackup(box, await backup(t, box));
@@ -241,7 +241,7 @@ test("over the pages, whoever is signed in shows their password once more", asyn
   });
 });
 
-test("killed between the decision and the restart: the box starts with the one or the other, whole", async (t) => {
+test("a box killed just after a restore is confirmed starts with all the old or all the new data", async (t) => {
   const { box } = await startHallInOwnProcess(t);
   await addAdministrator(box);
   const { body } = await uploadBackup(box, await backup(t, box));

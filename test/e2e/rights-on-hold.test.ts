@@ -8,7 +8,7 @@ import { openConsole } from "./console.ts";
 import { startHall } from "./hall.ts";
 import { openPortalAsAmelie } from "./portal-person.ts";
 
-test("a key's card holds a later role back until it is confirmed", {
+test("a card added by an API key suspends a role granted later until the card is confirmed", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {

@@ -29,7 +29,7 @@ const departments = isSweep ? ["Physique", "Chimie", "=1+1"] : ["Physique", "=1+
 
 const rowsAt = async (box: TestBox): Promise<number> => (await box.rows()).length;
 
-test("three boxes make the same files of a report, and mail it once though the one that decides dies", {
+test("three boxes produce identical report files, and mail a report once even if the leader dies", {
   skip,
   timeout: timeoutMs,
 }, async (t) => {

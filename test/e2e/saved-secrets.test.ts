@@ -28,7 +28,7 @@ async function assertAsksAgain(method: string, path: string, body: object): Prom
   assert.match(response.text, /not sent to another server|ni à un autre serveur/);
 }
 
-test("a directory's password stays with its server and its encryption, also in a trial", async () => {
+test("a saved directory password is not reused for another server or encryption mode, even in a test", async () => {
   const directory = { address: "ldap://127.0.0.1", base: "dc=example", preset: "openldap", account: "cn=r" };
   const path = "sources/school";
   await assertSaved("PUT", path, { directory, password: "plain-directory", paused: true });
@@ -50,7 +50,7 @@ test("a directory's password stays with its server and its encryption, also in a
   assert.equal((await assertSaved("PUT", path, { directory: elsewhere })).password, false);
 });
 
-test("a sign-in service's secret stays with its issuer, also by way of another kind", async () => {
+test("a saved single sign-on secret is not reused for another issuer, even after a change of protocol", async () => {
   const path = "sign-in-services/school";
   await assertSaved("PUT", path, {
     kind: "oidc",
@@ -64,7 +64,7 @@ test("a sign-in service's secret stays with its issuer, also by way of another k
   assert.equal((await assertSaved("PUT", path, { kind: "oidc" })).secret, false);
 });
 
-test("a payment provider's key stays with its address; the webhook's signing secret need not be typed again", async () => {
+test("a saved payment key is not reused for another URL, but the webhook signing secret is kept", async () => {
   const path = "payment-contracts/cards";
   const key = "sk_test_plainstripe00000000";
   const fields = { key, endpoint: "whsec_plainsigning", address: "https://127.0.0.1:9" };
@@ -74,7 +74,7 @@ test("a payment provider's key stays with its address; the webhook's signing sec
   await assertSaved("PUT", path, { fields: { key, address: "https://127.0.0.2:9" } });
 });
 
-test("a mail password stays with its server, and is deleted with it", async () => {
+test("a saved mail password is not reused for another server, and is deleted with its server", async () => {
   for (const section of ["mail", "mail.second", "mail.third", "mailToPrint"]) {
     const change = (values: Record<string, string | null>) => ({
       values: Object.fromEntries(Object.entries(values).map(([name, text]) => [`${section}.${name}`, text])),
@@ -91,7 +91,7 @@ test("a mail password stays with its server, and is deleted with it", async () =
   }
 });
 
-test("the key for mail by OAuth stays with its mailboxes and servers, and is deleted with them", async () => {
+test("a saved mail OAuth key is tied to its mailboxes and servers, and is deleted with them", async () => {
   const setup = { provider: "google", sender: "print@school.example" };
   const secret = "plain-mail-key";
   const assertRefused = async (method: "PUT" | "POST", path: string, body: object): Promise<void> =>
@@ -128,7 +128,7 @@ test("the key for mail by OAuth stays with its mailboxes and servers, and is del
   assert.equal((await saveSettings({ "mail.server": null }))["mail.oauth.secret"]?.source, "default");
 });
 
-test("a printer's passwords stay with its host", async () => {
+test("a printer's saved passwords are not reused for another host", async () => {
   const uri = (await hall()).printer.uri;
   const moved = { uri: uri.replace("127.0.0.1", "127.0.0.2") };
   const snmp = { user: "reader", password: "plain-snmp-user" };
@@ -144,7 +144,7 @@ test("a printer's passwords stay with its host", async () => {
   await assertSaved("PUT", "printers/office", { ...moved, snmp, accounting });
 });
 
-test("a file server's password stays with its server, and is deleted with the folder", async () => {
+test("a saved file server password is not reused for another server, and is deleted with the folder", async () => {
   await assertSaved("PUT", "scanning", { folder: { path: "//127.0.0.1/scans", password: "plain-share" } });
   const elsewhere = { folder: { path: "//127.0.0.2/scans" } };
   await assertAsksAgain("PUT", "scanning", elsewhere);
@@ -168,7 +168,7 @@ test("a webhook's password reaches its receiver, and is not shown", async (t) =>
   assert.doesNotMatch((await send("GET", "webhooks")).text, /plain-webhook/);
 });
 
-test("the password in a setting's address is never shown, and stays with that address", async () => {
+test("a password in a setting's URL is never shown or reused for another URL", async () => {
   const save = (server: string) => ({ values: { "updates.server": server } });
   await assertSaved("PATCH", "settings", save("https://box:un@seen@127.0.0.1:9/quoin.update"));
   const shown = (await send("GET", "settings")).text;

@@ -31,7 +31,7 @@ const tapCard = (box: TestBox, number = "C0FFEE"): Promise<unknown> =>
     body: { number },
   });
 
-test("scans sent by FTP and by mail are of the person at the terminal, and wait for their folder while the file server is away", {
+test("scans by FTP and mail belong to the terminal's user, and are queued while the file server is down", {
   skip: needs("curl", "smbd", "smbclient", "root"),
 }, async (t) => {
   await using server = await startFileServer({ password: "secret" });
@@ -99,7 +99,7 @@ test("scans sent by FTP and by mail are of the person at the terminal, and wait 
   assert.deepEqual(await readFile(join(server.folder, "amelie", "Scan0002.pdf")), document);
 });
 
-test("an Internet fax of a person with the right is sent on and charged as a fax; any other is refused at the scanner", async (t) => {
+test("an Internet fax is forwarded and charged only for a user with the fax right", async (t) => {
   await using server = await startSmtpServer();
   const smtp = await freePort();
   const mail = `mail: { server: 127.0.0.1, port: ${server.port}, encryption: none, sender: print@school.example, anomalies: [] }\n`;
@@ -151,7 +151,7 @@ test("an Internet fax of a person with the right is sent on and charged as a fax
   await assert.rejects(fax(), /550 5.1.1/);
 });
 
-test("a scan is started at the screen, set up in the console, and found on its owner's page", {
+test("a scanner is set up in the console, started at the touch screen, and its scan appears in the portal", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
@@ -231,7 +231,7 @@ test("a scan is started at the screen, set up in the console, and found on its o
   await desk.assertAccessible();
 });
 
-test("a jam in the feeder and half a file by FTP are told at the screen, on the owner's page and in the file's name", {
+test("an incomplete scan is flagged on the touch screen, in the portal and in its file name", {
   skip: needs("chromium-headless-shell", "curl"),
   timeout,
 }, async (t) => {

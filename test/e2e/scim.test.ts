@@ -7,7 +7,7 @@ import { sizes, browserTestMs as timeout } from "./browser.ts";
 import { openConsole } from "./console.ts";
 import { fetchUser, startHall } from "./hall.ts";
 
-test("a school that pushes by SCIM gets its people in and its leavers out", {
+test("users pushed by SCIM get accounts, and disabled ones are closed", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {

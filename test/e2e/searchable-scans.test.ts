@@ -51,7 +51,10 @@ const tapCard = (box: TestBox): Promise<unknown> =>
     body: { number: "C0FFEE" },
   });
 
-test("a word of page 7 is found in the PDF that arrived in Nextcloud", { skip, timeout }, async (t) => {
+test("a scan delivered to Nextcloud is searchable, down to a word on page 7", {
+  skip,
+  timeout,
+}, async (t) => {
   const front = scanSheet(letterLines);
   const seventh = scanSheet([...letterLines, "Visite du planétarium"], { turn: 180 });
   const blank = scanSheet([]);
@@ -105,7 +108,7 @@ test("a word of page 7 is found in the PDF that arrived in Nextcloud", { skip, t
 });
 
 if (isSweep)
-  test("scans by FTP and mail outlast kill -9 and a cloud that is away, as set up in console and portal", {
+  test("scans by FTP and mail survive SIGKILL and a cloud outage", {
     skip: skip || needs("chromium-headless-shell"),
     timeout,
   }, async (t) => {
@@ -123,49 +126,52 @@ mail: { server: 127.0.0.1, port: ${mails.port}, encryption: none, sender: print@
       params: { scanner: "copier" },
       body,
     });
-    await t.test("the administrator allows, and Amélie connects her folder", async (step) => {
-      const desk = await openConsole(step, first, {}, "/admin/scans");
-      await desk.page.getByRole("switch", { name: say("fr", "admin.scans.searchable") }).click();
-      await desk.page.getByRole("switch", { checked: true }).waitFor({ state: "attached" });
-      await desk.page.getByRole("button", { name: say("fr", "admin.scans.to") }).click();
-      await desk.page.getByLabel(say("fr", "admin.scans.cloud-servers")).fill(cloud.origin);
-      await desk.page.getByLabel(say("fr", "admin.scans.recipients")).fill("@Town.example");
-      await desk.page.getByRole("button", { name: say("fr", "page.save") }).click();
-      await until(
-        "the lists",
-        async () => (await first.client.call("GET /api/v1/scanning", {})).recipients[0],
-      );
-      await takePictures(desk, "searchable-console");
-      const portal = await openPortalAsAmelie(step, first, { size: "phone" });
-      const { page } = portal;
-      await tab(page, "portal.account").click();
-      await expandSections(page, "portal.scanning");
-      await page.getByLabel(say("fr", "portal.scanning.url")).fill(`${cloud.origin}/Scans`);
-      await page.getByLabel(say("fr", "portal.scanning.login")).fill(cloud.account.login);
-      const connect = async (secret: string): Promise<void> => {
-        await page.getByLabel(say("fr", "portal.scanning.password")).fill(secret);
-        await page.getByRole("button", { name: say("fr", "portal.scanning.connect") }).click();
-      };
-      await connect("wrong");
-      await page.getByText(say("fr", "detail.cloud-password")).waitFor();
-      await takePictures(portal, "searchable-settings");
-      await connect(cloud.account.password);
-      await page.getByLabel(say("fr", "portal.scanning.prefersCloud")).waitFor();
-      const exported = await (
-        await page.request.get(new URL("/api/v1/me/data", first.ready.http).href)
-      ).text();
-      assert.ok(exported.includes(`<td>${cloud.origin}/Scans/`) && !exported.includes('"secret"'));
-      await first.client.call("PUT /api/v1/scanning", {
-        body: { folder: { path: "//files.example/scans" } },
-      });
-      const screen = await openKioskScreen(step, first, { size: { width: 800, height: 480 } });
-      await screen.card();
-      await screen.press(say("fr", "kiosk.scan"));
-      await screen.page.getByRole("button", { name: say("fr", "scan.to.cloud"), pressed: true }).waitFor();
-      await screen.picture("searchable-kiosk-800");
-      await screen.resize({ width: 390, height: 844 });
-      await screen.picture("searchable-kiosk-390");
-    });
+    await t.test(
+      "an administrator allows a cloud server, and a user connects their scan folder",
+      async (step) => {
+        const desk = await openConsole(step, first, {}, "/admin/scans");
+        await desk.page.getByRole("switch", { name: say("fr", "admin.scans.searchable") }).click();
+        await desk.page.getByRole("switch", { checked: true }).waitFor({ state: "attached" });
+        await desk.page.getByRole("button", { name: say("fr", "admin.scans.to") }).click();
+        await desk.page.getByLabel(say("fr", "admin.scans.cloud-servers")).fill(cloud.origin);
+        await desk.page.getByLabel(say("fr", "admin.scans.recipients")).fill("@Town.example");
+        await desk.page.getByRole("button", { name: say("fr", "page.save") }).click();
+        await until(
+          "the lists",
+          async () => (await first.client.call("GET /api/v1/scanning", {})).recipients[0],
+        );
+        await takePictures(desk, "searchable-console");
+        const portal = await openPortalAsAmelie(step, first, { size: "phone" });
+        const { page } = portal;
+        await tab(page, "portal.account").click();
+        await expandSections(page, "portal.scanning");
+        await page.getByLabel(say("fr", "portal.scanning.url")).fill(`${cloud.origin}/Scans`);
+        await page.getByLabel(say("fr", "portal.scanning.login")).fill(cloud.account.login);
+        const connect = async (secret: string): Promise<void> => {
+          await page.getByLabel(say("fr", "portal.scanning.password")).fill(secret);
+          await page.getByRole("button", { name: say("fr", "portal.scanning.connect") }).click();
+        };
+        await connect("wrong");
+        await page.getByText(say("fr", "detail.cloud-password")).waitFor();
+        await takePictures(portal, "searchable-settings");
+        await connect(cloud.account.password);
+        await page.getByLabel(say("fr", "portal.scanning.prefersCloud")).waitFor();
+        const exported = await (
+          await page.request.get(new URL("/api/v1/me/data", first.ready.http).href)
+        ).text();
+        assert.ok(exported.includes(`<td>${cloud.origin}/Scans/`) && !exported.includes('"secret"'));
+        await first.client.call("PUT /api/v1/scanning", {
+          body: { folder: { path: "//files.example/scans" } },
+        });
+        const screen = await openKioskScreen(step, first, { size: { width: 800, height: 480 } });
+        await screen.card();
+        await screen.press(say("fr", "kiosk.scan"));
+        await screen.page.getByRole("button", { name: say("fr", "scan.to.cloud"), pressed: true }).waitFor();
+        await screen.picture("searchable-kiosk-800");
+        await screen.resize({ width: 390, height: 844 });
+        await screen.picture("searchable-kiosk-390");
+      },
+    );
 
     await cloud.stop();
     await tapCard(first);
@@ -192,24 +198,21 @@ mail: { server: 127.0.0.1, port: ${mails.port}, encryption: none, sender: print@
       await tapCard(box);
       await sendScan(copier, "Devis.jpg", scanSheet(letterLines));
       await waitForScans(box, 1, ({ problem }) => problem === "cloud-server");
-      await t.test(
-        "her server is no longer allowed, and she mails the scan to the town hall",
-        async (step) => {
-          const portal = await openPortalAsAmelie(step, box, { size: "phone" });
-          await portal.page.getByRole("button", { name: say("fr", "portal.scans.other") }).click();
-          const field = portal.page.getByLabel(say("fr", "portal.scans.other.address"));
-          await field.fill("desk@town.example");
-          await takePictures(portal, "searchable-scans");
-          await field.press("Enter");
-          assert.match((await mails.mail(({ to }) => to.includes("desk@town.example"))).text, /Devis\.pdf/);
-          assert.doesNotMatch(JSON.stringify(await listScans(box)), /town/);
-          const desk = await openWindow(step, await openBrowser(step), {});
-          await signInDirectly(desk, box, "odile");
-          await desk.page.goto(new URL("/admin/scans", box.ready.http).href);
-          await desk.page.getByText(say("fr", "scan.text.pdf-a")).first().waitFor();
-          await takePictures(desk, "searchable-list");
-        },
-      );
+      await t.test("a user whose cloud server is no longer allowed mails the scan instead", async (step) => {
+        const portal = await openPortalAsAmelie(step, box, { size: "phone" });
+        await portal.page.getByRole("button", { name: say("fr", "portal.scans.other") }).click();
+        const field = portal.page.getByLabel(say("fr", "portal.scans.other.address"));
+        await field.fill("desk@town.example");
+        await takePictures(portal, "searchable-scans");
+        await field.press("Enter");
+        assert.match((await mails.mail(({ to }) => to.includes("desk@town.example"))).text, /Devis\.pdf/);
+        assert.doesNotMatch(JSON.stringify(await listScans(box)), /town/);
+        const desk = await openWindow(step, await openBrowser(step), {});
+        await signInDirectly(desk, box, "odile");
+        await desk.page.goto(new URL("/admin/scans", box.ready.http).href);
+        await desk.page.getByText(say("fr", "scan.text.pdf-a")).first().waitFor();
+        await takePictures(desk, "searchable-list");
+      });
     } finally {
       await box.kill();
     }

@@ -72,7 +72,7 @@ async function secureHall(t: TestContext) {
   return { ...all, ipp: portOf(all.box.ready.ipp), ipps: portOf(all.box.ready.ipps) };
 }
 
-test("a password over TLS proves who sent it: a direct queue prints at once and charges; in the clear it is not taken", async (t) => {
+test("a password authenticates a job for direct printing over TLS, and is not accepted without TLS", async (t) => {
   const { box, printer, ipp, ipps } = await secureHall(t);
   await addQueue(box, "desk", { mode: "direct", least: "proven" });
   const plain = await sendIpp(ipp, print("desk", { headers: basic("amelie", "correct horse") }));
@@ -93,7 +93,7 @@ test("a password over TLS proves who sent it: a direct queue prints at once and 
   assert.deepEqual([printer.paper.length, (await fetchUser(box)).balance], [3, 47_000]);
 });
 
-test("a personal address proves its owner and prints by itself on a direct queue; ended, it leads nowhere", async (t) => {
+test("a personal queue URL authenticates its owner for direct printing until it is revoked", async (t) => {
   const { box, printer } = await startHall(t);
   await addQueue(box, "desk", { mode: "direct" });
   const { uri, token } = await box.client.call("POST /api/v1/users/{login}/queue-tokens", {
@@ -114,7 +114,7 @@ test("a personal address proves its owner and prints by itself on a direct queue
   assert.equal((await fetchUser(box)).balance, 47_000);
 });
 
-test("a mere name on a direct queue is held; Release-Job does not help; the card does", async (t) => {
+test("an unauthenticated job on a direct queue is held for a card, despite Release-Job", async (t) => {
   const { box, printer } = await startHallInOwnProcess(t);
   await addQueue(box, "desk", { mode: "direct" });
   const port = portOf(box.ready.ipp);
@@ -137,7 +137,7 @@ test("a mere name on a direct queue is held; Release-Job does not help; the card
   assert.deepEqual([printer.paper.length, (await fetchUser(box)).balance], [3, 47_000]);
 });
 
-test("below a queue's least a job is nobody's: in no list, never released, until an operator assigns it and says why", async (t) => {
+test("a job below its queue's authentication level is hidden until an operator assigns it with a reason", async (t) => {
   const { box, printer } = await startHall(t);
   await addQueue(box, "safe", { mode: "pull", least: "proven" });
   const sent = await sendIpp(portOf(box.ready.ipp), print("safe"));
@@ -180,7 +180,7 @@ test("below a queue's least a job is nobody's: in no list, never released, until
   assert.equal((await fetchUser(box)).balance, 47_000);
 });
 
-test("a tracked queue prints at once: a mere name is recorded and charged to nobody, a proven person pays", async (t) => {
+test("a tracking-only queue prints at once, and charges only authenticated senders", async (t) => {
   const { box, printer, ipp, ipps } = await secureHall(t);
   await addQueue(box, "lab", { mode: "tracked" });
   assert.equal((await sendIpp(ipp, print("lab"))).status, statuses.ok);
@@ -202,7 +202,7 @@ test("a tracked queue prints at once: a mere name is recorded and charged to nob
   assert.equal(printer.paper.length, 6);
 });
 
-test("another address sees that a job is there and nothing of it, and cannot cancel it; the sender can", async (t) => {
+test("another computer sees only that a job exists, and only its sender can cancel it", async (t) => {
   const { box } = await startHall(t);
   const port = portOf(box.ready.ipp);
   const sent = await sendIpp(port, print("school", { operation: [] }));
@@ -253,7 +253,7 @@ test("Identify-Printer shows at the terminals beside the queue's printers, and a
   assert.match(await readScreenText(box), /Nothing to print/);
 });
 
-test("with a PIN it comes out once that is typed, beside the card; the sheet with its owner's name before it costs nothing", async (t) => {
+test("a PIN-protected job needs both card and PIN, and its cover sheet is free", async (t) => {
   const { box, printer } = await startHall(t);
   const operation = [attribute("job-password", tags.octetString, Buffer.from("2468"))];
   await sendIpp(
@@ -328,7 +328,7 @@ const systems = [
   },
 ] as const;
 
-test("whatever system it comes from, three pages on both sides are two sheets of the person whose address was added there", async (t) => {
+test("from any operating system, a three-page duplex job is two sheets for the personal URL's owner", async (t) => {
   const { box } = await startHall(t);
   const params = { login: "amelie" };
   const { token } = await box.client.call("POST /api/v1/users/{login}/queue-tokens", {
@@ -380,7 +380,7 @@ test("whatever system it comes from, three pages on both sides are two sheets of
   );
 });
 
-test("a computer's domain and a phone's capitals lead to the same person and queue, and the printer hears her login", async (t) => {
+test("domain prefixes and capitals resolve to the same user and queue, and the printer gets the login", async (t) => {
   const { box, printer, ipp, ipps } = await secureHall(t);
   await addQueue(box, "desk", { mode: "pull" });
   for (const user of ["SCHOOL\\amelie", "Amelie@school.example"])

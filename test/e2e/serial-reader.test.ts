@@ -55,7 +55,7 @@ async function signedInAndOut(box: BoxProcess, present: () => Promise<void>): Pr
   await waitForScreenState(box, "idle", 2_000);
 }
 
-test("a card at a reader on a line opens the session, before and after the reader is pulled out", {
+test("a card at a serial reader starts a session, also after the reader is replugged", {
   skip: needs("socat"),
 }, async (t) => {
   const data = await newDirectory();
@@ -113,7 +113,7 @@ test("a card at a reader on a line opens the session, before and after the reade
   assert.equal(await box.stop(), 0);
 });
 
-test("cards given by command go through the simulated reader, and are refused where there is none", {
+test("cards sent by command need a simulated reader", {
   skip: needs("socat"),
 }, async (t) => {
   const data = await newDirectory();
@@ -135,7 +135,7 @@ test("cards given by command go through the simulated reader, and are refused wh
   assert.equal(keys.state, "code", "the simulated keypad is there");
 });
 
-test("settings that name no driver of ours keep the box from starting, with the terminal, the device and what to write", async (t) => {
+test("an unknown device driver stops start-up with a message naming the terminal, device and fix", async (t) => {
   const data = await newDirectory();
   t.after(() => removeDirectory(data));
   const wrong = `terminals: [{ name: hall, devices: [{ driver: serial-lin }, { driver: serial-line, options: { baudRate: fast } }] }]\n`;

@@ -35,7 +35,7 @@ async function run(box: TestBox, name: ServiceName): Promise<string> {
   return `${result?.passed ? "passed" : "failed"}: ${result?.sentence}`;
 }
 
-test("the directory's test signs in and reads", { skip: needs("slapd", "openssl") }, async () => {
+test("the directory connection check binds and reads", { skip: needs("slapd", "openssl") }, async () => {
   const { box } = await shared();
   const save = async (address: string, password: string) => {
     const directory = {
@@ -61,7 +61,7 @@ test("the directory's test signs in and reads", { skip: needs("slapd", "openssl"
   assert.match(await run(box, "directory"), /^failed: Lycée/);
 });
 
-test("the sign-in test asks every offered provider, and names the one that is down", async () => {
+test("the sign-in check contacts every enabled provider and names the one that is down", async () => {
   const { box } = await shared();
   await set(box, { names: "[localhost]" });
   const [cas, oidc, saml] = await Promise.all([
@@ -94,7 +94,7 @@ test("the sign-in test asks every offered provider, and names the one that is do
   assert.match(results.join("\n"), /^passed.*\nfailed: The cas.*\nfailed: The oidc.*\nfailed: The saml.*$/);
 });
 
-test("the payment test orders a page with the contract's key", async () => {
+test("the payment check creates a checkout with the contract's key", async () => {
   const { box } = await shared();
   // Without a name the box expects no notifications, so the provider need not list an address for them.
   await set(box, { names: "[]" });
@@ -118,7 +118,7 @@ test("the payment test orders a page with the contract's key", async () => {
   assert.match(await run(box, "payment"), /^failed: Cards doesn't answer/);
 });
 
-test("the network test checks that the box's name leads to the box", async () => {
+test("the network check verifies that the box's host name resolves to it", async () => {
   const { box } = await shared();
   await set(box, { names: "[localhost]" });
   assert.match(await run(box, "network"), /^failed: localhost leads to .*not one of your boxes/);
@@ -129,7 +129,9 @@ test("the network test checks that the box's name leads to the box", async () =>
   assert.match(await run(boxes.at(0), "network"), /^passed/);
 });
 
-test("the mailbox test signs in, and takes no mail", { skip: needs("dovecot", "root") }, async () => {
+test("the mailbox check signs in without consuming any mail", {
+  skip: needs("dovecot", "root"),
+}, async () => {
   const { box } = await shared();
   {
     await using mailbox = await startDovecot();
@@ -148,7 +150,7 @@ test("the mailbox test signs in, and takes no mail", { skip: needs("dovecot", "r
   assert.match(await run(box, "mail-to-print"), /^failed/);
 });
 
-test("the tests of scans and of backups write to and read from the file server", {
+test("the scan and backup checks write to and read from the file server", {
   skip: needs("smbd", "smbclient", "root"),
 }, async () => {
   const { box } = await shared();
@@ -182,7 +184,7 @@ test("the tests of scans and of backups write to and read from the file server",
   assert.match(await runBoth(), /^false.*ne répond pas.*\nfailed.*doesn't answer/);
 });
 
-test("the updates' test reads the offered version, and takes no error page for one", async (t) => {
+test("the update check reads the available version, and does not mistake an error page for one", async (t) => {
   let answer = { status: 200, text: 'quoin update 1\n{"version":"9.1.0"}\nsignature\n' };
   const server = createServer((_, response) => response.writeHead(answer.status).end(answer.text));
   await once(server.listen(0, "127.0.0.1"), "listening");

@@ -18,7 +18,7 @@ const run = async (name: ServiceName) =>
 const set = async (values: Record<string, string>) =>
   (await call()).call("PATCH /api/v1/settings", { body: { values } });
 
-test("what is not set up is off, and has no test", async () => {
+test("a service that is not configured is shown as off and has no check", async () => {
   const { names } = await (await call()).call("GET /api/v1/unused-services", {});
   for (const name of ["directory", "payment", "scans", "print-room", "vouchers", "copiers"] as const) {
     assert.ok(names.includes(name), name);
@@ -27,7 +27,7 @@ test("what is not set up is off, and has no test", async () => {
   }
 });
 
-test("vouchers are on from the first batch", async () => {
+test("the voucher service is shown as on once a batch exists", async () => {
   await (await call()).call("POST /api/v1/vouchers", {
     body: { title: "Prize", amount: 20_000 as never, count: 3 },
   });
@@ -69,7 +69,7 @@ test("the backup test reads the stored file, and notices when it is cut short or
   assert.equal((await run("backup")).test?.passed, false);
 });
 
-test("the guests' test fails while their queue does not exist", async () => {
+test("the guest printing check fails if its queue does not exist", async () => {
   await set({ "visits.open": "true", "visits.queue": "nowhere" });
   assert.equal((await run("guests")).test?.passed, false);
   await set({ "visits.queue": "" });

@@ -83,7 +83,10 @@ test("CAS: an administrator adds the service, tries it and switches it on; a stu
   await phone.page.getByLabel("Identifiant").waitFor();
 });
 
-test("OpenID Connect: a student signs in, and out of both", { skip, timeout }, async (t) => {
+test("OpenID Connect: a student signs in, and then out of both the box and the provider", {
+  skip,
+  timeout,
+}, async (t) => {
   const here = await namedHall(t);
   const oidc = await startOidcProvider({ "7": { preferred_username: "amelie" } });
   t.after(() => oidc.close());
@@ -101,7 +104,7 @@ test("OpenID Connect: a student signs in, and out of both", { skip, timeout }, a
   await page.getByLabel("Identifiant").waitFor();
 });
 
-test("SAML: the answer comes by a form of the provider's page", { skip, timeout }, async (t) => {
+test("SAML: a user signs in through a form posted by the provider's page", { skip, timeout }, async (t) => {
   const here = await namedHall(t);
   const saml = await startSamlProvider({ amelie: { mail: "amelie@school.example" } });
   t.after(() => saml.close());
@@ -118,7 +121,7 @@ test("SAML: the answer comes by a form of the provider's page", { skip, timeout 
   await page.getByText(say("fr", "refused.provider-refused")).waitFor();
 });
 
-test("two steps: an administrator sets up an app, and signs in with its code", {
+test("an administrator sets up an authenticator app and signs in with its code", {
   skip,
   timeout,
 }, async (t) => {

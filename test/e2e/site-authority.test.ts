@@ -18,7 +18,7 @@ import { startHallInOwnProcess } from "./hall.ts";
 const skip = needs("chromium-headless-shell", "slapd", "openssl");
 const file = (name: string, buffer: Buffer) => ({ name, buffer, mimeType: "application/octet-stream" });
 
-test("a technician chooses the school's authority: webhook, mail and directory work until it is removed", {
+test("the site's CA is trusted for webhooks, mail and directories until it is removed", {
   skip,
   timeout,
 }, async (t) => {

@@ -12,7 +12,7 @@ import { restartBoxProcess, startHallInOwnProcess } from "./hall.ts";
 import { pushUser } from "./scim-push.ts";
 import { readQrCode, readText } from "./slip-reader.ts";
 
-test("the slips of a new school year and pushed people last through kill -9 and a restore", {
+test("password slips and SCIM users survive SIGKILL and a restore", {
   skip: needs("pdftoppm", "zbarimg"),
 }, async (t) => {
   let { box } = await startHallInOwnProcess(t);

@@ -13,7 +13,7 @@ import { readQrCode, readText } from "./slip-reader.ts";
 
 const pupils = isSweep ? 3_000 : 300;
 
-test(`a list of ${pupils} names becomes accounts and slips by class, and a pupil signs in with one`, {
+test(`a list of ${pupils} names becomes accounts and password slips, and a pupil signs in with one`, {
   skip: needs("pdftoppm"),
 }, async (t) => {
   const { box } = await startHall(t);
@@ -57,7 +57,7 @@ test(`a list of ${pupils} names becomes accounts and slips by class, and a pupil
   assert.deepEqual(await box.quoin("import", "--undo", String(id)), { undone: pupils, kept: 0 });
 });
 
-test("the console gives slips after an import, and a phone signs in with the QR code after a press", {
+test("the console issues password slips after an import, and a phone signs in with a slip's QR code", {
   skip: needs("chromium-headless-shell", "pdftoppm", "zbarimg"),
   timeout,
 }, async (t) => {

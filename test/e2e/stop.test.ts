@@ -14,7 +14,7 @@ import { openPortalAsAmelie } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
 
-test("from the command line: a jammed job is stopped and says what it cost, a printing one is deleted, a refund and the books follow at once", {
+test("commands stop, delete and refund jobs, and the ledger reflects each immediately", {
   timeout: 120_000,
 }, async (t) => {
   const { box, printer } = await startHall(t);
@@ -92,7 +92,7 @@ test("from the command line: a jammed job is stopped and says what it cost, a pr
   assert.match(stdout, /stopped +\d+ +Poster +hall +.*jam/i);
 });
 
-test("in the portal: the printer that was chosen prints, whatever the box says meanwhile, and its owner stops it", {
+test("the portal prints on the chosen printer despite live updates, and the owner can stop the job", {
   skip,
   timeout,
 }, async (t) => {

@@ -97,7 +97,7 @@ async function copyStoppedBox(t: TestContext): Promise<StoppedBox> {
   return { ...box, data };
 }
 
-test("16 flipped bytes in the data file: named, kept aside, never served; a backup brings everything back", async (t) => {
+test("a corrupted data file is reported, moved aside and never served, and a backup restores it", async (t) => {
   const box = await copyStoppedBox(t);
   const { backup, before } = box;
   const file = join(box.data, "store/store.lmdb");
@@ -114,7 +114,7 @@ test("16 flipped bytes in the data file: named, kept aside, never served; a back
   await assertUnchanged(await restartBoxProcess(t, box.data), before);
 });
 
-test("16 flipped bytes in the books: the box says so at its start, verify names the row, and a backup brings everything back", async (t) => {
+test("a corrupted ledger is reported at start-up, verify finds the row, and a backup restores it", async (t) => {
   const box = await copyStoppedBox(t);
   const { backup, before } = box;
   const file = join(box.data, "books.sqlite");
@@ -141,7 +141,7 @@ for (const { story, put } of [
   { story: "put back from before the last payment", put: (old: string, file: string) => cp(old, file) },
   { story: "lost", put: () => Promise.resolve() },
 ]) {
-  test(`books ${story}: whole in themselves, and still told, for the accounts know better`, async (t) => {
+  test(`a self-consistent ledger that disagrees with the balances is reported: ${story}`, async (t) => {
     const box = await copyStoppedBox(t);
     for (const name of await readdir(box.data))
       if (name.startsWith("books.sqlite")) await rm(join(box.data, name));
@@ -186,7 +186,7 @@ async function assertUnchanged(
   assert.deepEqual(await findContradictions(box.data), []);
 }
 
-test("flipped bytes in a waiting document: its owner is told, nothing is printed or charged, and others print", async (t) => {
+test("a corrupted held document is reported to its owner and not charged, and other jobs print", async (t) => {
   const { box, printer } = await startHall(t);
   const number = await printJob(box.ready.ipp, buildCalibrationPdf("Spoiled"), "amelie", "Spoiled");
   await waitForPricedJob(box);
@@ -220,7 +220,7 @@ test("flipped bytes in a waiting document: its owner is told, nothing is printed
   assert.match(left.sentence ?? "", /damaged/, "from now on its owner reads why");
 });
 
-test("a backup put back into a new directory: balances, cards and codes as before; refused while a box runs there", async (t) => {
+test("a backup restores balances, cards and codes into a new directory, unless a box is running there", async (t) => {
   const { box } = await startHall(t);
   await box.quoin("code", "set", "amelie", "482913");
   await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Printed");
@@ -297,7 +297,7 @@ test("SIGTERM while a job prints: the box ends at once, and the next start charg
   assert.equal((await fetchUser(life)).balance, 47_000);
 });
 
-test("a second daemon on the same data: it ends with 3 and a sentence, and the first works on", async (t) => {
+test("a second daemon on the same data exits with 3 and a message, and the first keeps running", async (t) => {
   const { box } = await startHall(t);
   const { code, output } = await startExpectingFailure(box.data);
   assert.equal(code, 3);
@@ -309,7 +309,7 @@ test("a second daemon on the same data: it ends with 3 and a sentence, and the f
 
 const [submissions, killedAfter] = isSweep ? [200, 120] : [40, 20];
 
-test(`kill −9 amid ${submissions} submissions: every acknowledged job waits afterwards, once, and none comes twice`, async (t) => {
+test(`after SIGKILL during ${submissions} submissions, every acknowledged job is held exactly once`, async (t) => {
   const { box } = await startHallInOwnProcess(t);
   const acknowledged = new Map<string, number>();
   const titles = Array.from({ length: submissions }, (_, i) => `Leaflet ${i}`);

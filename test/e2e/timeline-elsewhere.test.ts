@@ -27,7 +27,7 @@ async function provokeRefusal(box: TestBox, title: string, waiting: number): Pro
   await assert.rejects(box.client.call("POST /api/v1/jobs/{job}/release", release));
 }
 
-test("refused at another box, and refused while it was cut off: the timeline says so everywhere", {
+test("a print refused at another box, even an offline one, appears in the user's timeline everywhere", {
   skip: needs("etcd"),
   timeout: 240_000,
 }, async (t) => {

@@ -99,7 +99,7 @@ async function openKey(box: TestBox, scope: string): Promise<Endpoint> {
   return { url: box.ready.http, token };
 }
 
-test("only the roles and keys that the manual names read titles, on any route", async () => {
+test("only the documented roles and API keys can read job titles, on any route", async () => {
   const { box, jobs } = await (planted ??= plantTitles());
   const paths = listPaths(jobs);
   const screen = "terminals/hall/screen";
@@ -121,7 +121,7 @@ test("only the roles and keys that the manual names read titles, on any route", 
     assert.ok(seen.includes(path), `the auditor reads the title at ${path}`);
 });
 
-test("searching and sorting tell a technician no title, except in the department that they head", async () => {
+test("searching and sorting leak no job title to a technician, outside the department that they head", async () => {
   const { box, jobs } = await (planted ??= plantTitles());
   const caller = await signIn(box, "theo", { roles: ["technician", "department-head"] });
   const list = async (query: string): Promise<string[]> =>
@@ -138,7 +138,7 @@ test("searching and sorting tell a technician no title, except in the department
   assert.deepEqual(await look(), [[z, a], [printed], [a, z]]);
 });
 
-test("the real ledger gives a till's differences, and hides other sites' payments before it pages", async () => {
+test("the ledger lists a till's discrepancies, and filters out other sites' payments before paging", async () => {
   const { box } = await getHall();
   const socket = socketOf(box);
   await mustRequest(socket, "PUT tills/desk", {});

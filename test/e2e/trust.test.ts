@@ -14,7 +14,7 @@ import { password, submitSignIn } from "./console.ts";
 
 const skip = needs("chromium-headless-shell", "certutil");
 
-test("the browser warns, the page helps, the authority is installed, and the portal is an app", {
+test("the help page leads from a certificate warning to an installed CA and an installable portal", {
   skip,
   timeout,
 }, async (t) => {
@@ -72,7 +72,7 @@ test("the browser warns, the page helps, the authority is installed, and the por
   await trusting.page.evaluate("navigator.serviceWorker.ready.then(({ scope }) => scope)");
 });
 
-test("at an address nobody vouches for the account says what is missing, and the portal works", {
+test("with an untrusted certificate the portal works, and the account page says what is missing", {
   skip,
   timeout,
 }, async (t) => {

@@ -16,7 +16,7 @@ import {
   waitForScreen,
 } from "./hall.ts";
 
-test("an unknown card is its owner's after one code and a yes, and prints their document the next time", async (t) => {
+test("a user enrols an unknown card with their code and a confirmation, and then prints with it", async (t) => {
   const { box } = await startHall(t);
   const params = { login: "amelie" };
   await box.client.call("PUT /api/v1/users/{login}/code", { params, body: { code: "73915520" } });

@@ -20,7 +20,7 @@ import { pressKeys, releaseWithCard, waitForScreen } from "./hall.ts";
 const balance = async (box: TestBox): Promise<unknown> =>
   (await box.quoin("user", "show", "amelie"))["balance"];
 
-describe("a visit at the hall", () => {
+describe("printing by card at a terminal", () => {
   let box: BoxProcess;
   let printer: FakePrinter;
   before(async () => {
@@ -65,7 +65,7 @@ describe("a visit at the hall", () => {
   });
 });
 
-test("a printer that is the box itself, its own data, or nothing known is refused before it is stored", async () => {
+test("a printer URI that points at the box or its data, or is of an unknown kind, is refused", async () => {
   const box = await startBoxProcess();
   try {
     const own = box.ready.ipp;

@@ -39,7 +39,7 @@ const codeOn = async (page: Window["page"]): Promise<string> => {
 const open = (box: TestBox) =>
   box.client.call("PATCH /api/v1/settings", { body: { values: { "visits.open": "true" } } });
 
-test("scenario 12: four pages for 0.40, six digits, nobody else's documents, and no byte after an hour", {
+test("a visitor pays for and prints four pages with a six-digit code, and no data remains after an hour", {
   skip: needs("chromium-headless-shell", "faketime"),
   timeout,
 }, async (t) => {

@@ -8,7 +8,7 @@ import { addPerson } from "./box-process.ts";
 import { formCluster, startBoxes, until } from "./boxes.ts";
 import { fetchUser } from "./hall.ts";
 
-test("ten cards, each typed at two boxes at once for two people: ten credits, and twice ten answers", {
+test("ten vouchers, each redeemed at two boxes at once, are each credited once", {
   skip: needs("etcd"),
   timeout: 240_000,
 }, async () => {

@@ -58,7 +58,7 @@ async function lookUpAs(box: TestBox, login: string, change: object, number: str
   return requestApi({ url, headers: { cookie: cookieOf(session) } }, "GET", `/api/v1/jobs/${number}`);
 }
 
-test("a rule stamps name, date and a number that leads back to the job, within roles and until an erasure", {
+test("a watermark shows name, date and a number by which permitted roles trace the job until erasure", {
   skip,
 }, async (t) => {
   const { box: first, printer } = await startHallInOwnProcess(t);
@@ -97,7 +97,7 @@ test("a rule stamps name, date and a number that leads back to the job, within r
 });
 
 if (isSweep) {
-  test("an administrator adds the rule in the console, and types the number of a sheet into its search", {
+  test("an administrator adds a watermark rule in the console, and finds a job by its watermark number", {
     skip: skip || needs("chromium-headless-shell"),
     timeout,
   }, async (t) => {
@@ -157,7 +157,7 @@ if (isSweep) {
     assert.deepEqual([printer.documents.length, (await fetchHeldJobs(box)).length], [0, 1]);
   });
 
-  test("a job is stamped by the box that releases it, and found at the one that took it", {
+  test("a job watermarked by the releasing box can be traced at the box that received it", {
     skip: skip || needs("etcd"),
     timeout,
   }, async (t) => {
@@ -175,7 +175,7 @@ if (isSweep) {
     assert.equal((await boxes.at(0).quoin("job", "show", number))["id"], row?.job);
   });
 
-  test("a print server's job from a maker's driver is stamped, and a label on a raw queue is held", {
+  test("a vendor driver's job gets its watermark, and a raw label job that cannot is held", {
     skip: skip || noCupsd() || needs("openprinting-ppds", "python3"),
   }, async (t) => {
     const copier = await startPjlPrinter({ pages: 3 });

@@ -95,7 +95,7 @@ test("over her quota, a pupil is told so beforehand and prints the pages that ar
     .waitFor();
 });
 
-test("at a keypad an empty budget is named beforehand, and one key lets the teacher pay", async (t) => {
+test("a keypad terminal warns of an empty budget, and one key lets the teacher pay instead", async (t) => {
   const { box } = await startHall(t);
   const quoin = (...args: string[]) => runQuoinInProcess([...args, "--data", box.data, "--json"]);
   await quoin("user", "change", "amelie", "--department", "Lettres");

@@ -51,7 +51,7 @@ async function save(page: Page): Promise<void> {
   await page.getByRole("dialog").waitFor({ state: "detached" });
 }
 
-test("the sixth form never prints in colour whatever the club allows, and trying as Lina says so", {
+test("a class's ban on colour overrides a club's permission, as a dry run for a pupil shows", {
   skip,
   timeout,
 }, async (t) => {
@@ -104,7 +104,7 @@ test("the sixth form never prints in colour whatever the club allows, and trying
   await picture("who-may-what-quotas");
 });
 
-test("words are changed in place, a stale form is refused, and an auditor only reads", {
+test("the rights overview is edited in place, refuses a stale form and is read-only for auditors", {
   skip,
   timeout,
 }, async (t) => {
@@ -177,7 +177,7 @@ test("words are changed in place, a stale form is refused, and an auditor only r
   await reader.assertAccessible();
 });
 
-test("a class gets its card and loses a printer, one person is an exception, and the changes are listed", {
+test("the rights overview adds a class, denies it a printer, makes an exception and lists the changes", {
   skip,
   timeout,
 }, async (t) => {

@@ -8,7 +8,7 @@ import { openConsole } from "./console.ts";
 import { startHall, waitForScreen } from "./hall.ts";
 import { openKioskScreen } from "./kiosk-screen.ts";
 
-test("a reader over its limit takes a card with its password, until an administrator lifts the lock", {
+test("a locked-out reader requires a password with each card, until an administrator unlocks it", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {

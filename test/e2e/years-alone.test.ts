@@ -36,7 +36,7 @@ async function lockCard(boxes: Boxes): Promise<void> {
   }, "the other box refuses the card");
 }
 
-test("a PIN locks at every box; after 400 days the boxes know each other, and one that is cut off releases by a TCP reader", {
+test("an unattended cluster shares PIN lockouts, works after 400 days and prints offline by network reader", {
   skip: needs("etcd", "faketime"),
   timeout: 600_000,
 }, async (t) => {

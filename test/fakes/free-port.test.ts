@@ -12,7 +12,7 @@ function drawingFrom(port: number): Random {
   return { bytes: () => Uint8Array.of(drawn >> 8, drawn++ & 255) };
 }
 
-test("where the port that is drawn is taken, another is", async (t) => {
+test("freePort picks another port if its first choice is in use", async (t) => {
   const taken = (await freePort(drawingFrom(14_000))) + 1;
   const server = createServer().listen(taken, "127.0.0.1");
   t.after(() => server.close());
@@ -22,7 +22,7 @@ test("where the port that is drawn is taken, another is", async (t) => {
   assert.ok((await freePort(drawingFrom(taken))) > taken);
 });
 
-test("a port is given out once, though nothing listens on it yet", async () => {
+test("freePort never returns the same port twice, even while it is unused", async () => {
   const given = await freePort(drawingFrom(15_000));
   assert.ok((await freePort(drawingFrom(given))) > given);
 });

@@ -12,7 +12,7 @@ import { runSockets } from "./sockets.ts";
 
 const seed = 11;
 
-test("an input is the same for ever, and another seed makes others", () => {
+test("fuzz inputs are deterministic for a seed, and differ between seeds", () => {
   for (const index of [0, 1, 77, 12_345])
     assert.deepEqual(generateInput(seed, index), generateInput(seed, index));
   assert.notDeepEqual(generateInput(seed, 5), generateInput(seed + 1, 5));
@@ -32,14 +32,14 @@ test("an input is the same for ever, and another seed makes others", () => {
 
 for (const kind of Object.keys(kinds) as Kind[]) {
   const count = isSweep && kind !== "answers of I/O modules" ? 2_000 : 500;
-  test(`${count} ${kind}: taken without loss or refused`, async () => {
+  test(`${count} fuzzed ${kind} are each parsed without loss or refused`, async () => {
     const { inputs, taken, wrong } = await runMass(kind, seed, count);
     assert.deepEqual([inputs, wrong], [count, []]);
     assert.ok(taken > count / 10 && taken < count * 0.9, `${taken} were taken`);
   });
 }
 
-test("200 inputs over sockets in every framing: none stuck, no mistake of ours, the good client prints on", async (context) => {
+test("200 fuzzed requests over sockets cause no hang or bug, and a valid client still prints", async (context) => {
   const service = new MemoryService();
   service.addQueue("main", { leastStrength: "none" });
   const limits = {

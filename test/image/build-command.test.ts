@@ -17,7 +17,7 @@ test("a build with fresh packages is dated now, unless its time is given", (t) =
   assert.equal(requireBuildTime({ fresh: true }), 1_900_000_000);
 });
 
-test("files of a checkout that a box could not read are refused", async () => {
+test("the build refuses files that the box's user could not read", async () => {
   await using folder = await mkdtempDisposable(join(tmpdir(), "quoin-modes-"));
   const file = join(folder.path, "80-quoin.network");
   await chmod(folder.path, 0o755);

@@ -13,7 +13,7 @@ import { parseComponentList } from "./cyclonedx-schema.ts";
 const root = join(import.meta.dirname, "../..");
 const subject = { type: "container", madeAt: 1_700_000_000, sha256: "ab".repeat(32) } as const;
 
-test("the list names every package that npm installed and that the pages bundle, once, and is valid", async () => {
+test("the SBOM is valid and lists each installed or bundled npm package once", async () => {
   const found = [
     ...listNpmPackages(root),
     ...listPagePackages(join(root, "webui")),
@@ -42,7 +42,7 @@ test("the list names every package that npm installed and that the pages bundle,
   assert.throws(() => parseComponentList(text.replace('"library"', '"package"')), /allowed values/);
 });
 
-test("Debian's packages come with source and licences, and etcd with its libraries", {
+test("the SBOM lists Debian packages with source and licences, and etcd with its libraries", {
   skip: isMissing("dpkg") && "needs dpkg",
 }, async () => {
   await using tree = await mkdtempDisposable(join(tmpdir(), "quoin-components-"));

@@ -7,7 +7,7 @@ import { formatRecent } from "../../daemon/words/recent.ts";
 import { normalizePageText } from "./page-text.ts";
 
 for (const language of languages)
-  test(`ages and durations read the same at any moment, in ${language}`, () => {
+  test(`a screenshot's saved text does not change as its events age, in ${language}`, () => {
     const now = Date.UTC(2026, 2, 18, 12);
     const durations = [67e3, 180e3, 5 * 3.6e6].map((ms) => formatDuration(language, ms));
     const ages = [

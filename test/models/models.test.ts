@@ -10,13 +10,13 @@ import { explore } from "./explore.ts";
 import { handOverModel } from "./hand-over.ts";
 import { pocketsModel, quotaModel } from "./quota.ts";
 
-test("a job handed over comes out once, and what came out is told", (t) => {
+test("in the model, a job handed to another box prints once and its result is reported", (t) => {
   const { states, violation } = explore(handOverModel());
   assert.equal(violation, undefined, JSON.stringify(violation));
   t.diagnostic(`${states} states`);
 });
 
-test("a job with a second copy comes out once where its box answers, and each print is paid for where that is cut off", (t) => {
+test("in the model, a replicated job prints once when connected, and each offline print is paid", (t) => {
   const { states, violation } = explore(handOverModel({ copied: true }));
   assert.equal(violation, undefined, JSON.stringify(violation));
   t.diagnostic(`${states} states`);
@@ -29,13 +29,13 @@ for (const [weakness, what, copied] of [
   ["the copy's box does not ask the spool box", /came out 2 times/, true],
   ["what is drained undoes what is printed elsewhere", /never told/, true],
 ] as const)
-  test(`hand-over: ${weakness} is found`, (t) => {
+  test(`the job hand-over model catches a planted flaw: ${weakness}`, (t) => {
     const { violation } = explore(handOverModel({ weakness, copied }));
     assert.match(violation?.what ?? "nothing", what);
     t.diagnostic((violation?.way ?? []).join("; "));
   });
 
-test("every entry of a journal is booked once and in order, or its box is in quarantine", (t) => {
+test("in the model, each journal entry is booked once and in order, or its box is quarantined", (t) => {
   const { states, violation } = explore(drainModel(isSweep ? 3 : 2));
   assert.equal(violation, undefined, JSON.stringify(violation));
   t.diagnostic(`${states} states`);
@@ -47,13 +47,13 @@ for (const [weakness, what, entries] of [
   ["entries are forgotten once drained", /never booked/, 2],
   ["only the number is told", /never booked/, 2],
 ] as const)
-  test(`drain: ${weakness} is found`, (t) => {
+  test(`the journal upload model catches a planted flaw: ${weakness}`, (t) => {
     const { violation } = explore(drainModel(entries, weakness));
     assert.match(violation?.what ?? "nothing", what);
     t.diagnostic((violation?.way ?? []).join("; "));
   });
 
-test("what is set aside for a box that is cut off is never spent twice", (t) => {
+test("in the model, credit set aside for an offline box is never spent twice", (t) => {
   const { states, violation } = explore(allowanceModel());
   assert.equal(violation, undefined, JSON.stringify(violation));
   t.diagnostic(`${states} states`);
@@ -63,13 +63,13 @@ for (const weakness of [
   "what was returned is believed to the projection",
   "a recall takes what was seen unspent",
 ] as const)
-  test(`allowance: ${weakness} is found`, (t) => {
+  test(`the offline credit model catches a planted flaw: ${weakness}`, (t) => {
     const { violation } = explore(allowanceModel(weakness));
     assert.match(violation?.what ?? "nothing", /more was spent/);
     t.diagnostic((violation?.way ?? []).join("; "));
   });
 
-test("three quotas give no more than their limits, and say the same", (t) => {
+test("in the model, three quotas stay within their limits and agree with each other", (t) => {
   const { states, violation } = explore(quotaModel());
   assert.equal(violation, undefined, JSON.stringify(violation));
   t.diagnostic(`${states} states`);
@@ -80,13 +80,13 @@ for (const [weakness, what] of [
   ["a new period takes back what is lent", /more was printed|different things/],
   ["a print counts where it ends", /more was printed/],
 ] as const)
-  test(`quota: ${weakness} is found`, (t) => {
+  test(`the quota model catches a planted flaw: ${weakness}`, (t) => {
     const { violation } = explore(quotaModel(weakness));
     assert.match(violation?.what ?? "nothing", what);
     t.diagnostic((violation?.way ?? []).join("; "));
   });
 
-test("granted money stays granted: a refund of it is never one's own", () => {
+test("in the model, refunded free credit never becomes own money", () => {
   assert.equal(explore(pocketsModel()).violation, undefined);
   assert.match(
     explore(pocketsModel("a refund is one's own money")).violation?.what ?? "nothing",
@@ -94,7 +94,7 @@ test("granted money stays granted: a refund of it is never one's own", () => {
   );
 });
 
-test("a budget shared at boxes that are cut off pays no more than it holds, and no own money moves", (t) => {
+test("in the model, offline boxes never overspend a shared budget or touch users' own money", (t) => {
   const { states, violation } = explore(budgetModel());
   assert.equal(violation, undefined, JSON.stringify(violation));
   t.diagnostic(`${states} states`);
@@ -106,7 +106,7 @@ for (const [weakness, what] of [
   ["a budget that lacks falls back on the person", /own money moved/],
   ["a refund goes to the person", /own money moved/],
 ] as const)
-  test(`budget: ${weakness} is found`, (t) => {
+  test(`the budget model catches a planted flaw: ${weakness}`, (t) => {
     const { violation } = explore(budgetModel(weakness));
     assert.match(violation?.what ?? "nothing", what);
     t.diagnostic((violation?.way ?? []).join("; "));

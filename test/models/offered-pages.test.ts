@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { explore } from "./explore.ts";
 import { offeredPagesModel } from "./offered-pages.ts";
 
-test("no more is offered than the quota has, and nobody pays unasked while pages are only lent", (t) => {
+test("in the model, free pages never exceed the quota, and nobody pays unasked while another box holds some", (t) => {
   const { states, violation } = explore(offeredPagesModel());
   assert.equal(violation, undefined, JSON.stringify(violation));
   t.diagnostic(`${states} states`);
@@ -16,7 +16,7 @@ for (const [weakness, what] of [
   ["a cut-off box offers all that it knows to be unused", /more was offered/],
   ["a recall takes the pages of a cut-off box", /more was offered/],
 ] as const)
-  test(`offered pages: "${weakness}" is found`, (t) => {
+  test(`the free pages model catches a planted flaw: ${weakness}`, (t) => {
     const { violation } = explore(offeredPagesModel(weakness));
     assert.match(violation?.what ?? "nothing", what);
     t.diagnostic((violation?.way ?? []).join("; "));

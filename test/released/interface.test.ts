@@ -10,7 +10,7 @@ import { findBreakingChanges } from "./breaking-changes.ts";
 import { currentInterface, type Interface } from "./interface.ts";
 
 for (const file of globSync("interface-*.json.gz", { cwd: import.meta.dirname }))
-  test(`${file}: every route, field, command, option and setting is there`, async () => {
+  test(`${file}: every released route, field, command, option and setting still exists`, async () => {
     const released = JSON.parse(
       gunzipSync(readFileSync(join(import.meta.dirname, file))).toString(),
     ) as Interface;
@@ -81,7 +81,7 @@ const without = (schema: Schema, field: string): Schema => {
   return { ...schema, properties };
 };
 
-test("whatever only grows is no loss", () => {
+test("the compatibility check accepts pure additions", () => {
   const grown = sample({
     answer: withField(user, "name", { type: "string" }),
     asked: withField(
@@ -140,4 +140,5 @@ const breakingChanges: readonly (readonly [string, PlantedChange])[] = [
 ];
 
 for (const [loss, planted] of breakingChanges)
-  test(`found: ${loss}`, () => assert.deepEqual(findBreakingChanges(sample(), sample(planted)), [loss]));
+  test(`the compatibility check detects: ${loss}`, () =>
+    assert.deepEqual(findBreakingChanges(sample(), sample(planted)), [loss]));

@@ -133,7 +133,7 @@ class SampleRun {
   }
 }
 
-test("a true history passes", () => {
+test("the soak audit accepts a correct history", () => {
   assert.deepEqual(new SampleRun().audit(), []);
 });
 
@@ -158,9 +158,9 @@ function auditUnbookedCharge(shownAt: string): string[] {
   return sample.audit();
 }
 
-test("a box shows what it charges itself before that is booked behind what others did", () =>
+test("the soak audit allows a box to show its own charge before it is booked", () =>
   assert.deepEqual(auditUnbookedCharge("box1"), []));
-test("found: another box shows a charge before it is booked", () =>
+test("the soak audit detects another box showing a charge before it is booked", () =>
   assert.match(auditUnbookedCharge("box2").join(), /ann was shown 1000 at box2/));
 
 const violationCases: Readonly<
@@ -315,7 +315,7 @@ const violationCases: Readonly<
 };
 
 for (const [what, { make, says }] of Object.entries(violationCases)) {
-  test(`found: ${what}`, () => {
+  test(`the soak audit detects: ${what}`, () => {
     const sample = new SampleRun();
     make(sample);
     const found = sample.audit();

@@ -9,9 +9,10 @@ const largest = [["some-charts", 812_345]] as const;
 const weightsOfSize = (kilobytes: number) =>
   Object.keys(budgets).map((face) => ({ face, bytes: kilobytes * 1_000, largest }));
 
-test("within its budget a face says nothing", () => assert.equal(reportOverBudget(weightsOfSize(150)), ""));
+test("a web app within its size budget gives no warning", () =>
+  assert.equal(reportOverBudget(weightsOfSize(150)), ""));
 
-test("above it the face and its largest parts are named", () => {
+test("a web app over its size budget is reported with its largest parts", () => {
   assert.match(
     reportOverBudget(weightsOfSize(150.1)),
     /^portal: .*150\.1 KB.*150 are allowed[\s\S]* {4} 812 some-charts[\s\S]*kiosk: /,
@@ -19,10 +20,10 @@ test("above it the face and its largest parts are named", () => {
   assert.doesNotMatch(reportOverBudget(weightsOfSize(150.1)), /admin/);
 });
 
-test("a face that was not weighed is no light one", () =>
+test("a web app whose size was not measured fails the budget check", () =>
   assert.match(reportOverBudget([]), /portal: not weighed/));
 
-test("what a source may say is found whole and as the beginning of a template", () => {
+test("message keys in a source file are found both as literals and as template prefixes", () => {
   assert.deepEqual(findCatalogueKeys('say("test-page")'), ["test-page"]);
   assert.deepEqual(findCatalogueKeys('say("page.save"); import "./page.tsx"'), ["page.save"]);
   assert.deepEqual(findCatalogueKeys("say(`money.top$" + "{kind}`)"), ["money.top-up"]);

@@ -26,7 +26,7 @@ const files = {
   "test/e2e/far.test.ts": `${begin}test("far", () => {});\n`,
 };
 
-test("what passes and what is skipped is counted, suites are not", async (t) => {
+test("the runner counts passed and skipped tests, but not suites", async (t) => {
   const root = createScratchTree(t, files);
   assert.deepEqual(await runAndTotal(root, ["test/passes.test.ts", "test/skips.test.ts"]), {
     passed: 2,
@@ -50,19 +50,19 @@ for (const [name, expected] of Object.entries({
   },
   broken: { passed: 0, failed: 1, skipped: 0, failures: ["test/broken.test.ts: Cannot find module …"] },
 })) {
-  test(`a file that ${name} fails the run, and says why`, async (t) => {
+  test(`a test file that ${name} fails the run, with the reason`, async (t) => {
     const result = await runAndTotal(createScratchTree(t, files), [`test/${name}.test.ts`]);
     assert.deepEqual({ ...result, failures: maskPaths(result.failures) }, expected);
   });
 }
 
-test("a file that leaves with code 0 before its tests are over fails the run", async (t) => {
+test("a test file that exits with 0 before its tests finish fails the run", async (t) => {
   const result = await runAndTotal(createScratchTree(t, files), ["test/leaves.test.ts"]);
   assert.equal(result.failed, 1);
   assert.match(result.failures[0] ?? "", /^test\/leaves\.test\.ts: it /);
 });
 
-test("a file that leaves something open neither hangs the run nor fails it", async (t) => {
+test("a test file that leaves a handle open neither hangs nor fails the run", async (t) => {
   assert.deepEqual(await runAndTotal(createScratchTree(t, files), ["test/lingers.test.ts"]), {
     passed: 1,
     failed: 0,
@@ -71,14 +71,14 @@ test("a file that leaves something open neither hangs the run nor fails it", asy
   });
 });
 
-test("when the time is over nothing begins, and says so", async (t) => {
+test("the runner starts no file after its deadline, and reports that", async (t) => {
   const { passed, failures } = await runAndTotal(createScratchTree(t, files), ["test/passes.test.ts"], {
     endAt: systemClock.monotonic() - 1,
   });
   assert.deepEqual([passed, failures], [0, ["test/passes.test.ts: the time was over before its tests were"]]);
 });
 
-test("files share a process and each is counted by itself; where one ends it, the others go on in a new one", async (t) => {
+test("test files share a process, and continue in a new one if a file exits", async (t) => {
   const many = Object.fromEntries(
     Array.from({ length: 18 }, (_, i) => [`test/many/${i + 10}.test.ts`, recordsProcess]),
   );
@@ -96,7 +96,7 @@ test("files share a process and each is counted by itself; where one ends it, th
   assert.ok(processes.length <= 5, `${processes.length} processes`);
 });
 
-test("a file that fails leaves its process to no other file", async (t) => {
+test("the process of a failed test file is not reused", async (t) => {
   const fails = `${recordsProcess}test("bad", () => { throw new Error("boom"); });\n`;
   const root = createScratchTree(t, {
     "a.test.ts": recordsProcess,
@@ -126,7 +126,7 @@ test("an error after the end of a test fails the run, and the report names the f
   assert.match(reports.join(""), /late\.test\.ts.*thrown late/);
 });
 
-test("a process that ends badly without any test saying so has failed", () => {
+test("a test process that exits with an error fails the run, even if no test failed", () => {
   const records = [
     { kind: "test", file: "a", name: "one", end: "passed" },
     { kind: "file", file: "a", ms: 1, processorMs: 1, code: 0, deaths: [] },
@@ -137,11 +137,11 @@ test("a process that ends badly without any test saying so has failed", () => {
   ]);
 });
 
-test("heavy files begin first, and the others keep their order", () => {
+test("slow test files start first, and the others keep their order", () => {
   assert.deepEqual(heavyFirst(["a", "b", "c", "d"], { b: 20, d: 90 }), ["d", "b", "a", "c"]);
 });
 
-test("files are chosen by part of their path; unit leaves out e2e; no file at all is a failure", async (t) => {
+test("the runner selects files by path fragment and suite, and fails if none match", async (t) => {
   const root = createScratchTree(t, files);
   assert.equal(testFiles(root, "test/**/*.test.ts", "test/e2e/", []).length, 8);
   assert.deepEqual(testFiles(root, "test/**/*.test.ts", "test/e2e/", ["pass", "skips"]), [
@@ -152,7 +152,7 @@ test("files are chosen by part of their path; unit leaves out e2e; no file at al
   assert.equal((await runAndTotal(root, [])).failed, 1);
 });
 
-test("the closing lines have their fixed form", () => {
+test("the runner's summary lines have a fixed format", () => {
   const all = [
     { name: "check", passed: 5, failed: 0, skipped: 0, failures: [] },
     { name: "unit", passed: 310, failed: 0, skipped: 2, failures: [] },
@@ -196,7 +196,7 @@ test("the closing lines have their fixed form", () => {
   );
 });
 
-test("a program past its time is ended, with everything it started", async (t) => {
+test("a program that times out is killed along with its children", async (t) => {
   const root = createScratchTree(t, { "a.sh": "sleep 300 & echo $!; wait\n" });
   const { late, output } = await runProgram("sh", ["a.sh"], { cwd: root, timeoutMs: 300 });
   assert.equal(late, true);
@@ -214,7 +214,7 @@ test("a program past its time is ended, with everything it started", async (t) =
   assert.equal(alive(), false);
 });
 
-test("a process that begins later takes the files that wait", async (t) => {
+test("a test process that starts later picks up the waiting files", async (t) => {
   const root = createScratchTree(t, { "a.test.ts": recordsProcess, "b.test.ts": recordsProcess });
   const leave = Promise.withResolvers<void>();
   const options = { filesTogether: 2, concurrency: 0, oneMoreAfter: leave.promise };

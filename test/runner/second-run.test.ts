@@ -44,17 +44,17 @@ const deadlines = {
 };
 
 for (const [name, source] of Object.entries(deadlines)) {
-  test(`${name} gets a second try, which is counted`, async (t) => {
+  test(`the runner retries ${name} once, and counts the retry`, async (t) => {
     const { runs, secondTries, failures } = await runFile(t, onlyAtFirst(source));
     assert.deepEqual([runs, secondTries.length, failures], [2, 1, []]);
   });
 }
 
-test("a time limit of Playwright is a deadline", () => {
+test("a Playwright timeout counts as a missed deadline, which may be retried", () => {
   assert.equal(isDeadline(new errors.TimeoutError("locator.click")), true);
 });
 
-test("there is no third try", async (t) => {
+test("the runner retries a test file at most once", async (t) => {
   assert.deepEqual(await runFile(t, 'test("a", missDeadline);'), {
     runs: 2,
     secondTries: ["a.test.ts: a: waited"],
@@ -78,7 +78,7 @@ const otherFailures = {
 };
 
 for (const [name, source] of Object.entries(otherFailures)) {
-  test(`${name} is not tried again`, async (t) => {
+  test(`the runner does not retry ${name}`, async (t) => {
     const { runs, secondTries, failures } = await runFile(t, onlyAtFirst(source));
     assert.deepEqual([runs, secondTries], [1, []]);
     assert.notDeepEqual(failures, []);

@@ -66,7 +66,7 @@ process.exit(${code});\n`,
   return { directory, run, setup: (...args: string[]) => run(process.execPath, "setup.mjs", ...args) };
 }
 
-test("everything is there: npm is not called, the script runs under the pinned Node with its arguments and its exit code", (t) => {
+test("with everything installed, setup skips npm and runs the script under the pinned Node", (t) => {
   const { directory, setup } = clone(t, { has: product });
   const { status, stdout, called } = setup("--", "daemon/main.ts", "fail", "a b", "--tools");
   assert.equal(called, undefined);
@@ -76,7 +76,7 @@ test("everything is there: npm is not called, the script runs under the pinned N
   assert.ok([process.execPath, join(directory, "node_modules", nodePackage, "bin/node")].includes(node));
 });
 
-test("a fresh clone: the product is installed without the tools, and standard output stays the script's own", (t) => {
+test("on a fresh clone, setup installs only runtime packages and keeps stdout clean", (t) => {
   const { status, stdout, stderr, called } = clone(t, { arrives: product }).setup("--", "daemon/main.ts");
   assert.equal(status, 0, stderr);
   assert.match(called ?? "", /^install --no-save .*--omit=dev$/);
@@ -84,7 +84,7 @@ test("a fresh clone: the product is installed without the tools, and standard ou
   assert.match(stderr, /installing packages \(only this once\)[\s\S]*npm talks/);
 });
 
-test("tools are brought when they are asked for, and kept when only the product changed", (t) => {
+test("setup installs development tools on request, and keeps them when runtime packages change", (t) => {
   assert.match(
     clone(t, { has: product, arrives: required }).setup("--tools", "--", "daemon/main.ts").called ?? "",
     /--include=dev$/,
@@ -96,7 +96,7 @@ test("tools are brought when they are asked for, and kept when only the product 
   );
 });
 
-test("an optional package that did not come is not asked for again, another Node is", (t) => {
+test("setup does not retry a failed optional package, but does install a changed Node version", (t) => {
   const { "node_modules/node-hid": _hid, ...without } = product;
   assert.equal(clone(t, { has: without }).setup("--", "daemon/main.ts").called, undefined);
   const oldNode = { ...product, [`node_modules/${nodePackage}`]: { version: "23.0.0" } };
@@ -106,14 +106,14 @@ test("an optional package that did not come is not asked for again, another Node
   );
 });
 
-test("an optional package that an update of the checkout names is installed", (t) => {
+test("setup installs an optional package added by an update of the checkout", (t) => {
   const { "node_modules/node-hid": _hid, ...without } = product;
   const { directory, setup } = clone(t, { has: without, arrives: product });
   utimesSync(join(directory, "node_modules/.package-lock.json"), 1, 1);
   assert.match(setup("--", "daemon/main.ts").called ?? "", /^install /);
 });
 
-test("npm fails: one sentence and a code, and the script does not run", (t) => {
+test("if npm fails, setup prints one message and exits without running the script", (t) => {
   const { status, stdout, stderr } = clone(t, { code: 1 }).setup("--", "daemon/main.ts");
   assert.equal(status, 1);
   assert.equal(stdout, "");
@@ -123,7 +123,7 @@ test("npm fails: one sentence and a code, and the script does not run", (t) => {
   );
 });
 
-test("called as quoin, which is what npx does, it is the command line", (t) => {
+test("setup acts as the command line when it is invoked as quoin, as npx does", (t) => {
   const { directory, run } = clone(t, { has: product });
   symlinkSync("../setup.mjs", join(directory, "fake/quoin"));
   const { status, stdout } = run(join(directory, "fake/quoin"), "user", "list", "--json");
@@ -131,7 +131,7 @@ test("called as quoin, which is what npx does, it is the command line", (t) => {
   assert.deepEqual((JSON.parse(stdout) as { told: string[] }).told, ["user", "list", "--json"]);
 });
 
-test("called wrongly, it says how", (t) => {
+test("setup prints its usage when it is called wrongly", (t) => {
   const { status, stderr } = clone(t, { has: product }).setup("daemon/main.ts");
   assert.equal(status, 2);
   assert.match(stderr, /^Usage: node setup\.mjs/);

@@ -24,20 +24,20 @@ function machine(options: { root: boolean; hasApt?: boolean; missing: string[]; 
   return { made, said: printed, ran };
 }
 
-test("nothing is missing: nothing is run, nothing is said", () => {
+test("if no Debian package is missing, nothing is run or printed", () => {
   const { made, said: printed, ran } = machine({ root: true, missing: [] });
   assert.deepEqual(installDebianPackages(made), []);
   assert.deepEqual([printed, ran], [[], []]);
 });
 
-test("root: the lists are renewed, what is missing is installed, and its names are said", () => {
+test("as root, missing Debian packages are installed and listed", () => {
   const { made, said: printed, ran } = machine({ root: true, missing: ["socat", "strace"] });
   assert.deepEqual(installDebianPackages(made), []);
   assert.deepEqual(ran, ["update", "install -y --no-install-recommends socat strace"]);
   assert.match(printed.join("\n"), /socat strace/);
 });
 
-test("root without a network: what stays missing is said, with the command that brings it", () => {
+test("as root without a network, missing packages are listed with the install command", () => {
   const { made, said: printed } = machine({ root: true, missing: ["socat", "strace"], brings: ["socat"] });
   assert.deepEqual(installDebianPackages(made), ["strace"]);
   assert.match(
@@ -46,7 +46,7 @@ test("root without a network: what stays missing is said, with the command that 
   );
 });
 
-test("not root: nothing is installed; one command that would bring it is said", () => {
+test("without root, nothing is installed and the install command is printed", () => {
   const { made, said: printed, ran } = machine({ root: false, missing: ["socat"] });
   assert.deepEqual(installDebianPackages(made), ["socat"]);
   assert.deepEqual(ran, []);
@@ -56,7 +56,7 @@ test("not root: nothing is installed; one command that would bring it is said", 
   );
 });
 
-test("a build installs what it lacks as root, and otherwise ends with the command that brings it", () => {
+test("a build installs missing packages as root, and otherwise exits with the install command", () => {
   const missing = ["mtools"];
   const { made, ran } = machine({ root: true, missing });
   requirePackages("the image", missing, made);

@@ -12,7 +12,7 @@ import { promisify } from "node:util";
 const run = promisify(execFile);
 const script = join(import.meta.dirname, "../../image/debian/keyboards");
 
-test("picked readers are silenced for others and readable for the box; anything else in the file is passed over", async (t) => {
+test("udev rules reserve the chosen readers for the box, and ignore anything but USB ids", async (t) => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-keyboards-"));
   t.after(() => rm(directory, { recursive: true, force: true }));
   const picked = join(directory, "keyboards");

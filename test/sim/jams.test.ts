@@ -17,12 +17,14 @@ async function assertSound(plan: JamPlan): Promise<number> {
   return steps;
 }
 
-test("three two-sided copies jam after any side, and their rest jams again", async () => {
+test("three duplex copies print fully and are paid once, wherever they and their remainder jam", async () => {
   for (const ticket of [collated, uncollated])
     for (const jam of upTo(15)) await assertSound({ pages, ticket, jams: [jam, 3] });
 });
 
-test("the box is killed between any two steps of a job that jams", { timeout: 1_800_000 }, async (t) => {
+test("a jammed job is never paid twice, at whichever step its box is killed", {
+  timeout: 1_800_000,
+}, async (t) => {
   const plans: JamPlan[] = isSweep
     ? [collated, uncollated].flatMap((ticket) =>
         upTo(15).flatMap((jam) => [[jam], [jam, 3]].map((jams) => ({ pages, ticket, jams }))),

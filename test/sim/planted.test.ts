@@ -18,7 +18,7 @@ const firstSeeds: Partial<Record<Plant, number>> = {
 };
 
 for (const plant of Object.keys(plants) as Plant[]) {
-  test(`the auditor finds: ${plant}`, async (t) => {
+  test(`the simulation catches a planted bug: ${plant}`, async (t) => {
     for (let seed = firstSeeds[plant] ?? 1; seed <= enoughSeeds; seed++) {
       const [violation] = (await new BoxSimulation({ seed, quirk: "honest", plant }).run()).violations;
       if (violation === undefined) continue;
@@ -29,7 +29,7 @@ for (const plant of Object.keys(plants) as Plant[]) {
   });
 }
 
-test("lives in which nothing happens are no proof", () => {
+test("simulation runs in which nothing happens do not count as passing", () => {
   const tally = new Tally();
   const crashedAt = new Map(stepNames.map((step) => [step, 1]));
   tally.add({ crashes: 1, releases: 1, sides: 0, crashedAt });
@@ -38,7 +38,7 @@ test("lives in which nothing happens are no proof", () => {
   assert.deepEqual([...tally.missing()], []);
 });
 
-test("a step that no box ever crashed at is missing", () => {
+test("the simulator reports a crash point that no run has reached", () => {
   const tally = new Tally();
   tally.add({
     crashes: 1,

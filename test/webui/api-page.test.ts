@@ -48,7 +48,7 @@ function listNotes(description: ApiDocument): string[] {
   return notes;
 }
 
-test("every note on a field, and every summary, has its French", () => {
+test("every API field description and summary has a French translation", () => {
   const english = new Set(listNotes(document));
   assert.ok(english.size > 100);
   assert.deepEqual(
@@ -59,7 +59,7 @@ test("every note on a field, and every summary, has its French", () => {
     assert.doesNotMatch(summary, /\.$|^\p{Ll}/u, name);
 });
 
-test("calls are found by any of their words, in any order, without accents", () => {
+test("API calls are found by words in any order, ignoring accents", () => {
   const found = (search: string): string[] =>
     findCallsBySubject(french, search, ({ summary }) => summary).flatMap(({ calls }) =>
       calls.map(({ name }) => name),
@@ -69,7 +69,7 @@ test("calls are found by any of their words, in any order, without accents", () 
   assert.deepEqual(found("nothing like this"), []);
 });
 
-test("bounds are told where they bound something", () => {
+test("the API reference shows only meaningful minimums and maximums", () => {
   assert.deepEqual(
     [
       formatRange(1, 200),
@@ -84,7 +84,7 @@ test("bounds are told where they bound something", () => {
   );
 });
 
-test("every example names all that must be shown, in the way the page itself came", () => {
+test("every API example includes its required credentials, for the page's own protocol", () => {
   for (const call of all) {
     for (const origin of ["http://box:8080", "https://box.example:8443"]) {
       const text = buildCurlExample(document, call, origin);
@@ -106,7 +106,7 @@ test("every example names all that must be shown, in the way the page itself cam
   }
 });
 
-test("a shell runs the examples as they stand", { skip: needs("curl") }, async () => {
+test("the API reference's examples run unchanged in a shell", { skip: needs("curl") }, async () => {
   await using it = await startFurnishedApi();
   const amelie = await signInBrowser(it, "amelie");
   const { headers = {} } = amelie as { headers?: Record<string, string> };

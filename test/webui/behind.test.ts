@@ -12,7 +12,7 @@ const queryOf = (address: string | undefined): Record<string, string> | undefine
   address === undefined ? undefined : Object.fromEntries(new URL(address, "http://box").searchParams);
 const days = { from: "2026-12-01", to: "2026-12-31" };
 
-test("a line leads to its jobs within what the report is narrowed to, and the total to all of these", () => {
+test("a report's lines and total link to their jobs, keeping the report's filters", () => {
   const query = { department: "Physics", from: "2026-12-01", limit: "9" };
   assert.deepEqual(queryOf(buildDrillDownUrl(report("activity"), query, row("P-1"))), {
     department: "Physics",
@@ -29,7 +29,7 @@ test("a line leads to its jobs within what the report is narrowed to, and the to
   });
 });
 
-test("a saving leads to the jobs that made it, and jobs without a department are found, too", () => {
+test("savings, and the line without a department, link to their jobs", () => {
   const column = { saved: "black" } as const;
   assert.deepEqual(queryOf(buildDrillDownUrl(report("department"), {}, row(""), column)), {
     department: "",
@@ -42,7 +42,7 @@ test("a saving leads to the jobs that made it, and jobs without a department are
   });
 });
 
-test("a sum of what stands in no line leads nowhere; a movement leads to the ledger", () => {
+test("a report's line for all others has no link, and a money movement links to the ledger", () => {
   assert.equal(buildDrillDownUrl(report("department"), {}, row("", { isRest: true })), undefined);
   assert.equal(buildDrillDownUrl(report("user"), {}, row("")), undefined);
   assert.match(
@@ -51,7 +51,7 @@ test("a sum of what stands in no line leads nowhere; a movement leads to the led
   );
 });
 
-test("a number of faults leads to these faults of this printer", () => {
+test("a fault count in a report links to that printer's faults", () => {
   const query = { from: "2026-12-01" };
   const list = buildDrillDownUrl(report("device"), query, row("printer hall"), { cause: "jam" });
   assert.match(list ?? "", /^\/admin\/reports\/printers\?.*report=alerts/);

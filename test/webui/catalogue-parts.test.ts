@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { findAllImports, findStaticImports } from "../../webui/catalogue-parts.ts";
 
-test("imports and re-exports of values are followed, on one line or several", () => {
+test("the build follows value imports and re-exports, on one line or several", () => {
   const source = [
     'import { a } from "./a.ts";',
     'import {\n  b,\n  type B,\n} from "../b.tsx";',
@@ -15,7 +15,7 @@ test("imports and re-exports of values are followed, on one line or several", ()
   assert.deepEqual(findStaticImports(source), ["./a.ts", "../b.tsx", "./c.ts", "./d.ts"]);
 });
 
-test("imports of types are never followed, on one line or several", () => {
+test("the build does not follow type imports, on one line or several", () => {
   const source = [
     'import type { A } from "./a.ts";',
     'import type {\n  B,\n  C,\n} from "./b.ts";',
@@ -24,7 +24,7 @@ test("imports of types are never followed, on one line or several", () => {
   assert.deepEqual(findAllImports(source), []);
 });
 
-test("a dynamic import is not part of the first view, on one line or several", () => {
+test("the build leaves dynamic imports out of a page's initial load", () => {
   const source = [
     'export const A = lazySection(() => import("./a.tsx"));',
     'const B = lazySection(() =>\n  import(\n    "./b.tsx"\n  ),\n);',

@@ -10,7 +10,7 @@ const released =
   `about accounts api backup boxes certificate first-run here jobs jobs/unclaimed ledger log network prices printers queues settings
   system terminals vat`.split(/\s+/);
 
-test("every address of the released console has its page", async () => {
+test("every console URL of the first release still opens a page", async () => {
   const { pages } = await loadConsolePages();
   // The setup wizard and the page that confirms a new network address have routes of their own, outside the
   // menu.

@@ -26,7 +26,7 @@ const topUp = (who: string, amount: number, reason = ""): ParsedCommand => ({
   reason,
 });
 
-test("an amount is read as people type it, and what follows is the reason", () => {
+test("a command typed in the search box is parsed into an amount and a reason", () => {
   const cases: Record<string, ParsedCommand> = {
     "recharger amelie 5": topUp("amelie", 50_000),
     "recharger amelie 5,50": topUp("amelie", 55_000),
@@ -43,7 +43,7 @@ test("an amount is read as people type it, and what follows is the reason", () =
   assert.deepEqual(parseCommand(english, "top up amelie 5 cash desk"), topUp("amelie", 50_000, "cash desk"));
 });
 
-test("a job is released by its number, where somebody wants it, or deleted", () => {
+test("typed commands to release or delete a job are parsed with its number and optional printer", () => {
   assert.deepEqual(parseCommand(french, "libérer 1042"), { act: "release", number: "1042", printer: "" });
   assert.deepEqual(parseCommand(french, "liberer 1042 hall"), {
     act: "release",
@@ -65,7 +65,7 @@ test("a job is released by its number, where somebody wants it, or deleted", () 
   assert.deepEqual(parseCommand(english, "release 1042"), { act: "release", number: "1042", printer: "" });
 });
 
-test("what is missing, or is no amount or number, is named", () => {
+test("an incomplete typed command reports its missing or invalid part", () => {
   const lacks: Record<string, string> = {
     "recharger ": "who",
     "recharger amelie": "amount",
@@ -85,7 +85,7 @@ test("what is missing, or is no amount or number, is named", () => {
   }
 });
 
-test("a name that begins like an act is no act", () => {
+test("a name that starts like a command word is not parsed as a command", () => {
   for (const typed of ["", "recharger", "rechargerie 5", "libérateur 3", "amelie 5", "5"])
     assert.equal(parseCommand(french, typed), undefined, typed);
 });

@@ -29,7 +29,7 @@ async function codes(): Promise<string[]> {
   return [...new Set([...found, "time-unset", "time-stepped", "time-back"])];
 }
 
-test("every finding has a page of the console or a command", async () => {
+test("every reported problem links to a console page or offers a command", async () => {
   await using it = await startTestApi((box) => {
     const device = {
       name: "hall/reader",
@@ -60,7 +60,7 @@ test("every finding has a page of the console or a command", async () => {
   assert.deepEqual(lost, []);
 });
 
-test("each of those pages is one of the console's", async () => {
+test("every page that a reported problem links to exists in the console", async () => {
   for (const code of await codes()) {
     const path = findFix(code, "hall")?.at.split("?")[0];
     // Map the page of a user or a printer to its list, which is its parent route.

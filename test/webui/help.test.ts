@@ -27,7 +27,7 @@ const { pages, records, findHelp } = await loadConsolePages();
 /** Size limit for the pictures, which every clone and appliance image has to carry. */
 const maxPictureBytes = 4_000_000;
 
-test("both languages have the same chapters, headings, pictures and links, and no file that is no chapter", async () => {
+test("the manual has the same chapters, headings, pictures and links in both languages", async () => {
   for (const id of chapters) {
     const a = fr.chapters.get(id)!;
     const b = en.chapters.get(id)!;
@@ -44,7 +44,7 @@ test("both languages have the same chapters, headings, pictures and links, and n
     );
 });
 
-test("every page of the console, tab of the portal and screen of the kiosk opens at a heading that is there, and every link leads somewhere", () => {
+test("every page's help link and every link in the manual has an existing target", () => {
   const places = new Set(
     [...fr.chapters.values()].flatMap(({ id, headings }) => [
       id as string,
@@ -68,7 +68,7 @@ test("every page of the console, tab of the portal and screen of the kiosk opens
   );
 });
 
-test("the console's help follows the address: a page, a record, or an unknown one", () => {
+test("the console's help link depends on the URL: a page, a record or an unknown one", () => {
   assert.equal(findHelp("/admin/accounts"), "people");
   assert.equal(findHelp("/admin/accounts/amelie"), "people#record");
   assert.equal(findHelp("/admin/groups/teachers"), "people#units");
@@ -77,7 +77,7 @@ test("the console's help follows the address: a page, a record, or an unknown on
   assert.equal(findHelp("/admin/unknown"), "console");
 });
 
-test("each picture that a chapter shows is taken in both languages with what its page said, and none is left over; all are small", async () => {
+test("every picture in the manual is used, small, and exists in both languages with its text", async () => {
   const shown = [...fr.chapters.values()].flatMap(({ pictures }) => pictures).toSorted();
   assert.deepEqual(
     [...new Set(shown)],
@@ -150,14 +150,14 @@ test("a chapter cannot carry HTML or scripts, and a bad link, picture or heading
   assert.throws(() => render("A"), /begin with its title/);
 });
 
-test("a French page has its spaces and quotes, and code stays as it is", () => {
+test("French manual pages get French spacing and quotes, except in code", () => {
   assert.equal(typeset("fr", "l'aide : « oui » ; 5 %"), "l’aide\u00a0: «\u00a0oui\u00a0»\u202f; 5\u00a0%");
   assert.equal(typeset("en", "it's : so"), "it’s : so");
   const { html } = renderChapter("print", "fr", "# A\n`d'ici : là`", () => undefined);
   assert.match(html, /<code>d'ici : là<\/code>/);
 });
 
-test("a search finds headings before texts, without accents, in every chapter, and nothing for nothing", () => {
+test("the manual's search ranks headings first, ignores accents and covers every chapter", () => {
   const entries = [...fr.chapters.values()].flatMap(({ id, title, headings }) =>
     headings.map((heading) => ({
       at: `${id}#${heading.id}`,

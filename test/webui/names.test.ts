@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sortByName, toPrinterUri, toUrlName } from "../../webui/shared/names.ts";
 
-test("a name becomes one that can stand in an address, and one that can stays", () => {
+test("a typed name is made URL-safe, and a safe one is unchanged", () => {
   for (const [typed, name] of [
     ["Salle des profs", "Salle-des-profs"],
     [" Secrétariat, 2e étage ", "Secretariat-2e-etage"],
@@ -14,7 +14,7 @@ test("a name becomes one that can stand in an address, and one that can stays", 
     assert.equal(toUrlName(typed), name);
 });
 
-test("where a printer is, is enough of an address; what says more stays", () => {
+test("a bare host is expanded to a printer URI, and a full URI is unchanged", () => {
   assert.equal(toPrinterUri(" 192.0.2.20 "), "ipp://192.0.2.20/ipp/print");
   assert.equal(toPrinterUri("hp-hall.local:631"), "ipp://hp-hall.local:631/ipp/print");
   for (const whole of [
@@ -28,7 +28,7 @@ test("where a printer is, is enough of an address; what says more stays", () => 
     assert.equal(toPrinterUri(whole), whole);
 });
 
-test("printers stand in the order of their rooms", () => {
+test("printers are sorted by their room names", () => {
   const names = sortByName(["salle-10", "salle-9", "hall"].map((name) => ({ name }))).map(({ name }) => name);
   assert.deepEqual(names, ["hall", "salle-9", "salle-10"]);
 });

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { say } from "../../daemon/words/index.ts";
 import { describeUndoFailures } from "../../webui/admin/parts/bulk-result.ts";
 
-test("an undo that was refused for one job names it; one that brought back everything says nothing", () => {
+test("an undo reports a job that it could not restore, and is silent on success", () => {
   const words: Parameters<typeof describeUndoFailures>[0] = {
     say: (key, ...values) => say("en", key, ...values),
   };

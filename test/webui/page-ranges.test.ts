@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { formatPageRanges, parsePageRanges } from "../../webui/portal/page-ranges.ts";
 
-test("what is written is what is chosen", () => {
+test("typed page ranges select the matching pages", () => {
   for (const [text, pages] of [
     ["", []],
     ["2", [2]],
@@ -16,7 +16,7 @@ test("what is written is what is chosen", () => {
     assert.deepEqual([...parsePageRanges(text, 6)], pages, text);
 });
 
-test("tapped pages are written as short as can be; all of them are no choice", () => {
+test("tapped pages become the shortest range text, which is empty for all pages", () => {
   assert.equal(formatPageRanges(new Set([5, 1, 2, 3]), 6), "1-3, 5");
   assert.equal(formatPageRanges(new Set([2]), 6), "2");
   assert.equal(formatPageRanges(new Set([1, 2, 3]), 3), "");

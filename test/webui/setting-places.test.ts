@@ -34,7 +34,7 @@ test("every setting is in exactly one group", () => {
   assert.deepEqual(placed.toSorted(), names.toSorted());
 });
 
-test("every link and every word of the search leads to a page, and to a setting that is on it", () => {
+test("every settings link and search keyword leads to an existing page and setting", () => {
   const addresses = [
     ...Object.values(settingLinks),
     ...Object.keys(vocabulary.otherNames),
@@ -83,7 +83,7 @@ test("every text that sends its reader to a setting has a link", () => {
   );
 });
 
-test("a finding that names a setting opens that very setting", () => {
+test("a warning about a setting links to exactly that setting", () => {
   for (const [key, text] of Object.entries(en).filter(([each]) => /^doctor\..*\.remedy$/.test(each))) {
     const name = names.find((each) => each.includes(".") && JSON.stringify(text).includes(`setting ${each}`));
     if (name) assert.ok(findFix(key.split(".")[1] ?? "", "")?.at.endsWith(`setting=${name}`), key);
@@ -91,7 +91,7 @@ test("a finding that names a setting opens that very setting", () => {
   assert.match(findFix("snmp-anywhere", "")?.at ?? "", /setting=snmp\.networks$/);
 });
 
-test("a refusal is linked by its code or its detail, and a hint by the page that shows it", () => {
+test("errors link to a setting by code or detail, and hints by the page that shows them", () => {
   assert.equal(findRefusalLink("slip-needs-mail", {}), "/admin/mail");
   assert.match(findRefusalLink("bad-input", { detail: "other-port" }) ?? "", /setting=printers\.ports$/);
   assert.equal(findRefusalLink("bad-input", { detail: "missing" }), undefined);
@@ -152,7 +152,7 @@ const firstResults: Readonly<Record<string, string>> = {
   "settings/advanced?group=documents&setting=spool.holdHours": "duree de garde, spool.holdHours",
 };
 
-test("the words that people use find their page, setting or act first, in either language", () => {
+test("everyday search words rank the right page, setting or action first, in both languages", () => {
   const wrong = Object.entries(firstResults).flatMap(([at, texts]) =>
     texts
       .split(", ")
@@ -162,12 +162,12 @@ test("the words that people use find their page, setting or act first, in either
   assert.deepEqual(wrong, []);
 });
 
-test("an act on a person comes with the pages that set it up", () => {
+test("searching for an action on a user also offers its settings pages", () => {
   assert.ok(find("badge").includes("terminals"));
   for (const page of ["sign-in", "locks"]) assert.ok(find("mot de passe").includes(page), page);
 });
 
-test("the search takes what follows an act for a name", () => {
+test("the search treats the text after an action as a user's name", () => {
   const read = (text: string, may = true) => {
     const question = findPersonQuestion(text, "en", () => may);
     return question && [question.act.opens, question.who];

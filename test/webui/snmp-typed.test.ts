@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isSnmpEdited } from "../../webui/admin/printers/snmp-fields.ts";
 
-test("whoever looks at a printer's SNMP user and saves its form takes no password away", () => {
+test("saving a printer's form unchanged keeps its SNMP passwords", () => {
   const known = { user: "quoin", authentication: "sha1", encrypts: true } as const;
   const seen = { user: "quoin", authentication: "sha1", password: "", encryption: "" } as const;
   assert.equal(isSnmpEdited(known, seen), false);

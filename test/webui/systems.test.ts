@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { detectSystem } from "../../webui/portal/systems.ts";
 
-test("a device is told by what its browser says of itself; an iPad says that it is a Mac", () => {
+test("the device type is detected from the browser, including an iPad that claims to be a Mac", () => {
   const mac =
     "Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/605.1.15 (KHTML, like Gecko) Version/26.0 Safari/605.1.15";
   const android =

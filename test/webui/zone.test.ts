@@ -9,7 +9,7 @@ import { isSweep } from "../runner/sweeps.ts";
 const iso = (at: number | undefined): string | undefined =>
   at === undefined ? undefined : new Date(at).toISOString();
 
-test("a day and a minute begin by the place's clock", () => {
+test("dates and times are interpreted in the site's time zone", () => {
   assert.equal(iso(parseLocalTime("Europe/Paris", "2026-11-26")), "2026-11-25T23:00:00.000Z");
   assert.equal(iso(parseLocalTime("America/New_York", "2026-07-04T14:30")), "2026-07-04T18:30:00.000Z");
   assert.equal(iso(parseLocalTime("Asia/Kolkata", "2026-01-01T00:00")), "2025-12-31T18:30:00.000Z");
@@ -23,7 +23,7 @@ test("days of 23 and 25 hours end where the next begins", () => {
   assert.deepEqual(["2026-03-28", "2026-03-29", "2026-10-25", "2026-12-31"].map(hours), [24, 23, 25, 24]);
 });
 
-test("next Monday is the place's own, from each day of a week", () => {
+test("next Monday is computed in the site's time zone, from each day of the week", () => {
   const at = (day: number): number => Date.UTC(2026, 10, day, 23, 30);
   // 23:30 in UTC is the next day in Paris; the 23rd is a Monday.
   assert.deepEqual(
@@ -33,13 +33,13 @@ test("next Monday is the place's own, from each day of a week", () => {
   assert.equal(nextMonday("America/New_York", at(22)), "2026-11-23");
 });
 
-test("an hour that comes twice is the first, one that is left out comes after the change, a midnight that is left out is one o'clock", () => {
+test("a repeated daylight saving hour resolves to its first occurrence, and a skipped one moves forward", () => {
   assert.equal(iso(parseLocalTime("Europe/Paris", "2026-10-25T02:30")), "2026-10-25T00:30:00.000Z");
   assert.equal(iso(parseLocalTime("Europe/Paris", "2026-03-29T02:30")), "2026-03-29T01:30:00.000Z");
   assert.equal(iso(parseLocalTime("Africa/Cairo", "2026-04-24")), "2026-04-23T22:00:00.000Z");
 });
 
-test("what a clock shows is the moment it shows it at, in every zone", () => {
+test("local times round-trip to timestamps in every time zone", () => {
   const zones = [
     "Europe/Paris",
     "America/St_Johns",

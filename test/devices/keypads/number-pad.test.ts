@@ -17,7 +17,7 @@ function keys(reports: readonly Uint8Array[]): string[] {
 
 const hit = (usage: number, modifiers = 0): Uint8Array[] => [report(modifiers, [usage]), report(0, [])];
 
-test("digits of the pad and of the row above the letters, one by one", () => {
+test("digits from the numeric pad and the top row are reported one by one", () => {
   assert.deepEqual(keys(toKeyReports("1234567890", { keyboard: keyboards.pad })), [..."1234567890"]);
   assert.deepEqual(
     keys(toKeyReports("0000", { keyboard: keyboards.pad })),
@@ -27,7 +27,7 @@ test("digits of the pad and of the row above the letters, one by one", () => {
   assert.deepEqual(keys(toKeyReports("1234567890")), [..."1234567890"]);
 });
 
-test("enter and back under the names that pads have for them", () => {
+test("all variants of Enter and Back on number pads are recognised", () => {
   assert.deepEqual(keys([0x28, 0x58].flatMap((usage) => hit(usage))), ["enter", "enter"]);
   assert.deepEqual(keys([0x29, 0x2a, 0x4c, 0x55, 0x63].flatMap((usage) => hit(usage))), [
     "back",
@@ -43,11 +43,11 @@ test("enter and back under the names that pads have for them", () => {
   );
 });
 
-test("keys that mean nothing at a terminal are no keys", () => {
+test("keys that a terminal does not use are ignored", () => {
   assert.deepEqual(keys([0x04, 0x3a, 0x53, 0x54, 0x56, 0x57].flatMap((usage) => hit(usage))), []);
 });
 
-test("any PIN typed fast, keys overlapping, is the same PIN (property)", () => {
+test("a PIN typed fast with overlapping keys is read correctly", () => {
   const pin = fc.string({ unit: fc.constantFrom(..."0123456789"), minLength: 4, maxLength: 12 });
   fc.assert(
     fc.property(pin, fc.infiniteStream(fc.boolean()), (digits, overlap) => {

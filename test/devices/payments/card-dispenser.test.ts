@@ -7,7 +7,7 @@ import { type DispenserControls, planDevices, startDevices } from "../../../devi
 import { until } from "../../cluster/until.ts";
 import { startDispenser } from "../../fakes/card-dispenser.ts";
 
-test("a card is given and counted; an empty dispenser and one that is away are told", async (t) => {
+test("the card dispenser issues and counts a card, and reports being empty or unreachable", async (t) => {
   const played = await startDispenser(["CARD-1"]);
   t.after(() => played.close());
   const events: (boolean | string)[] = [];

@@ -15,7 +15,7 @@ import {
 const bytes = (hex: string): Uint8Array => Uint8Array.from(Buffer.from(hex.replaceAll(" ", ""), "hex"));
 const text = (value: string): Uint8Array => Uint8Array.from(Buffer.from(value));
 
-test("frames are those of the Azkoyen X6 manual", () => {
+test("ccTalk frames match the examples in the Azkoyen X6 manual", () => {
   assert.deepEqual(
     encodeFrame({ to: 2, header: 229, data: new Uint8Array() }, "sum"),
     bytes("02 00 01 E5 18"),
@@ -41,7 +41,7 @@ test("frames are those of the Azkoyen X6 manual", () => {
   );
 });
 
-test("a frame with a CRC is read back, and refused with any other byte", () => {
+test("a ccTalk frame with a CRC round-trips, and is refused if any byte changes", () => {
   const frame = encodeFrame({ to: 40, header: 159, data: Uint8Array.of(1, 2) }, "crc");
   assert.notEqual(decodeFrame(frame, "crc"), "damaged");
   for (const place of [0, 2, 3, 4, 5, 6]) {
@@ -52,7 +52,7 @@ test("a frame with a CRC is read back, and refused with any other byte", () => {
   assert.equal(decodeFrame(frame.subarray(0, 5), "crc"), undefined, "half a frame");
 });
 
-test("events are counted from 1 to 255 and again from 1; what was forgotten is told", () => {
+test("the ccTalk event counter wraps from 255 to 1, and missed events are reported", () => {
   const events: MoneyEvent[] = [
     [5, 0],
     [4, 0],
@@ -82,7 +82,7 @@ test("events are counted from 1 to 255 and again from 1; what was forgotten is t
   assert.equal(since(7, 0), undefined, "it was without power");
 });
 
-test("coins and notes are known by their names, and positions that are not programmed have none", () => {
+test("coin and note values are parsed from their ccTalk ids, and unprogrammed positions have none", () => {
   assert.deepEqual(parseMoneyName(text("EU005B")), { country: "EU", value: 5 });
   assert.deepEqual(parseMoneyName(text("EU0010A")), { country: "EU", value: 10 });
   assert.deepEqual(parseMoneyName(text("DK2K5A")), { country: "DK", value: 2_500 });

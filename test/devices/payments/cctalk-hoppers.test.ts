@@ -29,7 +29,7 @@ for (const [name, profile, sitePin] of [
   ["an SCH2-NOENCRYPT with a PIN of other bytes", { ...sch2, pin: [200, 0, 7, 99] }, "200.0.7.99"],
   ["a Flow with a PIN", { ...flow, pin: [49, 50, 51, 52] }, "1234"],
 ] as const)
-  test(`${name} pays no coin at the start, and what is ordered before and after a power loss`, async () => {
+  test(`${name} pays nothing at start-up, and pays as requested before and after a power loss`, async () => {
     const desk = await startWithHopper(profile, { sitePin });
     assert.deepEqual(
       [desk.fault, desk.machine.hopper.given, desk.controls?.hoppers[0]?.cents],
@@ -53,7 +53,7 @@ for (const [name, profile, options, fault] of [
   ["a hopper that names another coin", { ...sch2, coinName: "EU100A" }, {}, "cctalk-value-conflict"],
   ["a hopper that is not there", sch2, { hoppers: [4] }, "cctalk-silent"],
 ] as const)
-  test(`${name} is named and not offered, while coins are still taken`, async () => {
+  test(`${name} is reported as unusable for change, while coins are still accepted`, async () => {
     const desk = await startWithHopper(profile, options);
     await desk.pass(7_000);
     await desk.admit(true);
@@ -63,14 +63,14 @@ for (const [name, profile, options, fault] of [
     );
   });
 
-test("a hopper that does not count is never asked to pay", async () => {
+test("a coin hopper that cannot count its coins is never asked to pay", async () => {
   const desk = new CoinDesk();
   desk.machine.intercept = (_address, header, carryOut) => (header === 168 ? "nak" : carryOut());
   await desk.start();
   assert.deepEqual([desk.fault, desk.controls?.hoppers], ["hopper-no-count", []]);
 });
 
-test("a hopper that runs empty stays empty over the box's restart, until it is refilled and switched on", async () => {
+test("an empty coin hopper stays marked empty across a restart, until refilled and switched on", async () => {
   const desk = await startWithHopper(sch2);
   desk.machine.hopper.coins = 2;
   assert.equal(await give(desk, 5), 2);
@@ -97,13 +97,13 @@ test("a hopper with a level sensor pays while it is low, and is ready once it is
   assert.deepEqual([await give(desk, 3), desk.fault], [3, undefined]);
 });
 
-test("a jammed hopper says so", async () => {
+test("a jammed coin hopper is reported as jammed", async () => {
   const desk = await startWithHopper(flow);
   desk.machine.hopper.isJammed = true;
   assert.deepEqual([await give(desk, 2), desk.fault, canGive(desk)], [0, "hopper-jammed", false]);
 });
 
-test("an order whose reply is lost is not repeated, and one that meets BUSY is", async () => {
+test("a coin payout is retried after BUSY, but not after a lost reply", async () => {
   const desk = await startWithHopper(flow);
   let orders = 0;
   desk.machine.intercept = (_address, header, carryOut) => {
@@ -115,7 +115,7 @@ test("an order whose reply is lost is not repeated, and one that meets BUSY is",
   assert.deepEqual([await give(desk, 1), orders, desk.fault], [1, 2, undefined]);
 });
 
-test("a hopper whose key is named in the options gets no trial", async () => {
+test("a coin hopper's payout key is not probed if it is configured", async () => {
   const desk = await startWithHopper(flow, { hoppers: [{ address: 3, coin: 0.5, key: "serial" }] });
   assert.ok(!desk.machine.requests.some(([, header]) => header === 167));
   assert.equal(await give(desk, 1), 1);

@@ -27,7 +27,7 @@ for (const [name, acceptor] of profiles) {
     }
   });
 
-  test(`a coin that the ${name} forgets with its power is listed, once`, async () => {
+  test(`a coin that the ${name} forgets in a power loss is listed once for review`, async () => {
     for (const coinsBefore of [0, 1]) {
       const desk = await new CoinDesk({ acceptor }, {}).start();
       await desk.admit(true);
@@ -43,7 +43,7 @@ for (const [name, acceptor] of profiles) {
   });
 }
 
-test("a command that met silence is not sent again, and a power loss with a closed slot lists nothing", async () => {
+test("an unanswered ccTalk command is not resent, and a power loss with the slot closed reports no coins", async () => {
   const desk = await new CoinDesk({ acceptor: bare }, {}).start();
   await desk.admit(true);
   await desk.drop(50);
@@ -58,7 +58,7 @@ test("a command that met silence is not sent again, and a power loss with a clos
   );
 });
 
-test("an acceptor that refuses the master inhibit is closed by its mask, and one that refuses the mask is not ready", async () => {
+test("a coin acceptor without master inhibit is closed by its coin mask, and is not ready without either", async () => {
   for (const [refused, fault] of [
     [228, undefined],
     [231, "cctalk-refuses"],
@@ -70,7 +70,7 @@ test("an acceptor that refuses the master inhibit is closed by its mask, and one
   }
 });
 
-test("a busy acceptor is waited for, but not for ever", async () => {
+test("a busy coin acceptor is waited for until a timeout", async () => {
   const desk = await new CoinDesk({}, {}).start();
   await desk.admit(true);
   let busyReplies = 8;
@@ -101,7 +101,7 @@ for (const [name, acceptor, options, fault] of [
     assert.deepEqual([desk.fault, desk.controls], [fault, undefined]);
   });
 
-test("coins without names have the values of the options, behind a PIN too", async () => {
+test("unnamed coins get their values from the settings, also on a PIN-protected acceptor", async () => {
   const acceptor = { ...sr5, lacks: [184], pin: [1, 2, 3, 4] };
   const desk = await new CoinDesk({ acceptor }, { coins: [0, 0.1, 0.2], sitePin: "1234" }).start();
   await desk.admit(true);
@@ -111,7 +111,7 @@ test("coins without names have the values of the options, behind a PIN too", asy
   );
 });
 
-test("foreign coins and tokens fall through an acceptor that also takes euros", async () => {
+test("an acceptor that takes euros rejects foreign coins and tokens", async () => {
   const desk = await new CoinDesk({ acceptor: { ...sr5, ids: ["CH200A", "TK001A", "EU200A"] } }, {}).start();
   await desk.admit(true);
   for (const id of ["CH200A", "TK001A", "EU200A"]) {
@@ -121,7 +121,7 @@ test("foreign coins and tokens fall through an acceptor that also takes euros", 
   assert.deepEqual([desk.amounts, desk.unseen], [[200], []]);
 });
 
-test("a failed self-check and a full stacker are faults until they are mended", async () => {
+test("a failed self-check and a full note stacker are reported until they are fixed", async () => {
   const desk = await new CoinDesk({}, { validator: 40 }).start();
   desk.machine.acceptor.faultCode = 8;
   await desk.pass(7_000);

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CoinDesk } from "./coin-desk.ts";
 
-test("coins and notes are taken while the slot is open, each once, and fall through otherwise", async () => {
+test("coins and notes are counted once while the slot is open, and rejected otherwise", async () => {
   const desk = new CoinDesk();
   await desk.start();
   assert.equal(await desk.drop(200), false, "closed");
@@ -24,7 +24,7 @@ test("coins and notes are taken while the slot is open, each once, and fall thro
   assert.deepEqual([desk.amounts.length, desk.levers], [3, 1]);
 });
 
-test("coins that fell in while the box was dead are found when it starts again", async () => {
+test("coins inserted while the box was down are detected at the next start", async () => {
   const desk = new CoinDesk();
   await desk.start();
   await desk.admit(true);
@@ -38,7 +38,7 @@ test("coins that fell in while the box was dead are found when it starts again",
   assert.deepEqual(desk.amounts, [200], "once");
 });
 
-test("of coins followed by more events than the acceptor remembers, only the forgotten ones are unseen", async () => {
+test("if the acceptor's event buffer overflows, only the overwritten coins are missed", async () => {
   const desk = new CoinDesk();
   await desk.start();
   await desk.admit(true);
@@ -54,7 +54,7 @@ test("of coins followed by more events than the acceptor remembers, only the for
   assert.equal(desk.taken.length, 1, "once");
 });
 
-test("noise on the line credits nothing, and the device goes on", async () => {
+test("noise on the ccTalk line credits nothing, and the acceptor keeps working", async () => {
   const desk = new CoinDesk();
   await desk.start();
   await desk.admit(true);

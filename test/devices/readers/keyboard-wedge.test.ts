@@ -26,7 +26,7 @@ function texts(reports: readonly Uint8Array[], layout: Layout = "us"): (string |
 const parseRecording = (hex: string): Uint8Array[] =>
   (hex.match(/.{16}/g) ?? []).map((one) => Uint8Array.from(Buffer.from(one, "hex")));
 
-test("a card number as a USB keyboard sent it through hidraw: 0x27 is 0, 0x1e to 0x26 are 1 to 9, 0x28 is Enter", () => {
+test("a card number is decoded from recorded USB keyboard reports", () => {
   // "0012345" and Enter, each key down and up. The release between the two zeros separates them.
   const reports = parseRecording(
     ["27", "00", "27", "00", "1e", "00", "1f", "00", "20", "00", "21", "00", "22", "00", "28", "00"]
@@ -36,19 +36,19 @@ test("a card number as a USB keyboard sent it through hidraw: 0x27 is 0, 0x1e to
   assert.deepEqual(texts(reports), ["0012345"]);
 });
 
-test("the number pad's keys are digits too, and its Enter ends", () => {
+test("a keyboard-style reader may use the numeric pad's digits and Enter", () => {
   const reports = parseRecording(
     ["62", "00", "59", "00", "61", "00", "58", "00"].map((usage) => `0000${usage}0000000000`).join(""),
   );
   assert.deepEqual(texts(reports), ["019"]);
 });
 
-test("letters come in capitals, with shift or without; sentinels of a stripe are read", () => {
+test("letters are decoded as capitals with or without Shift, and stripe sentinels are read", () => {
   assert.deepEqual(texts(toKeyReports("04a1B2c3\n")), ["04A1B2C3"]);
   assert.deepEqual(texts(toKeyReports(";1234=56?\n%A-B:C?\n")), [";1234=56?", "%A-B:C?"]);
 });
 
-test("a reader set for French keyboards types other keys, and says the same", () => {
+test("a reader set to the French keyboard layout gives the same card number", () => {
   const reports = toKeyReports("04A1B2C3D4E5F6\n", { keyboard: keyboards.french });
   assert.deepEqual(texts(reports, "fr"), ["04A1B2C3D4E5F6"]);
   assert.deepEqual(texts(toKeyReports("azqw\n", { keyboard: keyboards.french }), "fr"), ["AZQW"]);
@@ -59,26 +59,26 @@ test("a reader set for French keyboards types other keys, and says the same", ()
   );
 });
 
-test("a text ends with Enter, with Tab, or with silence", () => {
+test("a typed card number ends with Enter, Tab or a pause", () => {
   assert.deepEqual(texts(toKeyReports("1234\n5678\t9012")), ["1234", "5678", "|9012"]);
   assert.deepEqual(texts(toKeyReports("\n\n1234\n\n")), ["1234"], "an empty text is none");
 });
 
-test("a key that writes nothing on a card spoils it, lock keys do not", () => {
+test("an unexpected key invalidates a typed card number, but lock keys do not", () => {
   const f1 = [report(0, [0x3a]), report(0, [])];
   assert.deepEqual(texts([...toKeyReports("12"), ...f1, ...toKeyReports("34\n5678\n")]), [undefined, "5678"]);
   const capsLock = [report(0, [0x39]), report(0, [])];
   assert.deepEqual(texts([...capsLock, ...toKeyReports("1234\n"), ...capsLock]), ["1234"]);
 });
 
-test("a text without end is dropped to its end and costs no memory", () => {
+test("endless input from a keyboard-style reader is discarded without using memory", () => {
   assert.deepEqual(texts(toKeyReports(`${"7".repeat(maxTypedCharacters)}\n`)), [
     "7".repeat(maxTypedCharacters),
   ]);
   assert.deepEqual(texts(toKeyReports(`${"7".repeat(10_000)}\n1234\n`)), [undefined, "1234"]);
 });
 
-test("any text, typed slowly or with keys overlapping, among reports that tell nothing (property)", () => {
+test("any text decodes correctly despite overlapping keys and empty reports", () => {
   const text = fc.string({
     unit: fc.constantFrom(..."0123456789abcdefABCDEFxyzXYZ"),
     minLength: 1,
@@ -105,7 +105,7 @@ test("any text, typed slowly or with keys overlapping, among reports that tell n
   );
 });
 
-test("whatever a device sends, the codec answers (property)", () => {
+test("the keyboard decoder never throws on arbitrary reports", () => {
   fc.assert(
     fc.property(fc.array(fc.uint8Array({ maxLength: 12 }), { maxLength: 200 }), (reports) => {
       for (const text of texts(reports))

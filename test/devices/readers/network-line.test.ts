@@ -43,7 +43,7 @@ function listen(t: TestContext, address: string, closed = new BlockList()) {
   return { cards, conditions };
 }
 
-test("cards come over the network, also after the connection was cut", async (t) => {
+test("a network reader delivers cards, also after reconnecting", async (t) => {
   const far = await startReader(t);
   const first = far.connected();
   const { cards, conditions } = listen(t, far.address);
@@ -63,7 +63,7 @@ test("cards come over the network, also after the connection was cut", async (t)
   );
 });
 
-test("an address that no reader may have is not spoken to", async (t) => {
+test("the box does not connect to a network reader at a forbidden address", async (t) => {
   const far = await startReader(t);
   const closed = new BlockList();
   closed.addAddress("127.0.0.1");

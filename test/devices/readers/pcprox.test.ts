@@ -41,7 +41,7 @@ test("a reader in SDK mode is polled: each tap counts once, and its configuratio
   assert.deepEqual([states().at(-1), reader.changes], ["ready", 0]);
 });
 
-test("a profile finds the number that is printed on the card", async () => {
+test("a reader profile extracts the number printed on the card", async () => {
   const [form] = findCardForms("7BB26E", (number) => number === "12345678");
   const { tap, numbers } = await plugInReader(undefined, { ...form });
   await tap(h10301(123, 45_678));
@@ -56,7 +56,7 @@ test("a reader that holds a card's data briefly and reads it again late still co
   assert.deepEqual(numbers(), ["010002"]);
 });
 
-test("a card of more than 64 bits is not taken for the part that the reader hands over", async () => {
+test("a card longer than 64 bits is not mistaken for its truncated number", async () => {
   const { tap, numbers, reported } = await plugInReader();
   await tap({ value: 0x801dd1910b2f04n << 24n, bits: 82 });
   assert.deepEqual([numbers(), reported.dropped], [[], [["hall", "unreadable"]]]);
@@ -72,7 +72,7 @@ test("a card that lies on the reader when it is plugged in counts only when it i
   assert.deepEqual(numbers(), ["010002"]);
 });
 
-test("a reader that types is read as a keyboard, and is not polled", async () => {
+test("a reader in keyboard mode is read as a keyboard and not polled", async () => {
   const { bus, reader, tap, numbers } = await plugInReader((typing) =>
     Object.assign(typing, { sdkMode: false }),
   );
@@ -92,7 +92,7 @@ test("a reader that stops answering is not ready until it answers again; unplugg
   assert.deepEqual(states(), ["ready", "failed:reader-silent", "ready", "absent:gone"]);
 });
 
-test("with the protocol keys a reader that does not tell its mode is read as a keyboard", async () => {
+test("with the protocol `keys`, a reader that does not report its mode is read as a keyboard", async () => {
   const { bus, numbers } = await plugInReader((reader) => Object.assign(reader, { stalls: true }), {
     protocol: "keys",
   });
@@ -100,7 +100,7 @@ test("with the protocol keys a reader that does not tell its mode is read as a k
   assert.deepEqual(numbers(), ["1234"]);
 });
 
-test("a reader that never told its mode types as ever, and is polled once it says SDK mode", async () => {
+test("a reader of unknown mode is read as a keyboard, and polled once it reports SDK mode", async () => {
   const other = "/dev/hidraw7";
   const { bus, reader, pass, tap, numbers } = await plugInReader(
     (mute) => Object.assign(mute, { stalls: true }),

@@ -12,7 +12,7 @@ import { ManualClock } from "../../fakes/clock.ts";
 import { cards, type VirtualCard } from "../../fakes/pcscd.ts";
 import { watchDevices } from "../device-fixture.ts";
 
-test("a card's UID is its number; a random one, or none, is named", () => {
+test("a card's UID is its number, and a random or missing UID is reported", () => {
   const read = ({ atr, getUid = "6E00" }: VirtualCard) => decodeUid(atr, getUid);
   assert.deepEqual(read(cards.mifareClassic("04A1B2C3")), { id: "04A1B2C3" });
   assert.deepEqual(read(cards.desfire("04112233445566")), { id: "04112233445566" });
@@ -25,7 +25,7 @@ test("a card's UID is its number; a random one, or none, is named", () => {
   assert.deepEqual(read(cards.pulledAway), { dropped: "unreadable" });
 });
 
-test("an HID Prox card has its number in the ATR at an Omnikey for 125 kHz, and nowhere else", () => {
+test("an HID Prox number is read from the ATR only on a 125 kHz Omnikey reader", () => {
   const { atr } = cards.hidProx(123, 45_678);
   assert.deepEqual(decodeProximityAtr("HID OMNIKEY 5025-CL 00 00", atr), { id: "7BB26E" });
   assert.deepEqual(decodeProximityAtr("HID OMNIKEY 5427 CK 00 00", "3B050002F764DD"), { id: "02F764DD" });
@@ -72,7 +72,7 @@ async function boxWith(
   return { opened, offered, states: box.states() };
 }
 
-test("two readers of one model without serial numbers are offered, and told apart, by their sockets", async () => {
+test("two identical readers without serial numbers are distinguished by their USB ports", async () => {
   const usb = [usbReader(2), usbReader(3)];
   const slots = [
     slotAt(3, "ACS ACR122U PICC Interface 00 00"),
@@ -84,7 +84,7 @@ test("two readers of one model without serial numbers are offered, and told apar
   assert.deepEqual((await boxWith(usb, slots, [{}])).states, ["failed:ambiguous"]);
 });
 
-test("a reader with two slots is one reader, and goes before a signing token", async () => {
+test("a two-slot reader is listed once, and preferred to a signing token", async () => {
   const omnikey = usbReader(2, { vendorId: 0x076b, productId: 0x5422 });
   const token = usbReader(3, { vendorId: 0x1050, productId: 0x0407, maker: "Yubico", product: "YubiKey" });
   const slots = [
@@ -97,7 +97,7 @@ test("a reader with two slots is one reader, and goes before a signing token", a
   assert.deepEqual(offered, [["Yubico YubiKey", false, undefined]]);
 });
 
-test("a reader whose driver tells no USB address is found by its name", async () => {
+test("a PC/SC reader whose driver gives no USB address is matched by name", async () => {
   const slot = { name: "ACS ACR122U PICC Interface 00 00", channel: undefined };
   const { opened, offered } = await boxWith(
     [usbReader(2)],

@@ -49,7 +49,7 @@ async function boxAt(t: TestContext, readers: readonly string[], ports: Readonly
   return { ...box, pcscd, helperClock, until, areAll };
 }
 
-test("two readers at one box report their own cards, once each; a phone and a card with contacts are named", {
+test("two readers each report their own cards once, and phones and contact cards are flagged", {
   skip,
 }, async (t) => {
   const { pcscd, reported, until, areAll } = await boxAt(t, [acr122u, omnikey], {
@@ -122,7 +122,7 @@ test("a reader comes back after pcscd was missing, hung or restarted, and after 
   );
 });
 
-test("a pcscd that hangs up, as it does where polkit denies, is told from one that left its socket behind", {
+test("a pcscd that denies access is distinguished from a stale socket", {
   skip,
 }, async (t) => {
   const socket = join(createScratchTree(t, {}), "pcscd.comm");

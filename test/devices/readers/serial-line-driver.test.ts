@@ -61,7 +61,7 @@ function read(t: TestContext, port: string | undefined, options: Readonly<Record
   };
 }
 
-test("cards written to the line are heard, whole and once; noise between them is not", {
+test("cards on a serial line are read once each, and noise between them is ignored", {
   skip,
 }, async (t) => {
   const port = await createPortPath(t);
@@ -77,7 +77,7 @@ test("cards written to the line are heard, whole and once; noise between them is
   assert.deepEqual([cards, dropped], [["04A1B2C3", "DDCCBBAA"], ["unreadable"]]);
 });
 
-test("pulled out it is absent, put back it reads again in less than three seconds, again and again", {
+test("an unplugged serial reader works again within three seconds of each replugging", {
   skip,
 }, async (t) => {
   const port = await createPortPath(t);
@@ -100,7 +100,7 @@ test("pulled out it is absent, put back it reads again in less than three second
   );
 });
 
-test("pulled out while it writes without pause, the process goes on and so does the next reader", {
+test("unplugging a serial reader mid-transmission affects neither the process nor the next reader", {
   skip,
 }, async (t) => {
   const port = await createPortPath(t);
@@ -123,7 +123,7 @@ test("pulled out while it writes without pause, the process goes on and so does 
   assert.equal(cards.at(-1), "0FF0");
 });
 
-test("what is no line is told in the system's words; a path that leads nowhere is only absent", {
+test("a path that is not a serial port gives the system's error, and a missing one counts as absent", {
   skip,
 }, async (t) => {
   const file = await createPortPath(t);
@@ -136,7 +136,7 @@ test("what is no line is told in the system's words; a path that leads nowhere i
   await nothing.until("absent", 3000);
 });
 
-test("to find a reader by its ids udev is needed; where it is missing its package is named", {
+test("finding a reader by USB ids without udev names the package to install", {
   skip: toolPath("udevadm") === undefined ? false : "udev is installed here",
 }, async (t) => {
   const { until, condition } = read(t, undefined);

@@ -22,29 +22,29 @@ function lines(...arrivals: readonly (string | readonly [number, string])[]): (s
   });
 }
 
-test("a line ends with CR, LF, both or ETX; STX begins one", () => {
+test("a serial reader's line starts at STX and ends with CR, LF, both or ETX", () => {
   assert.deepEqual(lines("04A1B2C3\r\n"), ["04A1B2C3"]);
   assert.deepEqual(lines("04A1\r04B2\n04C3\r\n\r\n"), ["04A1", "04B2", "04C3"]);
   assert.deepEqual(lines("\x0200112233\r\n\x03", "\x0244556677\x03"), ["00112233", "44556677"]);
 });
 
-test("a line comes in pieces, and several come in one", () => {
+test("serial lines are decoded when split across chunks or combined in one", () => {
   assert.deepEqual(lines("0", "4A", "1B2", "C3\r", "\n12", "34\n"), ["04A1B2C3", "1234"]);
 });
 
-test("a card pulled away half-way does not stand before the next one", () => {
+test("a partly read card number is not prepended to the next one", () => {
   assert.deepEqual(lines("04A1", [silenceMs + 1, "04B2C3D4\r\n"]), ["04B2C3D4"]);
   assert.deepEqual(lines("04A1", [silenceMs, "B2C3\r\n"]), ["04A1B2C3"], "a slow line is still one");
   assert.deepEqual(lines("04A1\x0204B2C3D4\x03"), ["04B2C3D4"], "STX says so at once");
 });
 
-test("noise spoils the line it falls into and no other", () => {
+test("serial noise invalidates only the line in which it occurs", () => {
   assert.deepEqual(lines("04\xff\xa1B2\r\n04B2C3D4\r\n"), [undefined, "04B2C3D4"]);
   assert.deepEqual(lines("\x00\x0004B2C3D4\r\n\x00"), ["04B2C3D4"], "a line being plugged in reads as zeros");
   assert.deepEqual(lines("\xff\xfe", [silenceMs + 1, "04B2C3D4\r\n"]), ["04B2C3D4"]);
 });
 
-test("a line without end is dropped to its end and costs no memory", () => {
+test("an endless serial line is discarded without using memory", () => {
   assert.deepEqual(lines(`${"7".repeat(maxLineCharacters)}\n`), ["7".repeat(maxLineCharacters)]);
   assert.deepEqual(lines(...Array.from({ length: 50 }, () => "7".repeat(1000)), "\r\n1234\r\n"), [
     undefined,
@@ -52,7 +52,7 @@ test("a line without end is dropped to its end and costs no memory", () => {
   ]);
 });
 
-test("lines are the same however the bytes are cut (property)", () => {
+test("serial lines decode the same however they are chunked", () => {
   const text = fc.string({ unit: fc.constantFrom(..."0123456789ABCDEF:;?"), minLength: 1, maxLength: 40 });
   const ends = fc.constantFrom("\r", "\n", "\r\n");
   fc.assert(
@@ -72,7 +72,7 @@ test("lines are the same however the bytes are cut (property)", () => {
   );
 });
 
-test("whatever comes over a line, the codec answers (property)", () => {
+test("the serial line decoder never throws on arbitrary bytes", () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 2000 }), (bytes) => {
       for (const line of splitReaderLines(emptyLine, bytes, 1).lines)

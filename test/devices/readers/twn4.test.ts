@@ -43,7 +43,7 @@ test("two cards in a wallet count once each, and a card at the edge of the field
   assert.deepEqual(numbers().slice(2), ["C0FFEE01"]);
 });
 
-test("a phone is named once and is no card; a card that changes its number at each search is not counted without end", async () => {
+test("a phone is reported once as not a card, and a card with random ids is not counted endlessly", async () => {
   const { tap, reported, numbers } = await plugInReader();
   await tap(
     [mifare("08112233"), mifare("08445566"), { type: 0x87, bits: 80, id: "0102030405060708090A" }],
@@ -70,13 +70,13 @@ test("a profile matches an HID Prox card with the number that an rf IDEAS reader
   );
 });
 
-test("half a command that another program left does not hide the protocol", async () => {
+test("a partial command left in a TWN4 reader does not break protocol detection", async () => {
   const { tap, numbers } = await plugInReader({ pending: "050" });
   await tap([mifare("04A1B2C3")]);
   assert.deepEqual(numbers(), ["04A1B2C3"]);
 });
 
-test("a reader that searches for no card is told to search for all; one that cannot is not ready", async () => {
+test("a TWN4 with no card types enabled is set to read all, and is not ready if that fails", async () => {
   const none = "0".repeat(16);
   const { tap, numbers } = await plugInReader({ enabled: none });
   await tap([mifare("04A1B2C3")]);
@@ -86,7 +86,7 @@ test("a reader that searches for no card is told to search for all; one that can
   ]);
 });
 
-test("a reader in binary mode, or with a CRC, is not ready, and its errors are no cards", async () => {
+test("a TWN4 in binary or CRC mode is not ready, and its error replies are not read as cards", async () => {
   for (const differences of [
     { mode: "silent" },
     { mode: "ascii-crc" },
@@ -107,7 +107,7 @@ test("a reader that falls silent is not ready until it answers again", async () 
   assert.equal(states().at(-1), "ready");
 });
 
-test("a reader whose firmware writes lines is listened to", async () => {
+test("a TWN4 whose firmware sends text lines is read without polling", async () => {
   const { usb, numbers, states } = await plugInReader({
     mode: "silent",
     version: "TWN4/B1.06/CCF4.51/STD2.03/P",

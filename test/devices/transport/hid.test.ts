@@ -47,7 +47,7 @@ async function library(t: TestContext, listed: readonly Partial<Device>[] = []) 
   return { path, opened, load: async () => fake as unknown as Library };
 }
 
-test("an interface that is listed once for each of its collections is one, and types if one of them does", async (t) => {
+test("an HID interface with several collections is listed once, as a keyboard if any of them is", async (t) => {
   const { load } = await library(t, [
     { path: "/dev/hidraw0", vendorId: 0x09d8, productId: 0x0410, serialNumber: "", usagePage: 1, usage: 6 },
     { path: "/dev/hidraw0", vendorId: 0x09d8, productId: 0x0410, serialNumber: "", usagePage: 12, usage: 1 },
@@ -67,7 +67,7 @@ test("an interface that is listed once for each of its collections is one, and t
   ]);
 });
 
-test("reports are heard until the device goes; that is told once, and after closing nothing is", async (t) => {
+test("HID reports are delivered until the device is lost or closed, and a loss is reported once", async (t) => {
   const { path, opened, load } = await library(t);
   const hid = await loadHid(load);
   const reports: Uint8Array[] = [];
@@ -95,7 +95,7 @@ test("reports are heard until the device goes; that is told once, and after clos
   assert.deepEqual([reports.length, gone.length], [1, 1]);
 });
 
-test("feature reports have the report id 0 in front, which drivers do not see", async (t) => {
+test("HID feature reports get the report id 0 as a prefix, which drivers do not see", async (t) => {
   const { path, opened, load } = await library(t);
   const ignore = (): void => undefined;
   const device = await (await loadHid(load)).open(path, ignore, ignore);
@@ -103,7 +103,7 @@ test("feature reports have the report id 0 in front, which drivers do not see", 
   assert.deepEqual([opened[0]?.sent, [...(await device.getFeature(2))]], [[[0, 0x8e, 0]], [1, 2]]);
 });
 
-test("a native part that does not load names its Debian packages; a package that is not there names none", async (t) => {
+test("a native library that fails to load names its Debian packages, but a missing npm package does not", async (t) => {
   const { load } = await library(t);
   const noUdev = async () => ({
     ...(await load()),
@@ -122,7 +122,7 @@ test("a native part that does not load names its Debian packages; a package that
   );
 });
 
-test("a path that leads nowhere is absent", async (t) => {
+test("an HID device with a missing path is reported as absent", async (t) => {
   const { path, load } = await library(t);
   const hid = await loadHid(load);
   await assert.rejects(

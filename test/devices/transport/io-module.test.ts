@@ -18,14 +18,14 @@ async function startFaultyModule(t: TestContext, answer: (socket: Socket, questi
   return module;
 }
 
-test("an answer that says it holds nothing is a fault, and no count of 0", async (t) => {
+test("an empty response from an I/O module is an error, not a count of 0", async (t) => {
   const module = await startFaultyModule(t, (socket, question) =>
     socket.write(Buffer.concat([question.subarray(0, 4), Uint8Array.of(0, 7, 1, 4, 0, 0, 0, 0, 9)])),
   );
   await assert.rejects(module.counts(1), { name: "DeviceFault", code: "absent" });
 });
 
-test("a module that closes the connection instead of answering is a fault at once", async (t) => {
+test("an I/O module that disconnects instead of answering causes an immediate error", async (t) => {
   const module = await startFaultyModule(t, (socket) => socket.end());
   await assert.rejects(module.counts(1), (error: Error) => /closed the connection/.test(String(error.cause)));
 });

@@ -28,11 +28,11 @@ test("several keys down at once count in the order of the report, and only the n
   assert.deepEqual(usages(report(0, [0x1e, 0x1e, 0x1f])), [0x1e, 0x1f], "a report that names a key twice");
 });
 
-test("too many keys at once tell nothing, and nothing is pressed again afterwards", () => {
+test("a keyboard rollover error yields no keys and causes no repeats afterwards", () => {
   assert.deepEqual(usages(report(0, [0x1e]), rolloverReport, report(0, [0x1e]), up), [0x1e]);
 });
 
-test("shift is either of two keys; other modifiers are none", () => {
+test("both Shift keys count as Shift, and other modifiers do not", () => {
   for (const [modifiers, shift] of [
     [0x02, true],
     [0x20, true],
@@ -46,7 +46,7 @@ test("shift is either of two keys; other modifiers are none", () => {
   assert.deepEqual(findKeyPresses(nothingDown, report(0x02, [])).presses, [], "shift alone writes nothing");
 });
 
-test("a report with its number in front is the same report; of another length it is not a keyboard's", () => {
+test("a keyboard report may have a report id prefix, and other lengths are ignored", () => {
   assert.deepEqual(usages(Uint8Array.of(1, ...report(0, [0x27]))), [0x27]);
   for (const length of [0, 1, 7, 10, 64]) assert.deepEqual(usages(new Uint8Array(length).fill(0x27)), []);
 });

@@ -120,32 +120,35 @@ test("a school's Active Directory is read whole, and its people sign in", {
   const groupsOf = async (login: string): Promise<readonly string[]> =>
     (await fetchUser(box, login)).groups ?? [];
 
-  await t.test("the trial shows ten people, though Samba ignores a size limit", async () => {
+  await t.test("the connection test shows ten users although Samba ignores the size limit", async () => {
     const trial = await box.client.call("POST /api/v1/sources/trial", {
       body: { directory: directory as never, source: "school" },
     });
     assert.deepEqual([trial.people.length, trial.failures], [10, undefined]);
   });
-  await t.test("a person has all groups: sixty, the primary one, and those above", async () => {
+  await t.test("a user gets all sixty direct groups, the primary group and their parent groups", async () => {
     assert.deepEqual(
       await groupsOf("amartin"),
       [...classes, "Domain Users", "Staff", "Teachers", "Users"].sort(),
     );
   });
-  await t.test("a run of changes sees who joined a group, a deleted group, and a lifted end", async () => {
-    assert.ok(((await readChanges(box)) ?? 99) <= 1, "nothing has changed");
-    await change(client, groupDn("Colour"), "add", "member", dnOf("jean dupont"));
-    await readChanges(box);
-    assert.deepEqual(await groupsOf("jean dupont"), ["Colour", "Domain Users", "Users"]);
-    await client.del(groupDn("Colour"));
-    await readChanges(box);
-    assert.deepEqual(await groupsOf("_svc"), ["Domain Users", "Users"]);
-    assert.notEqual(await signIn(box, "ended"), "in");
-    await change(client, dnOf("ended"), "replace", "accountExpires", "0");
-    await readChanges(box);
-    assert.equal(await signIn(box, "ended"), "in");
-  });
-  await t.test("people sign in by each of their names", async () => {
+  await t.test(
+    "an incremental sync sees a new group member, a deleted group and a removed expiry date",
+    async () => {
+      assert.ok(((await readChanges(box)) ?? 99) <= 1, "nothing has changed");
+      await change(client, groupDn("Colour"), "add", "member", dnOf("jean dupont"));
+      await readChanges(box);
+      assert.deepEqual(await groupsOf("jean dupont"), ["Colour", "Domain Users", "Users"]);
+      await client.del(groupDn("Colour"));
+      await readChanges(box);
+      assert.deepEqual(await groupsOf("_svc"), ["Domain Users", "Users"]);
+      assert.notEqual(await signIn(box, "ended"), "in");
+      await change(client, dnOf("ended"), "replace", "accountExpires", "0");
+      await readChanges(box);
+      assert.equal(await signIn(box, "ended"), "in");
+    },
+  );
+  await t.test("users can sign in with each of their directory names", async () => {
     const names = [
       "Jean Dupont",
       "SCHOOL\\jean dupont",
@@ -156,13 +159,13 @@ test("a school's Active Directory is read whole, and its people sign in", {
     ];
     for (const name of names) assert.equal(await signIn(box, name), "in", name);
   });
-  await t.test("a password that must change and a locked account are told", async () => {
+  await t.test("a forced password change and a locked account are reported at sign-in", async () => {
     assert.equal(await signIn(box, "fresh"), "directory-must-change");
     assert.equal(await signIn(box, "fresh", "wrong"), "sign-in-failed");
     for (const guess of ["one", "two"]) await signIn(box, "locked", guess);
     assert.equal(await signIn(box, "locked"), "directory-locked");
   });
-  await t.test("the second address reads and checks passwords while the first is gone", async () => {
+  await t.test("the fallback server handles sync and sign-in while the first is down", async () => {
     first.close();
     await addPerson(client, "late");
     await readChanges(box);

@@ -55,7 +55,7 @@ for i in $(seq 60); do quoin ledger dump --json | tee rows | grep -q '"kind":"jo
 quoin --json status > status
 `;
 
-test("the package for arm64 founds a cluster, and prints and charges a document", {
+test("the arm64 package creates a cluster, and prints and charges a document", {
   skip: needs("root", "lp", "ip") || lacking || (process.arch !== "x64" && "needs x86-64"),
   timeout: 40 * 60_000,
 }, async (t) => {

@@ -167,7 +167,7 @@ async function readMonth(box: TestBox, month: string) {
 }
 
 test(
-  "thirty people print for 5.00 of a budget at three boxes through a cut, a kill and a jam",
+  "thirty users spend exactly a 5.00 budget at three boxes despite an outage, a crash and a jam",
   options,
   async (t) => {
     const month = nextMonth(dayAt(systemClock.now(), "UTC").slice(0, 7));

@@ -149,7 +149,7 @@ async function copyWhileCutOff(school: School): Promise<void> {
   );
 }
 
-test("a copier's panel at an observer", options, async (t) => {
+test("sign-in on a copier's panel works at a non-voting box", options, async (t) => {
   const copier = await startCopier("kyocera");
   t.after(() => copier.close());
   await using scanner = await startEsclScanner(scannedPage);
@@ -167,7 +167,7 @@ test("a copier's panel at an observer", options, async (t) => {
   });
 
   await t.test(
-    "a card prints nothing without its owner's PIN, as at a terminal; the login prints what another box holds",
+    "at a copier's panel a card without its PIN prints nothing, and a login prints jobs from other boxes",
     async () => {
       const params = { login: "chloe" };
       await voter.client.call("PATCH /api/v1/users/{login}", { params, body: { release: "automatic" } });
@@ -195,14 +195,14 @@ test("a copier's panel at an observer", options, async (t) => {
     assert.equal((await waitForRow(school, 5))[0], "denis");
   });
 
-  await t.test("a card that is blocked at another box opens nothing", async () => {
+  await t.test("a card blocked at another box cannot unlock the copier", async () => {
     await signIn(school, "farid");
     await blockCard(school, "farid");
     await waitUntilUnknown(school, "farid");
   });
 
   await t.test(
-    "a cut-off box admits within its allowance, and books the pages once after a kill",
+    "an offline box allows copies within its offline credit, and books them once after a crash",
     async () => {
       const before = await fetchSetAside(site, "box2");
       await signIn(school, "emma");

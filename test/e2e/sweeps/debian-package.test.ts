@@ -79,7 +79,7 @@ $(first cluster token | grep '^quoin cluster join') >> joined 2>&1
 quoin user list > users 2>&1
 `;
 
-test("installed on a server with systemd: it prices every kind of document, is upgraded, and leaves its data when it is removed", {
+test("the Debian package prices every document type under systemd, upgrades, and keeps data on removal", {
   skip:
     needs("root", "lp", "ippeveprinter", "bwrap", "soffice", "etcd") || needsPackages(["systemd-container"]),
   timeout: 20 * 60_000,

@@ -43,7 +43,7 @@ async function checkScreen(window: Window, name: string): Promise<void> {
 }
 
 test(
-  "a token brings back a removed box from its console, and its payments are booked or dismissed there",
+  "a removed box rejoins by token in the console, where its payments are booked or dismissed",
   options,
   async (t) => {
     const { boxes } = await startSchool(t, 2, 1);
@@ -99,7 +99,7 @@ test(
 );
 
 test(
-  "a box that was declared dead needs a token after 400 days, and loses nothing when it is killed on the way",
+  "a box declared dead needs a token to rejoin after 400 days, and survives a crash while rejoining",
   options,
   async (t) => {
     const { clock, boxes } = await startSchool(t, 2, 1);
@@ -159,7 +159,7 @@ test("a voter that was declared dead comes back by token, as an observer", optio
   assert.equal((await boxes.view(2)).role, "observer");
 });
 
-test("a token does not take the place of a voter that is only off", options, async (t) => {
+test("a join token cannot replace a voter that is merely switched off", options, async (t) => {
   const { boxes } = await startSchool(t, 3, 3);
   const applicant = {
     node: boxes.at(2).ready.box,

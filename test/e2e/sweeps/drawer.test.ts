@@ -79,7 +79,7 @@ async function compactHistory(boxes: Boxes): Promise<void> {
 }
 
 test(
-  "an observer comes back after 400 days, with its journal booked once and an erasure applied before it serves",
+  "a box that returns after 400 days syncs its journal once and applies erasures before serving",
   options,
   async (t) => {
     const { clock, boxes } = await startSchool(t, 2, 1);
@@ -113,7 +113,7 @@ test(
 );
 
 test(
-  "a box whose voter has moved says that it is shut out and takes no money, until the voter calls it",
+  "a box that has lost its voter's address reports that and takes no money until the voter contacts it",
   options,
   async (t) => {
     const { clock, boxes } = await startSchool(t, 2, 1);

@@ -17,7 +17,7 @@ const listFilesWithName = (data: string): string[] =>
     .filter((path) => /quartz/i.test(readIfThere(path)))
     .map((path) => relative(data, path));
 
-test("a person who is erased at one box leaves the files of three voters and an observer", {
+test("a person erased at one box disappears from the files of all four boxes", {
   skip: needs("etcd"),
   timeout: 720_000,
 }, async () => {

@@ -28,7 +28,7 @@ const start = ({ page }: Parameters<Shot["see"]>[0]): Promise<void> =>
 const portal: Shot = { name: "portal", as: "amelie", at: "/", see: start };
 const office: Shot = { name: "console", as: "administrator", at: "/admin", see: start };
 
-test("every page fits a phone, a small screen and a desk, in both languages", {
+test("every page fits phone, small and desktop screens, in both languages", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {

@@ -25,7 +25,7 @@ const timeout = 480_000;
 const cancelJob = 0x0008;
 const notPossible = 0x0404;
 
-test("a rest prints at another box, at the box that has its document, and during a cut", {
+test("a jammed job's remainder prints at another box, at its own box and during an outage", {
   skip: needs("etcd"),
   timeout,
 }, async (t) => {
@@ -67,7 +67,7 @@ test("a rest prints at another box, at the box that has its document, and during
   await boxes.at(0).quoin("ledger", "verify");
 });
 
-test("a box is killed in the jam, while the rest waits, and in each batch of the rest", {
+test("a jammed job can be finished despite crashes during the jam, the wait and the resumed print", {
   timeout,
 }, async (t) => {
   let { box, printer: hall } = await startHallInOwnProcess(t, { printer: { pageMs: 300 } });
@@ -101,7 +101,7 @@ test("a box is killed in the jam, while the rest waits, and in each batch of the
   assert.equal((await fetchUser(box)).balance, 50_000 - 2 * 200 - 13 * 500);
 });
 
-test("a printer ignores the cancellation: a warning, then its late pages are charged and can be refunded", {
+test("if a printer ignores a cancel, the user is warned, and late pages are charged and refundable", {
   timeout,
 }, async (t) => {
   const { box, printer: hall } = await startHallInOwnProcess(t);
@@ -130,7 +130,7 @@ test("a printer ignores the cancellation: a warning, then its late pages are cha
   await restarted.quoin("ledger", "verify");
 });
 
-test("a rest is cut for a printer without page ranges, and keeps a watermark that is for longer jobs", {
+test("a job's remainder is extracted for a printer without page ranges, and keeps its watermark", {
   skip: needs("gs", "pdftotext"),
   timeout,
 }, async (t) => {

@@ -78,7 +78,7 @@ test("a university's quotas, rights, rules, budgets and queue are kept, and a jo
   assert.partialDeepStrictEqual(await waitForEndedJobs(box), [{ printer: printers.at(-1) }]);
 });
 
-test("a box takes as many terminals as it allows, and refuses more, or longer ones, with a sentence", {
+test("a box accepts its maximum number of terminals, and clearly refuses more or oversized ones", {
   timeout: 600_000,
 }, async (t) => {
   const first = await startBoxProcess({ config: "version: 1\n" });
@@ -105,7 +105,7 @@ test("a box takes as many terminals as it allows, and refuses more, or longer on
   assert.equal(new Set(settings.match(/usb-reader-building-a-floor-\d+/g)).size, maxTerminalsOfBox);
 });
 
-test("the command line lists all of 1,100 members, and the credit of one who left after all others", {
+test("the command line lists all 1,100 members, and the credit of the last user who left", {
   timeout: 600_000,
 }, async (t) => {
   const { box } = await startHallInOwnProcess(t);

@@ -24,7 +24,7 @@ const logIn = async (browser: FormBrowser, page: Visited, user: string): Promise
   confirm(browser, await browser.submit(await confirm(browser, page), { user, password: user }));
 
 for (const encryption of ["none", "assertion", "nameid"])
-  test(`SAML with signed requests, and encryption of ${encryption}`, options, async (t) => {
+  test(`SAML sign-in works with signed requests and encryption of ${encryption}`, options, async (t) => {
     const { origin, set, ownMetadata, administrator } = await startNamedBox(t, ["dwho", "rtyler"]);
     const own = {
       CheckSSOMessageSignature: 1,
@@ -66,7 +66,7 @@ for (const encryption of ["none", "assertion", "nameid"])
     assert.equal(await browser.enter(await logIn(browser, await browser.begin("idp"), "dwho")), "dwho");
   });
 
-test("OpenID Connect with tokens signed by HS512", options, async (t) => {
+test("OpenID Connect sign-in works with tokens signed by HS512", options, async (t) => {
   const { box, origin, set, administrator } = await startNamedBox(t, ["dwho", "rtyler"]);
   const own = {
     ClientID: "quoin",

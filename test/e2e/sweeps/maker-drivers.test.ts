@@ -125,7 +125,7 @@ async function faultOf(
     : `${row.ended} with ${row.impressions} sides for 6`;
 }
 
-test(`${count} drivers of seed ${seed} print as before, or are left alone`, {
+test(`${count} vendor drivers (seed ${seed}) print the same through the box, or are skipped`, {
   skip,
   timeout: 3 * 60 * 60_000,
 }, async (t) => {

@@ -17,7 +17,7 @@ const waitForReading = ({ client }: TestBox, printer: string) =>
     200_000,
   );
 
-test("two boxes that reach a printer by SNMPv3 leave one row a day, also after kill -9", {
+test("two boxes reading one printer by SNMPv3 store one meter reading a day, even after SIGKILL", {
   skip: needs("etcd", "snmpd"),
 }, async (t) => {
   const user = {

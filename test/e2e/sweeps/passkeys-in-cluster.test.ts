@@ -13,7 +13,7 @@ import { createJumpingClock } from "../jumping-clock.ts";
 const settings = "version: 1\nnames: [localhost]\n";
 const timeout = 480_000;
 
-test("a voter and an observer that are cut off take a passkey once, and add none", {
+test("offline boxes accept a passkey response once, and cannot register new passkeys", {
   skip: needs("etcd"),
   timeout,
 }, async () => {
@@ -48,7 +48,7 @@ test("a voter and an observer that are cut off take a passkey once, and add none
     assert.equal(await browserAt(i).signInWithPasskey("odile", key, ++counter), "done");
 });
 
-test("no device is asked for a passkey until every box is upgraded", {
+test("passkeys cannot be registered until every box is upgraded", {
   skip: needs("etcd", "faketime", "tar") || needsSecondRelease(),
   timeout,
 }, async (t) => {

@@ -17,7 +17,7 @@ import { addVirtualAuthenticator } from "../virtual-authenticator.ts";
 
 const name = "print.school.test";
 
-test("over HTTPS an administrator adds a passkey, signs in with it, and proves a large top-up with it", {
+test("over HTTPS an administrator adds a passkey, signs in with it and confirms a large top-up", {
   skip: needs("chromium-headless-shell", "certutil", "faketime"),
   timeout,
 }, async (t) => {

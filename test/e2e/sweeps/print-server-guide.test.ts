@@ -23,7 +23,7 @@ echo "127.0.1.1 $(hostname)" >> /etc/hosts
 ${process.execPath} ${guide} /root/asked > steps 2> errors
 `;
 
-test("from a CUPS server with twenty queues to the first charged page, and back", {
+test("the manual's steps take a CUPS server with twenty queues to a charged page, and back", {
   skip:
     needs("root", "lp", "bwrap", "etcd", "chromium-headless-shell") ||
     noCupsd() ||

@@ -33,7 +33,7 @@ async function addDeadPrinter(box: TestBox): Promise<number> {
   return printer.port;
 }
 
-test("an outage keeps its beginning through kill -9, and ends when the printer is back", {
+test("a printer outage keeps its start time across SIGKILL, and ends when the printer returns", {
   skip: needs("faketime"),
 }, async (t) => {
   const clock = await createJumpingClock(t);

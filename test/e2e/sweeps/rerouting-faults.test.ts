@@ -78,30 +78,36 @@ async function splitQueues(box: TestBox): Promise<void> {
   await call(box, "PUT queues/reading", { mode: "pull", printers: ["library"] });
 }
 
-test("one box is asked, a second one prints, and a third has the documents", { skip, timeout }, async (t) => {
+test("rerouting works when the request, the printer and the documents are on three different boxes", {
+  skip,
+  timeout,
+}, async (t) => {
   await using boxes = await startBoxes(["hosted", "hosted", "own"]);
   const { hall, library } = await furnishCluster(t, boxes);
   const asked = boxes.at(0);
   const printing = boxes.at(1);
   const keeper = boxes.at(2);
 
-  await t.test("each page comes out once, and a repeat at any box gets the same answer", async () => {
-    const jobs = [await sendThesis(keeper, 4), await sendThesis(keeper, 1), await sendThesis(keeper, 2)];
-    await jam(printing, hall, jobs);
-    const answer = await reroute(asked, jobs);
-    assert.deepEqual(outcomesOf(answer), [400, 200, 400]);
-    assert.deepEqual(await reroute(asked, jobs), answer);
-    await waitForEndedJobs(asked, 4);
-    assert.deepEqual(await reroute(keeper, jobs), answer);
-    assert.deepEqual(
-      [pagesOn(hall), pagesOn(library).sort()],
-      [
-        [1, 2],
-        [1, 1, 2, 3, 4],
-      ],
-    );
-    assert.equal((await fetchUser(asked)).balance, 50_000 - 2 * 500 - 5 * 200);
-  });
+  await t.test(
+    "rerouted pages print once, and repeating the request at any box gives the same response",
+    async () => {
+      const jobs = [await sendThesis(keeper, 4), await sendThesis(keeper, 1), await sendThesis(keeper, 2)];
+      await jam(printing, hall, jobs);
+      const answer = await reroute(asked, jobs);
+      assert.deepEqual(outcomesOf(answer), [400, 200, 400]);
+      assert.deepEqual(await reroute(asked, jobs), answer);
+      await waitForEndedJobs(asked, 4);
+      assert.deepEqual(await reroute(keeper, jobs), answer);
+      assert.deepEqual(
+        [pagesOn(hall), pagesOn(library).sort()],
+        [
+          [1, 2],
+          [1, 1, 2, 3, 4],
+        ],
+      );
+      assert.equal((await fetchUser(asked)).balance, 50_000 - 2 * 500 - 5 * 200);
+    },
+  );
 
   await t.test("nothing is sent to a printer that has just jammed at another box", async () => {
     const job = await sendThesis(keeper, 3);
@@ -112,7 +118,7 @@ test("one box is asked, a second one prints, and a third has the documents", { s
     await waitForEndedJobs(asked, 6);
   });
 
-  await t.test("more large documents than a box hands over at once all come out", async () => {
+  await t.test("all large documents are rerouted, even more than a box transfers at once", async () => {
     const large = writeSimplePdf([`%${"x".repeat(8_000_000)}\nBT /F 40 Tf 72 700 Td (Map) Tj ET`]);
     await sendThesis(printing, 3);
     for (let n = 0; n < 20; n++) await printJob(printing.ready.ipp, large, "amelie", `Map ${n}`);
@@ -137,7 +143,7 @@ test("one box is asked, a second one prints, and a third has the documents", { s
   await asked.quoin("ledger", "verify");
 });
 
-test("a cut-off box sends what it can print alone, and cancels nothing else", {
+test("an offline box reroutes the jobs that it can print alone, and cancels no others", {
   skip,
   timeout,
 }, async (t) => {

@@ -22,7 +22,7 @@ const upload = (
     body: Buffer.from(buildThesis(pages)),
   });
 
-test("a job stays at its printer if it would cost more or a rule objects", { timeout }, async (t) => {
+test("a job is not rerouted if it would cost more or break a rule", { timeout }, async (t) => {
   const { box, hall, library, call, jam, reroute } = await startTwoPrinters(t);
   const job = await sendThesis(box, 4);
   await assert.rejects(reroute(job), /printer-not-stopped/);
@@ -43,7 +43,7 @@ test("a job stays at its printer if it would cost more or a rule objects", { tim
   assert.deepEqual([pagesOn(hall), pagesOn(library)], [[1, 2, 3, 4], []]);
 });
 
-test("two operators at once, and a repeat, print each page once", { timeout }, async (t) => {
+test("concurrent and repeated rerouting requests print each page once", { timeout }, async (t) => {
   const { box, library, jam, reroute } = await startTwoPrinters(t);
   const jobs = [await sendThesis(box, 4), await sendThesis(box, 2)];
   await jam(...jobs);
@@ -54,7 +54,9 @@ test("two operators at once, and a repeat, print each page once", { timeout }, a
   assert.equal((await fetchUser(box)).balance, 50_000 - 2 * 500 - 4 * 200);
 });
 
-test("a held rest costs at most what was reserved, even after prices rose", { timeout }, async (t) => {
+test("a rerouted remainder costs at most what was reserved, even after a price rise", {
+  timeout,
+}, async (t) => {
   const { box, library, call, jam, reroute } = await startTwoPrinters(t);
   const job = await sendThesis(box, 4);
   await jam(job);
@@ -69,7 +71,7 @@ test("a held rest costs at most what was reserved, even after prices rose", { ti
   assert.deepEqual(pagesOn(library), [3, 4]);
 });
 
-test("nothing is sent if the printer ignores the cancellation", { timeout }, async (t) => {
+test("nothing is rerouted if the printer ignores the cancellation", { timeout }, async (t) => {
   const { box, hall, library, call, jam, reroute } = await startTwoPrinters(t);
   const job = await sendThesis(box, 4);
   await jam(job);
@@ -80,7 +82,7 @@ test("nothing is sent if the printer ignores the cancellation", { timeout }, asy
   assert.deepEqual(library.jobs, []);
 });
 
-test("quoin job reroute sends what a direct queue could not print, and no unproven job", {
+test("`quoin job reroute` moves a direct queue's stuck jobs, except unauthenticated ones", {
   timeout,
 }, async (t) => {
   const { box, hall, library, call, signIn, waitForHall } = await startTwoPrinters(t);
@@ -98,7 +100,7 @@ test("quoin job reroute sends what a direct queue could not print, and no unprov
   assert.deepEqual([total, jobs[0].id], [1, named]);
 });
 
-test("a job that ended at the jam before its first page is sent, unless a person stopped it", {
+test("a job that jammed before its first page is rerouted, unless somebody stopped it", {
   timeout,
 }, async (t) => {
   const { box, hall, library, call, signIn, reroute, waitForHall } = await startTwoPrinters(t);
@@ -125,7 +127,7 @@ test("a job that ended at the jam before its first page is sent, unless a person
   assert.deepEqual(pagesOn(library), [1]);
 });
 
-test("a site's operator sends only its people's jobs, to its printers", { timeout }, async (t) => {
+test("a site's operator can reroute only that site's jobs, to its own printers", { timeout }, async (t) => {
   const { box, hall, library, call, jam, signIn } = await startTwoPrinters(t);
   await call("PUT sites/north", {});
   await call("PUT printers/hall", { uri: hall.uri, site: "north" });

@@ -57,7 +57,7 @@ async function assertHasSecrets({ client }: BoxProcess): Promise<void> {
 
 const fetchLevel = async ({ client }: BoxProcess) => (await client.call("GET /api/v1/cluster", {})).level;
 
-test("an upgraded box can go back for ten minutes, and then keeps no password in plain text", {
+test("an upgraded box allows rollback for ten minutes, and then encrypts all stored passwords", {
   skip: needs("faketime", "tar") || needsSecondRelease(),
   timeout: 480_000,
 }, async (t) => {

@@ -56,7 +56,7 @@ async function startCluster(count: number, voters: number, settings: readonly st
 }
 
 // Both tests spend most of their time waiting for certificates to expire.
-describe("with short certificates", { concurrency: true }, () => {
+describe("a cluster with short-lived certificates", { concurrency: true }, () => {
   test(
     "every certificate and both authorities are renewed while the boxes run and take money",
     options,

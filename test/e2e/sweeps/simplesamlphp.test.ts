@@ -29,7 +29,7 @@ const signIn = async (browser: FormBrowser, login: string): Promise<string> =>
   browser.enter(await logIn(browser, await browser.begin("idp"), login));
 
 test(
-  "a provider with encryption and signed requests signs people in and out, and its keys change by themselves",
+  "SimpleSAMLphp sign-in and sign-out work with encryption, signed requests and key rollover",
   options,
   async (t) => {
     const { box, origin, set, ownMetadata } = await startNamedBox(t, ["amelie", "bruno"]);
@@ -70,32 +70,36 @@ test(
   },
 );
 
-test("the trial says what to change at a provider that is as delivered", options, async (t) => {
-  const { origin, set, ownMetadata, administrator } = await startNamedBox(t, ["amelie"]);
-  const idp = await startSimpleSamlPhp(t, people);
-  const file = join(await newFolder(t), "idp.xml");
-  await writeFile(file, await (await fetch(idp.entity)).text());
-  await set("--kind", "saml", "--metadata", file, "--groups-attribute", "memberOf");
-  await idp.register(await ownMetadata());
-  const browser = await administrator();
-  const tryIt = async (): Promise<string[]> => {
-    await logIn(browser, await browser.begin("idp", "trial"), "amelie");
-    return readAdvice(browser);
-  };
-  assert.deepEqual(await tryIt(), ["no-groups", "fixed-keys"]);
-  const { signOut, user } = await browser.call("GET", "sign-in-services/idp/trial");
-  assert.equal(user.login, "amelie");
-  assert.equal((await browser.open(signOut)).url, `${origin}/admin/sign-in?trial=idp&sign-out=unsigned`);
-  await idp.configure({}, "second");
-  assert.deepEqual(await tryIt(), ["signature"]);
-  await idp.configure(strict);
-  const other = await startNamedBox(t, []);
-  await idp.register(
-    (await other.ownMetadata()).replaceAll(other.origin, origin).replace('Signed="true"', 'Signed="false"'),
-  );
-  await idp.configure({ "assertion.encryption": true });
-  assert.deepEqual(await tryIt(), ["other-key"]);
-});
+test(
+  "the connection test says what to change in a SAML provider with default settings",
+  options,
+  async (t) => {
+    const { origin, set, ownMetadata, administrator } = await startNamedBox(t, ["amelie"]);
+    const idp = await startSimpleSamlPhp(t, people);
+    const file = join(await newFolder(t), "idp.xml");
+    await writeFile(file, await (await fetch(idp.entity)).text());
+    await set("--kind", "saml", "--metadata", file, "--groups-attribute", "memberOf");
+    await idp.register(await ownMetadata());
+    const browser = await administrator();
+    const tryIt = async (): Promise<string[]> => {
+      await logIn(browser, await browser.begin("idp", "trial"), "amelie");
+      return readAdvice(browser);
+    };
+    assert.deepEqual(await tryIt(), ["no-groups", "fixed-keys"]);
+    const { signOut, user } = await browser.call("GET", "sign-in-services/idp/trial");
+    assert.equal(user.login, "amelie");
+    assert.equal((await browser.open(signOut)).url, `${origin}/admin/sign-in?trial=idp&sign-out=unsigned`);
+    await idp.configure({}, "second");
+    assert.deepEqual(await tryIt(), ["signature"]);
+    await idp.configure(strict);
+    const other = await startNamedBox(t, []);
+    await idp.register(
+      (await other.ownMetadata()).replaceAll(other.origin, origin).replace('Signed="true"', 'Signed="false"'),
+    );
+    await idp.configure({ "assertion.encryption": true });
+    assert.deepEqual(await tryIt(), ["other-key"]);
+  },
+);
 
 test("a service of the second release goes on with the metadata that its provider has", {
   ...options,
@@ -129,7 +133,7 @@ test("a service of the second release goes on with the metadata that its provide
   }
 });
 
-test("all boxes of a cluster have one key, and a voter decrypts what an observer receives", {
+test("a cluster shares one SAML key, and a voter decrypts responses sent to a non-voting box", {
   ...options,
   skip: options.skip || needs("etcd"),
 }, async (t) => {

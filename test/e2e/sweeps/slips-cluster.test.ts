@@ -10,7 +10,7 @@ import { listFilesWith } from "../file-search.ts";
 import { pushUser } from "../scim-push.ts";
 import { readQrCode, readText } from "../slip-reader.ts";
 
-test("a link that is opened at an observer signs in once in the whole cluster", {
+test("a sign-in link opened at a non-voting box works once across the cluster", {
   skip: needs("etcd", "pdftoppm", "zbarimg"),
   timeout: 480_000,
 }, async () => {
@@ -38,7 +38,7 @@ test("a link that is opened at an observer signs in once in the whole cluster", 
   assert.equal(again.mustChangePassword, undefined);
 });
 
-test("a cut-off box spends no link and takes no push, and both work after the cut", {
+test("an offline box refuses sign-in links and SCIM pushes, and both work after reconnection", {
   skip: needs("etcd", "pdftoppm", "zbarimg"),
   timeout: 480_000,
 }, async () => {

@@ -63,7 +63,7 @@ async function restore(box: BoxProcess, file: string): Promise<void> {
   assert.equal(code, 0, stderr);
 }
 
-test("tables and records in parts come back whole from a backup, and lose an erased person", {
+test("records split across several keys are restored intact, and cleaned by an erasure", {
   timeout: 600_000,
 }, async (t) => {
   const hall = await startHallInOwnProcess(t);

@@ -72,7 +72,7 @@ async function typePin(box: TestBox, card: string, typed: string): Promise<strin
 }
 
 test(
-  "a cut-off box limits wrong tries and prints for good cards; its locks reach the cluster",
+  "an offline box locks out guessing but serves valid cards, and later syncs its lockouts",
   options,
   async (t) => {
     const { site, voter } = await startSite(t);
@@ -125,7 +125,7 @@ test(
   },
 );
 
-test("a box that returns adds its recent tries, and lifts no lock that arose later", options, async (t) => {
+test("a reconnected box adds its failed attempts without lifting newer lockouts", options, async (t) => {
   const { site, voter, clock } = await startSite(t);
   const box = site.running(1);
   await site.cutOff(1);

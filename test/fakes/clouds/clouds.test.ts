@@ -61,7 +61,7 @@ async function visit(t: TestContext) {
   return { clock, clouds, get, askMicrosoft, askGoogle, readRound };
 }
 
-test("Microsoft gives a token for a secret or a certificate, and a code for each mistake", {
+test("the fake Microsoft issues tokens for a secret or certificate, and an error code for each mistake", {
   skip,
 }, async (t) => {
   const { clouds, askMicrosoft, get } = await visit(t);
@@ -102,7 +102,9 @@ test("Microsoft gives a token for a secret or a certificate, and a code for each
   );
 });
 
-test("Graph tells changes of users and members in rounds, until the link expires", { skip }, async (t) => {
+test("the fake Graph API returns user and member deltas until the delta link expires", {
+  skip,
+}, async (t) => {
   const { clouds, askMicrosoft, get, readRound } = await visit(t);
   const { identity, directory, graph } = clouds.microsoft;
   const token = (await askMicrosoft(identity.register())).access_token;
@@ -151,7 +153,9 @@ test("Graph tells changes of users and members in rounds, until the link expires
   assert.equal((await get(users.link, token)).body.error.code, "syncStateNotFound");
 });
 
-test("a planned trouble meets the chosen request, and a token ends after its hour", { skip }, async (t) => {
+test("the fake cloud injects a fault into the chosen request, and expires tokens after an hour", {
+  skip,
+}, async (t) => {
   const { clock, clouds, askMicrosoft, get } = await visit(t);
   const { identity, graph } = clouds.microsoft;
   const token = (await askMicrosoft(identity.register())).access_token;
@@ -168,7 +172,7 @@ test("a planned trouble meets the chosen request, and a token ends after its hou
   assert.equal((await list()).status, 401);
 });
 
-test("Google checks the delegation, and lists users and members in pages", { skip }, async (t) => {
+test("the fake Google checks domain-wide delegation, and pages users and members", { skip }, async (t) => {
   const { clouds, askGoogle, get } = await visit(t);
   const { identity, directory } = clouds.google;
   const account = identity.register();
@@ -206,7 +210,7 @@ test("Google checks the delegation, and lists users and members in pages", { ski
   assert.equal((await users("")).error.errors[0].reason, "accessNotConfigured");
 });
 
-test("Dovecot opens a mailbox for the mail tokens of both clouds only", {
+test("the test Dovecot accepts only the mail tokens of the two fake clouds", {
   skip: needs("openssl", "dovecot", "root"),
 }, async (t) => {
   const { clouds, askMicrosoft, askGoogle } = await visit(t);

@@ -12,7 +12,7 @@ const firstSeed = 4;
 const seeds = Array.from({ length: isSweep ? 300 : 2 }, (_, i) => firstSeed + i);
 const timeout = 20 * 60_000;
 
-test("thirty people on a budget of 5.00 print for 5.00 at three boxes, and their own money stays", {
+test("thirty users at three boxes spend exactly a 5.00 budget and none of their own money", {
   timeout,
 }, async () => {
   let livesWithAllFaults = 0;
@@ -27,7 +27,7 @@ test("thirty people on a budget of 5.00 print for 5.00 at three boxes, and their
   assert.ok(livesWithAllFaults > 0, "the budget never ran out in a life with a cut, a crash and a jam");
 });
 
-test("each job is paid by its own purse, and no page is offered twice, at three boxes", {
+test("at three boxes each job is charged to the right payer, and no free page is used twice", {
   timeout,
 }, async () => {
   const used = { fromBudgets: 0, fromCredit: 0, offered: 0 };
@@ -41,7 +41,7 @@ test("each job is paid by its own purse, and no page is offered twice, at three 
 
 for (const bug of Object.keys(payerBugs) as PayerBugName[]) {
   const { plan, rule } = payerBugs[bug];
-  test(`several boxes: the auditor names rule ${rule} when ${bug}`, async (t) => {
+  test(`the cluster simulation reports rule ${rule} for a planted bug: ${bug}`, async (t) => {
     for (let seed = 1; seed <= enoughSeeds; seed++) {
       const { violations } = await new ClusterSimulation({ seed, bug, plan }).run();
       const finding = violations.find((text) => text.startsWith(`rule ${rule}: `));

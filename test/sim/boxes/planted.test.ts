@@ -25,7 +25,7 @@ const manyActions = 200;
 const fewSeeds = isSweep ? 60 : 15;
 
 for (const bug of Object.keys(bugs) as Bug[]) {
-  test(`several boxes: ${bug} is found`, async (t) => {
+  test(`the cluster simulation catches a planted bug: ${bug}`, async (t) => {
     for (let seed = firstSeeds[bug] ?? 1; seed <= enoughSeeds; seed++) {
       const [violation] = (await new ClusterSimulation({ seed, bug, actions: manyActions }).run()).violations;
       if (violation === undefined) continue;
@@ -36,12 +36,12 @@ for (const bug of Object.keys(bugs) as Bug[]) {
   });
 }
 
-test("whatever is cut, lost, late, doubled or dies: nothing is overspent, each entry is booked once, and all is exact after the heal", async () => {
+test("under network faults and crashes nothing is overspent, and every entry is booked exactly once", async () => {
   for (let seed = 1; seed <= fewSeeds; seed++)
     assert.deepEqual((await new ClusterSimulation({ seed }).run()).violations, [], `life ${seed}`);
 });
 
-test("of a copied disk one goes on and the other is found", async () => {
+test("of two boxes cloned from one disk, one continues and the other is detected", async () => {
   let found = 0;
   for (let seed = 1; seed <= fewSeeds; seed++) {
     const { violations, quarantined } = await new ClusterSimulation({ seed, copies: true }).run();

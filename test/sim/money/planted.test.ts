@@ -32,7 +32,7 @@ const bugs = (Object.keys(moneyBugs) as MoneyBug[]).filter((bug) => isSweep || !
 for (const bug of bugs) {
   const { rule } = moneyBugs[bug];
   const hasPayers = "needsPayers" in moneyBugs[bug];
-  test(`money: the auditor names rule ${rule} when ${bug}`, async (t) => {
+  test(`the money simulation reports rule ${rule} for a planted bug: ${bug}`, async (t) => {
     for (let seed = 1; seed <= maxSimulations; seed++) {
       const { violations } = await new MoneySimulation({ seed, bug, hasPayers }).run();
       const finding = violations.find((text) => text.startsWith(`rule ${rule}: `));
@@ -42,7 +42,7 @@ for (const bug of bugs) {
   });
 }
 
-test("each rule has a planted bug", () => {
+test("each rule of the money auditor has a planted bug that breaks it", () => {
   assert.deepEqual([...new Set(bugs.map((bug) => moneyBugs[bug].rule))], rules);
 });
 
@@ -58,7 +58,7 @@ test("the auditor imports nothing of the product but types", () => {
   );
 });
 
-test("a seed replays its life, row by row", async () => {
+test("the same seed replays the same simulation, row by row", async () => {
   const rowsOfLife = async (): Promise<unknown> => {
     const life = new MoneySimulation({ seed: 2 });
     await life.run();
@@ -71,7 +71,9 @@ test("a seed replays its life, row by row", async () => {
 /** The thousand simulations of `npm run sweeps` take about ten minutes. */
 const timeout = 45 * 60_000;
 
-test("lives without a bug break no rule, and events that never happened are named", { timeout }, async () => {
+test("simulations without a planted bug break no rule, and events never reached are reported", {
+  timeout,
+}, async () => {
   const events = new EventCounts();
   assert.ok(events.missing().includes("dispute won"));
   // Start at a high seed, because `npm run seeds` covers the seeds from 1.

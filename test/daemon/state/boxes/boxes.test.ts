@@ -90,7 +90,7 @@ test("a replacement box removes the old one atomically, whose commands are then 
   assert.deepEqual(world.execute({ name: "end-session", by, hash: "any" }), { refused: "box-removed" });
 });
 
-test("a box reports its receipt issuer in a few lines, and an unchanged report writes nothing", () => {
+test("a box's receipt issuer is stored once however often it is reported, and limited to 300 characters", () => {
   const world = createCluster();
   const reportIssuer = (issuer: string) => world.execute({ name: "report-box", by, box, issuer });
   reportIssuer("School");
@@ -102,7 +102,7 @@ test("a box reports its receipt issuer in a few lines, and an unchanged report w
   });
 });
 
-test("a removed box's commands and status reports are refused", () => {
+test("removing a box twice keeps the first reason, and its status reports are refused", () => {
   const world = createCluster();
   world.must(joinCommand());
   world.must({ name: "remove-box", by, box: second, reason: "stolen" });

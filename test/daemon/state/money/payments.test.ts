@@ -214,7 +214,7 @@ function setUpRefundRequest(): { world: World; reservation: ReservationId } {
   return { world, reservation };
 }
 
-test("a refund request for three pages can be granted for two, and both figures are reported", () => {
+test("a refund request for three pages can be granted for two, once, and the user is notified", () => {
   const { world, reservation } = setUpRefundRequest();
   const decision = {
     name: "decide-refund",

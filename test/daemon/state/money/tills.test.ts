@@ -213,7 +213,7 @@ test("after a restore receipts start a new number series, since lost numbers may
   assert.equal(formatReceiptNumber({ till, series: 27 }, 7), "desk-AA7");
 });
 
-test("a till works only at its own box, within that box's daily limit", () => {
+test("a till can be used only at its own box", () => {
   const world = createWithOpenTill();
   world.from = "box-2" as BoxId;
   assert.equal((pay(world, 10) as { refused: string }).refused, "till-elsewhere");
