@@ -69,7 +69,7 @@ for (const [who, make] of [
     async (nodes: Awaited<ReturnType<typeof startNodes>>) => identityOf(nodes.ca, "a"),
   ],
   [
-    "a node the ledger does not know",
+    "a node that is not a member",
     async (nodes: Awaited<ReturnType<typeof startNodes>>) => identityOf(nodes.ca, "c"),
   ],
 ] as const) {

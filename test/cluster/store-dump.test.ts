@@ -76,10 +76,10 @@ describe("a dump of the store", () => {
     ["cut off", (all) => all.slice(0, 700)],
     ["one line missing", (all) => all.toSpliced(5, 1)],
     ["one character changed", (all) => all.with(9, all[9]?.replace("user", "User") ?? "")],
-    ["going on after its end", (all) => [...all, all[1] ?? ""]],
+    ["data after its end", (all) => [...all, all[1] ?? ""]],
     ["not a backup", () => ["hello"]],
     ["empty", () => []],
-    ["without its head", (all) => all.slice(1)],
+    ["no header", (all) => all.slice(1)],
   ];
   for (const [what, change] of broken) {
     test(`a damaged dump is refused: ${what}`, async () => {

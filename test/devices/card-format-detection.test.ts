@@ -20,17 +20,17 @@ const learnForm = (text: string, known: string): CardForm | undefined =>
 
 /** The card 04A1B2C3 as different readers send it, and as sites store it. */
 const cases: readonly [what: string, text: string, known: string][] = [
-  ["as it is", "04A1B2C3", "04A1B2C3"],
+  ["an unchanged number", "04A1B2C3", "04A1B2C3"],
   ["last byte first", "C3B2A104", "04A1B2C3"],
   ["decimal", "0077705923", "04A1B2C3"],
   ["decimal, last byte first", "3283263748", "04A1B2C3"],
-  ["known in decimal", "04A1B2C3", "77705923"],
-  ["known in decimal, ten digits", "04A1B2C3", "0077705923"],
+  ["a card registered in decimal", "04A1B2C3", "77705923"],
+  ["a card registered as ten decimal digits", "04A1B2C3", "0077705923"],
   ["a prefix of the reader", "ID04A1B2C3", "04A1B2C3"],
   ["a check digit at the end", "04A1B2C37", "04A1B2C3"],
   ["sentinels of a track", ";0077705923?", "0077705923"],
   ["facility and number", "161,45763", "10597059"],
-  ["known by facility and number", "04A1B2C3", "16145763"],
+  ["a card registered by facility code and number", "04A1B2C3", "16145763"],
   ["26 bits with parity", "1436587", "A1B2C3"],
 ];
 

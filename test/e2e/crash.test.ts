@@ -253,7 +253,7 @@ async function crashEverywhere(
   const kinds = Map.groupBy(points, ({ thread, call }) => `${thread} thread: ${call}`);
   const results: Result[] = [];
   for (const [kind, group] of kinds)
-    await t.test(kind, { timeout }, async (t) => {
+    await t.test(`the box recovers from a kill at ${kind}`, { timeout }, async (t) => {
       results.push(...(await crashAtEachPoint(t, lanes, isSweep ? group : oneOfEach(group))));
       const again = findMissedPoints(group, results);
       if (again.length > 0) results.push(...(await crashAtEachPoint(t, lanes, again)));

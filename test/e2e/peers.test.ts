@@ -113,9 +113,9 @@ test("two jobs sent with lp are both held, then released by card and charged", {
 const counts = `pages=$(grep -ac '/Type/Page/' "$1"); echo "ATTR: job-impressions-completed=$((pages * \${IPP_COPIES:-1}))" >&2`;
 
 for (const { how, command, review } of [
-  { how: "that reports its impressions: charged by evidence", command: counts, review: undefined },
+  { how: "that reports its impressions, and is charged by that count", command: counts, review: undefined },
   {
-    how: "with /bin/true: charged by quote, unverified, and a person is asked to look",
+    how: "that counts nothing, and is charged as quoted and flagged for review",
     command: undefined,
     review: "no-count",
   },

@@ -187,7 +187,7 @@ const miscounts: readonly {
   },
 ];
 for (const lie of miscounts) {
-  test(`a printer that counts ${lie.says} leads to a charge of ${lie.charged}, ${lie.review === undefined ? "by its sheets" : "and a person is asked to look"}`, async (t) => {
+  test(`a printer that counts ${lie.says} leads to a charge of ${lie.charged}, ${lie.review === undefined ? "by its sheets" : "flagged for review"}`, async (t) => {
     const { box, printer } = await startHall(t, { printer: { quirks: lie.quirks } });
     await printJob(box.ready.ipp, buildCalibrationPdf("Essay"));
     await waitForPricedJobs(box, 1);

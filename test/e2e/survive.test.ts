@@ -138,7 +138,7 @@ test("a corrupted ledger is reported at start-up, verify finds the row, and a ba
 });
 
 for (const { story, put } of [
-  { story: "put back from before the last payment", put: (old: string, file: string) => cp(old, file) },
+  { story: "restored from before the last payment", put: (old: string, file: string) => cp(old, file) },
   { story: "lost", put: () => Promise.resolve() },
 ]) {
   test(`a self-consistent ledger that disagrees with the balances is reported: ${story}`, async (t) => {

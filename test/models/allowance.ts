@@ -33,8 +33,8 @@ interface State {
 }
 
 export type Weakness =
-  | "what was returned is believed to the projection"
-  | "a recall takes what was seen unspent";
+  | "the replica is trusted for how much credit was returned"
+  | "a recall takes back credit that only appeared unspent";
 
 const units = 3;
 const bounds = { cuts: 2, reports: 2 } as const;
@@ -77,7 +77,7 @@ function* cluster(state: State, weakness: Weakness | undefined): Generator<reado
       "one unit is spent elsewhere",
       { ...state, posted: posted - 1, spentElsewhere: state.spentElsewhere + 1 },
     ];
-  if (weakness === "a recall takes what was seen unspent" && outstanding(state) > 0)
+  if (weakness === "a recall takes back credit that only appeared unspent" && outstanding(state) > 0)
     yield ["the cluster takes a unit back by itself", { ...state, knownReturned: knownReturned + 1 }];
   for (const [i, [spent, returned]] of reports.entries()) {
     const more = Math.max(0, spent - knownSpent);
@@ -105,7 +105,7 @@ function* box(state: State, weakness: Weakness | undefined): Generator<readonly 
   if (linked && cuts < bounds.cuts) yield ["the link is cut", { ...state, linked: false, cuts: cuts + 1 }];
   if (!linked) yield ["the link heals", { ...state, linked: true }];
   const given =
-    weakness === "what was returned is believed to the projection" ? state.knownReturned : returned;
+    weakness === "the replica is trusted for how much credit was returned" ? state.knownReturned : returned;
   // The box may spend its lent credit even while it is connected, so that safety does not depend on the box
   // knowing whether it is connected.
   if (seen - spent - given > 0) {

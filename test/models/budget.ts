@@ -23,8 +23,8 @@ interface State {
 
 export type BudgetWeakness =
   | "a cut-off box spends the balance that it last saw"
-  | "the cluster spends what it has lent"
-  | "a budget that lacks falls back on the person"
+  | "the cluster spends money that it set aside for a box"
+  | "an exhausted budget falls back on the user's credit"
   | "a refund goes to the person";
 
 const allocated = 3;
@@ -81,9 +81,9 @@ function* actLinked(state: State, i: number, weakness: BudgetWeakness | undefine
   const { balance, reserved, boxes, printed } = state;
   const { lent, unreported } = boxes[i] as Box;
   const free = balance - reserved - boxes.reduce((sum, box) => sum + box.lent + box.unreported, 0);
-  if ((weakness === "the cluster spends what it has lent" ? balance - reserved : free) > 0)
+  if ((weakness === "the cluster spends money that it set aside for a box" ? balance - reserved : free) > 0)
     yield [`person ${i} releases a job`, { ...state, reserved: reserved + 1 }];
-  else if (weakness === "a budget that lacks falls back on the person")
+  else if (weakness === "an exhausted budget falls back on the user's credit")
     yield [`person ${i} pays instead`, { ...state, own: addOwnMoney(state, i, -1), printed: printed + 1 }];
   if (free > 0) yield [`a unit is lent to box ${i}`, withBox(state, i, { lent: lent + 1 })];
   if (lent > 0) yield [`box ${i} answers a recall`, withBox(state, i, { lent: 0 })];

@@ -39,10 +39,10 @@ interface State {
 }
 
 export type Weakness =
-  | "the sequence is not compared"
-  | "the chain is not compared"
-  | "entries are forgotten once drained"
-  | "only the number is told";
+  | "journal sequence numbers are not checked"
+  | "the journal's hash chain is not checked"
+  | "entries are deleted as soon as they are uploaded"
+  | "only the sequence number is reported";
 
 const empty: Cluster = { drained: 0, head: "", booked: [] };
 
@@ -111,7 +111,9 @@ function* boxMoves(
   if (believes !== state.cluster.drained || box.head !== state.cluster.head)
     yield [`${name} hears how far it is`, receiveResponse(state, name, weakness)];
   const safe =
-    weakness === "entries are forgotten once drained" ? state.cluster.drained : state.backup.drained;
+    weakness === "entries are deleted as soon as they are uploaded"
+      ? state.cluster.drained
+      : state.backup.drained;
   if (kept <= safe) yield [`${name} forgets what is safe`, { ...state, [name]: { ...box, kept: safe + 1 } }];
   const { crashes } = state.left;
   if (crashes > 0 && believes > 0)
@@ -129,7 +131,8 @@ function receiveResponse(state: State, name: "box" | "copy", weakness: Weakness 
   const box = state[name] as Box;
   const { drained, head } = state.cluster;
   const own = drained === 0 ? "" : box.journal[drained - 1]?.id;
-  if (own !== head && weakness !== "only the number is told") return { ...state, quarantined: true };
+  if (own !== head && weakness !== "only the sequence number is reported")
+    return { ...state, quarantined: true };
   return { ...state, [name]: { ...box, believes: drained, head } };
 }
 
@@ -151,8 +154,11 @@ function* wireMoves(state: State, weakness: Weakness | undefined): Generator<rea
 function bookEntry(state: State, entry: Entry, weakness: Weakness | undefined): State | undefined {
   const { cluster } = state;
   const isNext = entry.sequence === cluster.drained + 1;
-  if (!isNext && weakness !== "the sequence is not compared") return handleOutOfSequence(state, entry);
-  const isBlind = weakness === "the chain is not compared" || weakness === "the sequence is not compared";
+  if (!isNext && weakness !== "journal sequence numbers are not checked")
+    return handleOutOfSequence(state, entry);
+  const isBlind =
+    weakness === "the journal's hash chain is not checked" ||
+    weakness === "journal sequence numbers are not checked";
   if (entry.after !== cluster.head && !isBlind) return { ...state, quarantined: true };
   return {
     ...state,

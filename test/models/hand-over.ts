@@ -71,8 +71,11 @@ interface State {
 }
 
 export type Weakness =
-  | ("hand-over not fsynced" | "spool box releases what it handed over" | "anybody voids")
-  | ("the copy's box does not ask the spool box" | "what is drained undoes what is printed elsewhere");
+  | ("hand-over not fsynced" | "spool box releases what it handed over" | "any box may void a reservation")
+  | (
+      | "the box with the replica does not ask the box with the original"
+      | "replaying a journal undoes a print at another box"
+    );
 
 export interface ModelOptions {
   readonly weakness?: Weakness;
@@ -170,7 +173,7 @@ function* spoolBox(state: State, options: ModelOptions): Generator<readonly [str
 function bookOfflinePrint(state: State, { weakness, copied = false }: ModelOptions): State {
   const { reserved } = state;
   const after =
-    weakness === "what is drained undoes what is printed elsewhere" && reserved
+    weakness === "replaying a journal undoes a print at another box" && reserved
       ? voidAttempt(state, reserved.attempt)
       : state;
   return { ...after, ended: state.ended || !copied || after.reserved === null, charged: state.charged + 1 };
@@ -182,7 +185,7 @@ function bookOfflinePrint(state: State, { weakness, copied = false }: ModelOptio
  */
 function* copyMoves(state: State, options: ModelOptions): Generator<readonly [string, State]> {
   const { c, linked, alone, blind, cuts } = state;
-  const unasked = options.weakness === "the copy's box does not ask the spool box";
+  const unasked = options.weakness === "the box with the replica does not ask the box with the original";
   const silent = !linked || alone !== "nothing";
   for (const name of ["b", "c"] as const) {
     const box = state[name];
@@ -253,7 +256,7 @@ function* reserving(
       `${name} voids its reservation`,
       { ...voidAttempt(state, reserved.attempt), [name]: { ...box, wants: 0, hasBytes: false } },
     ];
-  if (weakness === "anybody voids" && reserved !== null && reserved.by !== name)
+  if (weakness === "any box may void a reservation" && reserved !== null && reserved.by !== name)
     yield [`${name} voids what is not its own`, voidAttempt(state, reserved.attempt)];
   if (reserved?.by === name && state.deaths < bounds.deaths)
     yield [

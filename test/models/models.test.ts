@@ -25,9 +25,9 @@ test("in the model, a replicated job prints once when connected, and each offlin
 for (const [weakness, what, copied] of [
   ["hand-over not fsynced", /came out 2 times/, false],
   ["spool box releases what it handed over", /came out 2 times/, false],
-  ["anybody voids", /came out 2 times/, false],
-  ["the copy's box does not ask the spool box", /came out 2 times/, true],
-  ["what is drained undoes what is printed elsewhere", /never told/, true],
+  ["any box may void a reservation", /came out 2 times/, false],
+  ["the box with the replica does not ask the box with the original", /came out 2 times/, true],
+  ["replaying a journal undoes a print at another box", /never told/, true],
 ] as const)
   test(`the job hand-over model catches a planted flaw: ${weakness}`, (t) => {
     const { violation } = explore(handOverModel({ weakness, copied }));
@@ -42,10 +42,10 @@ test("in the model, each journal entry is booked once and in order, or its box i
 });
 
 for (const [weakness, what, entries] of [
-  ["the sequence is not compared", /booked twice|two histories/, 2],
-  ["the chain is not compared", /two histories/, 3],
-  ["entries are forgotten once drained", /never booked/, 2],
-  ["only the number is told", /never booked/, 2],
+  ["journal sequence numbers are not checked", /booked twice|two histories/, 2],
+  ["the journal's hash chain is not checked", /two histories/, 3],
+  ["entries are deleted as soon as they are uploaded", /never booked/, 2],
+  ["only the sequence number is reported", /never booked/, 2],
 ] as const)
   test(`the journal upload model catches a planted flaw: ${weakness}`, (t) => {
     const { violation } = explore(drainModel(entries, weakness));
@@ -60,8 +60,8 @@ test("in the model, credit set aside for an offline box is never spent twice", (
 });
 
 for (const weakness of [
-  "what was returned is believed to the projection",
-  "a recall takes what was seen unspent",
+  "the replica is trusted for how much credit was returned",
+  "a recall takes back credit that only appeared unspent",
 ] as const)
   test(`the offline credit model catches a planted flaw: ${weakness}`, (t) => {
     const { violation } = explore(allowanceModel(weakness));
@@ -76,9 +76,9 @@ test("in the model, three quotas stay within their limits and agree with each ot
 });
 
 for (const [weakness, what] of [
-  ["the three are debited one by one", /say different things/],
-  ["a new period takes back what is lent", /more was printed|different things/],
-  ["a print counts where it ends", /more was printed/],
+  ["the three quotas are not debited atomically", /say different things/],
+  ["a new period takes back pages that a box holds", /more was printed|different things/],
+  ["a print counts in the period in which it ends", /more was printed/],
 ] as const)
   test(`the quota model catches a planted flaw: ${weakness}`, (t) => {
     const { violation } = explore(quotaModel(weakness));
@@ -102,8 +102,8 @@ test("in the model, offline boxes never overspend a shared budget or touch users
 
 for (const [weakness, what] of [
   ["a cut-off box spends the balance that it last saw", /more was printed/],
-  ["the cluster spends what it has lent", /more was printed/],
-  ["a budget that lacks falls back on the person", /own money moved/],
+  ["the cluster spends money that it set aside for a box", /more was printed/],
+  ["an exhausted budget falls back on the user's credit", /own money moved/],
   ["a refund goes to the person", /own money moved/],
 ] as const)
   test(`the budget model catches a planted flaw: ${weakness}`, (t) => {

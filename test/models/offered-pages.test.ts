@@ -11,9 +11,9 @@ test("in the model, free pages never exceed the quota, and nobody pays unasked w
 });
 
 for (const [weakness, what] of [
-  ["lent pages count as used", /paid unasked/],
+  ["pages held by another box count as used", /paid unasked/],
   ["a cut-off box charges without asking", /paid unasked/],
-  ["a cut-off box offers all that it knows to be unused", /more was offered/],
+  ["a cut-off box uses all free pages that it last saw unused", /more was offered/],
   ["a recall takes the pages of a cut-off box", /more was offered/],
 ] as const)
   test(`the free pages model catches a planted flaw: ${weakness}`, (t) => {

@@ -23,8 +23,8 @@ interface State {
 }
 
 export type Weakness =
-  | "lent pages count as used"
-  | "a cut-off box offers all that it knows to be unused"
+  | "pages held by another box count as used"
+  | "a cut-off box uses all free pages that it last saw unused"
   | "a cut-off box charges without asking"
   | "a recall takes the pages of a cut-off box";
 
@@ -70,7 +70,7 @@ function* linkedMoves(state: State, n: 0 | 1, weakness: Weakness | undefined): G
     return;
   }
   const holders = ([0, 1] as const).filter((each) => boxes[each].lent > 0);
-  if (holders.length === 0 || weakness === "lent pages count as used") {
+  if (holders.length === 0 || weakness === "pages held by another box count as used") {
     yield [`box ${n} charges a page`, payUnasked(state)];
     return;
   }
@@ -91,7 +91,8 @@ function* cutOffMoves(state: State, n: 0 | 1, weakness: Weakness | undefined): G
     `box ${n} is back and reports`,
     withBox(state, n, { linked: true, lent: Math.max(0, lent - spent), spent: 0 }),
   ];
-  const room = lent + (weakness === "a cut-off box offers all that it knows to be unused" ? state.free : 0);
+  const room =
+    lent + (weakness === "a cut-off box uses all free pages that it last saw unused" ? state.free : 0);
   if (spent < room)
     yield [
       `box ${n} offers a page alone`,

@@ -35,9 +35,9 @@ interface Pockets {
 }
 
 export type Weakness =
-  | "the three are debited one by one"
-  | "a new period takes back what is lent"
-  | "a print counts where it ends";
+  | "the three quotas are not debited atomically"
+  | "a new period takes back pages that a box holds"
+  | "a print counts in the period in which it ends";
 
 const limits: PageCounts = [2, 3, 2];
 const noPages: PageCounts = [0, 0, 0];
@@ -82,7 +82,7 @@ export const quotaModel = (weakness?: Weakness): Model<State> => ({
 function* cluster(state: State, weakness: Weakness | undefined): Generator<readonly [string, State]> {
   const { left, lent, spent, prints, period, linked, half } = state;
   const here = left[period];
-  if (weakness === "the three are debited one by one") {
+  if (weakness === "the three quotas are not debited atomically") {
     if (half === 0 && hasPagesLeft(here))
       yield [
         "a print takes from the first quota",
@@ -119,7 +119,7 @@ function* cluster(state: State, weakness: Weakness | undefined): Generator<reado
   if (period === 0) {
     // Pages lent to the cut-off box keep counting in the quota period that they were taken from.
     const free =
-      weakness === "a new period takes back what is lent"
+      weakness === "a new period takes back pages that a box holds"
         ? { left: withPeriod(left, 1, plus(left[1], plus(lent[0], spent[0], -1))) }
         : {};
     yield ["a new period begins", { ...state, ...free, period: 1 }];
@@ -136,7 +136,7 @@ function* boxMoves(state: State, weakness: Weakness | undefined): Generator<read
   if (!linked) yield ["the line is back", { ...state, linked: true }];
   for (const from of [0, 1] as const) {
     if (hasPagesLeft(plus(lent[from], spent[from], -1))) {
-      const counts = weakness === "a print counts where it ends" ? period : from;
+      const counts = weakness === "a print counts in the period in which it ends" ? period : from;
       const after = {
         ...state,
         spent: withPeriod(spent, from, plus(spent[from], onePage)),

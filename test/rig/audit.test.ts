@@ -192,11 +192,11 @@ const violationCases: Readonly<
     },
     says: /at most once; it stands there 2 times/,
   },
-  "another balance was told than was left": {
+  "a response gave the wrong balance": {
     make: (sample) => void sample.movements[0].reported.push({ box: "box2", balance: 7, at: 10 }),
     says: /told to leave 2000; box2 told 7/,
   },
-  "a row nobody asked for": {
+  "a ledger row that no request caused": {
     make: (sample) => void sample.rows.push(movementRow("a gift", 4, 500, 1_000)),
     says: /a gift.*should be something that was asked for/,
   },
@@ -204,7 +204,7 @@ const violationCases: Readonly<
     make: ({ rows: [row] }) => void ((row?.legs?.[1] as Leg).amount += 1),
     says: /should sum to 0 in money; it sums to 1/,
   },
-  "an account's numbers have a hole": {
+  "an account's sequence numbers have a gap": {
     make: (sample) =>
       void (sample.rows[2] = {
         ...charge,
@@ -220,7 +220,7 @@ const violationCases: Readonly<
       }),
     says: /should leave 500; it says 501/,
   },
-  "somebody is below nothing": {
+  "a balance is negative": {
     make: (sample) => {
       const amount = -2_600;
       Object.assign(sample.movements[1], { amount, reported: [{ box: "box1", balance: -600 }] });
@@ -228,11 +228,11 @@ const violationCases: Readonly<
     },
     says: /should leave nothing below 0; it leaves -600/,
   },
-  "another balance is shown than the books say": {
+  "a displayed balance differs from the ledger": {
     make: (sample) => void (sample.boxes = sample.boxes.map((box) => ({ ...box, balance: 400 }))),
     says: /should stand at the sum of their rows, 500; shown is 400/,
   },
-  "the books of one box lack a row": {
+  "one box's ledger lacks a row": {
     make: (sample) => void ((sample.boxes[1] as { rows?: AnyRow[] }).rows = sample.rows.slice(0, -1)),
     says: /box2: its books should be those of box1 to the byte; 4 and 3 rows, row 4 is .* there and missing here/,
   },
@@ -248,7 +248,7 @@ const violationCases: Readonly<
     make: (sample) => void (sample.boxes = sample.boxes.map((box) => ({ ...box, reserved: 5 }))),
     says: /nothing of ann should be reserved once all has ended; 5 is/,
   },
-  "a box says of itself that its books are wrong": {
+  "a box reports its own ledger as inconsistent": {
     make: (sample) => void ((sample.boxes[0] as { ok?: boolean }).ok = false),
     says: /box1: its own verification should hold/,
   },
@@ -279,7 +279,7 @@ const violationCases: Readonly<
     make: (sample) => void sample.paper.push({ job: 1, name: "f00d act-3-of-rig", impression: 3 }),
     says: /3 sides of document act-3-of-rig came out and 1500 should be paid; 1000 was/,
   },
-  "paper that nobody sent": {
+  "pages were printed that nobody sent": {
     make: (sample) => void sample.paper.push({ job: 3, name: "f00d act-77-of-rig", impression: 1 }),
     says: /1 sides of act-77-of-rig came out; nobody sent it/,
   },
@@ -295,11 +295,11 @@ const violationCases: Readonly<
     },
     says: /of 51 documents some should have been printed; there is no paper/,
   },
-  "who had an answer before the other asked comes behind": {
+  "requests are booked out of real-time order": {
     make: (sample) => void Object.assign(sample.movements[0], { beganAt: 100, endedAt: 110 }),
     says: /act-1-of-rig began 70 ms after act-2-of-rig was answered and should come after it/,
   },
-  "an old balance is shown where a newer one was answered": {
+  "a stale balance is shown after a newer one was returned": {
     make: (sample) =>
       void sample.history.looks.push({
         kind: "look",

@@ -47,7 +47,7 @@ function* others(site: Site, box: number): Generator<number> {
 }
 
 const faultActions: Readonly<Record<PlannedFault["kind"], FaultAction>> = {
-  "the daemon of the box that decides is killed": killFault(leadingBox),
+  "the leader's daemon is killed": killFault(leadingBox),
   "a daemon is killed": killFault(plannedBox),
   "a box loses power": killFault(plannedBox, "etcd"),
   "an etcd is killed": async (site, { box }) => site.signal(box, "etcd", "SIGKILL"),
@@ -57,13 +57,13 @@ const faultActions: Readonly<Record<PlannedFault["kind"], FaultAction>> = {
   "a box is cut off": cutFault(function* (site, { box }) {
     for (const i of others(site, box)) yield* [[box, i] as const, [i, box] as const];
   }),
-  "every line is cut": cutFault(function* (site) {
+  "every network link is cut": cutFault(function* (site) {
     for (const from of site.stations.keys()) for (const to of others(site, from)) yield [from, to];
   }),
   "a line is cut one way": cutFault(function* (_, { box, other }) {
     yield [box, other];
   }),
-  "what a box sends is lost": cutFault(function* (site, { box }) {
+  "a box's outgoing packets are lost": cutFault(function* (site, { box }) {
     for (const i of others(site, box)) yield [box, i];
   }),
   "a box is restarted": async (site, fault) => {

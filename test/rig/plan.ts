@@ -3,7 +3,7 @@ import type { Chance } from "../sim/random.ts";
 
 /** Kinds of fault: of one box, of the links, and of all boxes at once. */
 export const faultKinds = [
-  "the daemon of the box that decides is killed",
+  "the leader's daemon is killed",
   "a daemon is killed",
   "a box loses power",
   "an etcd is killed",
@@ -11,9 +11,9 @@ export const faultKinds = [
   "an etcd is paused",
   "a whole box is paused",
   "a box is cut off",
-  "every line is cut",
+  "every network link is cut",
   "a line is cut one way",
-  "what a box sends is lost",
+  "a box's outgoing packets are lost",
   "a box is restarted",
   "all boxes lose power",
   "the lead moves",
@@ -35,7 +35,7 @@ export interface PlannedFault {
  * Duration of each kind in ms: a minimum, and a maximum random addition. Restarts and elections take seconds.
  */
 const durationsMs: Readonly<Record<FaultKind, readonly [number, number]>> = {
-  "the daemon of the box that decides is killed": [0, 6_000],
+  "the leader's daemon is killed": [0, 6_000],
   "a daemon is killed": [0, 6_000],
   "a box loses power": [0, 8_000],
   "an etcd is killed": [0, 0],
@@ -43,9 +43,9 @@ const durationsMs: Readonly<Record<FaultKind, readonly [number, number]>> = {
   "an etcd is paused": [1_000, 5_000],
   "a whole box is paused": [1_000, 9_000],
   "a box is cut off": [2_000, 10_000],
-  "every line is cut": [2_000, 8_000],
+  "every network link is cut": [2_000, 8_000],
   "a line is cut one way": [2_000, 10_000],
-  "what a box sends is lost": [2_000, 10_000],
+  "a box's outgoing packets are lost": [2_000, 10_000],
   "a box is restarted": [0, 2_000],
   "all boxes lose power": [0, 2_000],
   "the lead moves": [0, 0],

@@ -13,42 +13,46 @@ export interface Plant {
 
 const crashes: readonly FaultKind[] = [
   "a daemon is killed",
-  "the daemon of the box that decides is killed",
+  "the leader's daemon is killed",
   "a box loses power",
 ];
-const cuts: readonly FaultKind[] = ["a box is cut off", "every line is cut", "what a box sends is lost"];
+const cuts: readonly FaultKind[] = [
+  "a box is cut off",
+  "every network link is cut",
+  "a box's outgoing packets are lost",
+];
 
 export const plants: Readonly<Record<string, Plant>> = {
-  "an act is answered before it is committed": {
+  "a command is answered before it is committed": {
     file: "cluster/executor.ts",
     line: "if (decided.length === 0) continue;",
     instead:
       "if (decided.length === 0) continue;\n      for (const { proposal, outcome } of decided) proposal.resolve({ outcome, revision: 0 });",
   },
-  "an act gets a new id each time it is asked": {
+  "a command gets a new id on each retry": {
     file: "daemon/http/server.ts",
     line: 'const key = request.headers["idempotency-key"];',
     instead: 'const key = [request.headers["idempotency-key"], performance.now()].join();',
   },
-  "what was read is not compared": {
+  "a commit does not check the keys that were read": {
     file: "cluster/batch.ts",
     line: "const compares = Array.from(this.#compares, ([key, revision]) => ({ key, revision }));",
     instead: "const compares: { key: string; revision: Revision }[] = [];",
   },
-  "what went to a printer before a crash counts as never sent": {
+  "a job sent before a crash counts as never sent": {
     file: "daemon/printing/jobs/crash-recovery.ts",
     line: "else if (record?.reservation === reservation.id) await this.#settle(reservation, record);",
     instead:
       "else if (record?.reservation === reservation.id && record.handle === '') await this.#settle(reservation, record);",
     by: crashes,
   },
-  "what is given back of an allowance stays there, too": {
+  "returned offline credit also stays at the box": {
     file: "daemon/offline/holdings.ts",
     line: 'this.#raise(fact.account, "returned", fact.amount);',
     instead: "",
     by: cuts,
   },
-  "an answer does not wait until the box shows what it says": {
+  "a response is sent before the box's replica shows the change": {
     file: "daemon/accounting.ts",
     line: "else await this.#waitForRevision(revision);",
     instead: "else if (revision < 0) await this.#waitForRevision(revision);",
@@ -81,7 +85,7 @@ export const plants: Readonly<Record<string, Plant>> = {
     // The bug drops nothing in the first 500 revisions, so that the boxes can still join the cluster.
     instead: "if (changes.revision < 500 || changes.revision % 20 !== 0) this.#waiting.push(changes);",
   },
-  "a journal is booked from wherever it is sent": {
+  "a journal is booked from any position": {
     file: "daemon/state/decide/boxes/offline-journal-booking.ts",
     line: "if (entry.sequence > drained + 1) break;",
     instead: "if (entry.sequence % 3 === 0) { [drained, head] = [entry.sequence, entry.hash]; continue; }",

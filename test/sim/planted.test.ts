@@ -13,8 +13,8 @@ const enoughSeeds = 300;
  */
 const firstSeeds: Partial<Record<Plant, number>> = {
   "the end of a job is forgotten": 38,
-  "an account is not compared": 21,
-  "a time-out is told as a refusal": 34,
+  "a commit does not check the account's revision": 21,
+  "a timeout is reported as a refusal": 34,
 };
 
 for (const plant of Object.keys(plants) as Plant[]) {

@@ -91,7 +91,7 @@ export const plants = {
       return answer;
     },
   },
-  "SENDING is not durable": { spool: (spool) => ({ ...spool, sending: async () => {} }) },
+  "the record of sending a job is not durable": { spool: (spool) => ({ ...spool, sending: async () => {} }) },
   "the end of a job is forgotten": {
     lookUpState: (lookUpState) => (id) => (lookUpState(id) === "ended" ? "unknown" : lookUpState(id)),
     // Also hide the newly written ledger rows (the store's outbox) from the accept-job command. Otherwise the
@@ -105,11 +105,11 @@ export const plants = {
   "recovery drops an acknowledged document": {
     lookUpState: (lookUpState) => (id) => (lookUpState(id) === "unknown" ? "ended" : lookUpState(id)),
   },
-  "what was not looked into before the crash never is": { resume: () => () => {} },
+  "a job not inspected before a crash is never inspected": { resume: () => () => {} },
   "recovery voids whatever was sent": { spool: (spool) => ({ ...spool, deliveryOf: async () => undefined }) },
   "a job is sent again after a restart": { recall: (_recall, { sendAgain }) => sendAgain },
   "every release is refused": { release: () => notPossible },
-  "a command's id is drawn anew each time": {
+  "a command's id is regenerated on each retry": {
     decide: (decide) => {
       let drawn = 0;
       return (command, ...rest) =>
@@ -119,14 +119,14 @@ export const plants = {
         );
     },
   },
-  "an account is not compared": {
+  "a commit does not check the account's revision": {
     commit: (commit) => (transaction) =>
       commit({
         ...transaction,
         compares: transaction.compares.filter(({ key }) => !key.startsWith("/q/account/")),
       }),
   },
-  "what is settled stays open for the other end": {
+  "a settled reservation stays open": {
     decide: (decide) => (command, read, stamp) => {
       const resolve = (key: string): boolean => key.startsWith("/q/resolve/");
       const decision = decide(command, (key) => (resolve(key) ? undefined : read(key)), stamp);
@@ -148,10 +148,10 @@ export const plants = {
         : decision;
     },
   },
-  "a rest begins with the first page": {
+  "a job's remainder starts at the first page": {
     decide: miswriting("settle", "/q/job/", (job) => ({ ...job, ticket: plainTicket })),
   },
-  "a jam leaves no rest": {
+  "a jam leaves no remainder job": {
     decide: miswriting("reserve", "/q/reservation/", ({ resumable: _, ...reservation }) => reservation),
   },
   "a price has a fraction": {
@@ -168,7 +168,7 @@ export const plants = {
           ...rest,
         ),
   },
-  "a time-out is told as a refusal": {
+  "a timeout is reported as a refusal": {
     commit: (commit) => (transaction) =>
       commit(transaction).catch((error: unknown) => {
         throw error instanceof AmbiguousOutcome ? new StoreUnavailable("timed out") : error;

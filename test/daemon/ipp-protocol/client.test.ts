@@ -262,8 +262,8 @@ test("invalid printer addresses are refused without connecting", async () => {
 
 const rawAnswers: readonly [name: string, bytes: string | Buffer, retry: string][] = [
   ["nothing", "", "later"],
-  ["no HTTP", "SSH-2.0-dropbear\r\n", "later"],
-  ["a header without end", `HTTP/1.1 200 OK\r\nX: ${"a".repeat(100_000)}`, "later"],
+  ["not HTTP", "SSH-2.0-dropbear\r\n", "later"],
+  ["an endless header", `HTTP/1.1 200 OK\r\nX: ${"a".repeat(100_000)}`, "later"],
   ["a negative length", "HTTP/1.1 200 OK\r\nContent-Length: -5\r\n\r\n", "later"],
   ["chunks of nonsense size", "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nzzzz\r\n", "later"],
   [

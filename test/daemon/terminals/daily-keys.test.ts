@@ -141,7 +141,7 @@ const startingScreens: Readonly<Record<string, (documents: number) => Visitor>> 
     };
     return visitor;
   },
-  "the prices of a card that prints by itself": (documents) => {
+  "the price prompt of an automatic release": (documents) => {
     const visitor = new Visitor({ person: robot, documents });
     visitor.dearer = true;
     return visitor.card();
@@ -151,7 +151,7 @@ const startingScreens: Readonly<Record<string, (documents: number) => Visitor>> 
 const firstOf = ({ person }: Visitor, documents: number): string => `${person.id}-job-${documents}`;
 
 for (const [screen, begin] of Object.entries(startingScreens)) {
-  test(`${screen}: "1 # #" prints the first document, "2 # #" the second, "0 # #" all`, () => {
+  test(`from the screen "${screen}", "1 # #" prints the first document, "2 # #" the second, "0 # #" all`, () => {
     for (const [keys, meant] of [
       ["1##", [4]],
       ["2##", [3]],
@@ -169,7 +169,7 @@ for (const [screen, begin] of Object.entries(startingScreens)) {
     }
   });
 
-  test(`${screen}: "# #" prints the only document`, () => {
+  test(`from the screen "${screen}", "# #" prints the only document`, () => {
     const visitor = begin(1).press("##");
     assert.deepEqual(visitor.ordered, [firstOf(visitor, 1)]);
   });
@@ -177,7 +177,7 @@ for (const [screen, begin] of Object.entries(startingScreens)) {
 
 test("with several jobs listed, the # key alone prints none and explains how to choose", () => {
   for (const [screen, begin] of Object.entries(startingScreens)) {
-    if (screen.startsWith("the prices")) continue;
+    if (screen.startsWith("the price prompt")) continue;
     const visitor = begin(4).press("#####");
     assert.deepEqual([visitor.ordered, visitor.at], [[], "list"], screen);
     const shown = buildScreen(visitor.session, visitor.now);

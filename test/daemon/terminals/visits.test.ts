@@ -14,7 +14,7 @@ test("recorded terminal sessions exist in both languages", () => {
 
 for (const file of files) {
   const written = readFileSync(new URL(file, folder), "utf8");
-  test(`${file}: ${written.split("\n")[0]?.slice(2)}`, async () => {
+  test(`a terminal shows the screens recorded in ${file}: ${written.split("\n")[0]?.slice(2)}`, async () => {
     assert.match(written, /│/, "the file holds screens, not only acts");
     assert.equal(await playScript(written), written);
   });

@@ -77,7 +77,7 @@ test("the console asks for nothing that a lesser role may not see", {
   for (const { name, uri } of (await call("GET printers")).printers)
     await call(`PUT printers/${name}`, { uri, site: "north" });
   for (const [login, rights] of Object.entries(staff))
-    await t.test(login, async (visit) => {
+    await t.test(`the console makes no forbidden request for ${login}`, async (visit) => {
       await call("POST users", { login });
       await call(`PUT users/${login}/password`, { password });
       await call(`PATCH users/${login}`, rights);

@@ -46,17 +46,17 @@ class BelievingHoldings extends Holdings {
 
 export const bugs = {
   "a cut-off box spends a payment that another box has booked": { trustsEveryPayment: true },
-  "an allowance is returned twice": { holdings: (saved) => new ForgetfulHoldings(saved) },
-  "the copy of the state is believed for what was spent": {
+  "offline credit is returned twice": { holdings: (saved) => new ForgetfulHoldings(saved) },
+  "the replica is trusted for how much was spent": {
     holdings: (saved) => new BelievingHoldings(saved),
   },
-  "answered before it is durable": {
+  "a journal entry is acknowledged before it is durable": {
     files: (files) => ({
       ...files,
       grow: async (...args) => ({ ...(await files.grow(...args)), sync: async () => {} }),
     }),
   },
-  "the sequence is not compared": {
+  "journal sequence numbers are not checked": {
     decide: (decide) => (command, read, stamp, past) => {
       if (command.name !== "drain") return decide(command, read, stamp, past);
       const { drained = 0, head = "" } = JSON.parse(
@@ -70,7 +70,7 @@ export const bugs = {
       return decide({ ...command, entries }, read, stamp, past);
     },
   },
-  "what was asked for and never answered is not voided": {
+  "an unanswered reservation is not voided": {
     decide: (decide) => (command, read, stamp, past) => {
       if (command.name !== "drain") return decide(command, read, stamp, past);
       const entries = command.entries.map((entry) =>
@@ -81,7 +81,7 @@ export const bugs = {
       return decide({ ...command, entries }, hidingReservations(read), stamp, past);
     },
   },
-  "what is drained undoes what is printed elsewhere": {
+  "replaying a journal undoes a print at another box": {
     decide: (decide) => (command, read, stamp, past) => {
       const uncopied: typeof read = (key) => {
         const found = read(key);
@@ -92,7 +92,7 @@ export const bugs = {
       return decide(command, command.name === "drain" ? uncopied : read, stamp, past);
     },
   },
-  "what is settled stays open for the other end": {
+  "a settled reservation stays open": {
     decide: (decide) => (command, read, stamp, past) => {
       const resolve = (key: string): boolean => key.startsWith("/q/resolve/");
       const decision = decide(command, (key) => (resolve(key) ? undefined : read(key)), stamp, past);
@@ -135,7 +135,7 @@ const agreeingItself =
 
 /** Bugs in who pays. */
 export const payerBugs = {
-  "a cut-off box spends a budget beyond what it was lent": {
+  "a cut-off box spends more than its share of a budget": {
     plan: "thirty people on 5.00",
     rule: "budgets",
     decideHere: misreading("reserve", "/q/account/budget.", (account) => ({ ...account, balance: 50_000 })),
@@ -150,18 +150,18 @@ export const payerBugs = {
     rule: "payers",
     decide: misreading("reserve", "/q/user/", (user) => ({ ...user, activities: ["theatre"] })),
   },
-  "a cut-off box knows no groups in groups": {
+  "a cut-off box ignores nested groups": {
     plan: "every way to pay",
     rule: "payers",
     decideHere: misreading("reserve", "/q/page/group-parents/", () => undefined),
   },
-  "a cut costs money without a yes": {
+  "an outage makes a user pay without consent": {
     plan: "every way to pay",
     rule: "offered-pages",
     decide: agreeingItself,
     decideHere: agreeingItself,
   },
-  "offered pages are not counted": {
+  "free pages are not counted": {
     plan: "every way to pay",
     rule: "offered-pages",
     decide: miswriting("settle", "/q/account/quota.", (account, read, key) => ({

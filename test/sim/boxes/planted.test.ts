@@ -13,8 +13,8 @@ const enoughSeeds = 300;
 const firstSeeds: Partial<Record<Bug, number>> = {
   "a cut-off box spends a payment that another box has booked": 7,
   "one of three quotas is not charged": 6,
-  "the copy of the state is believed for what was spent": 3,
-  "what is drained undoes what is printed elsewhere": 11,
+  "the replica is trusted for how much was spent": 3,
+  "replaying a journal undoes a print at another box": 11,
 };
 /**
  * Number of actions in a long simulation. Some bugs show in only one of five hundred short simulations, but

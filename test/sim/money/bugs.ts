@@ -29,17 +29,17 @@ export const moneyBugs = {
     rule: "vat",
     plant: misreading("credit-payment", "/q/vat", (rule) => ({ ...rule, due: "print" })),
   },
-  "a take-back has the rate of its own day": {
+  "a reversal uses the VAT rate of its own day": {
     rule: "vat",
     plant: miswriting("take-back", "/k/row/", (row, read) =>
       row["vat"] ? { ...row, vat: { ...row["vat"], permille: read("/q/vat")?.["permille"] } } : row,
     ),
   },
-  "a till that moves begins its receipts again": {
+  "a moved till restarts its receipt numbers": {
     rule: "tills",
     plant: miswriting("set-till", "/q/till-state/", (state) => ({ ...state, series: 1, receipts: 0 })),
   },
-  "a count that was made while cut off is dropped": {
+  "an offline cash count is dropped": {
     rule: "tills",
     plant: (decide) => (command, read, stamp, past) => {
       if (command.name !== "drain" || stamp.preview) return decide(command, read, stamp, past);
@@ -56,7 +56,7 @@ export const moneyBugs = {
     rule: "refunds",
     plant: miswriting("refund", "/q/usage/", (_usage, read, key) => read(key)),
   },
-  "a change of group forgets what was used": {
+  "a change of group resets the quota's usage": {
     rule: "plan-changes",
     plant: (decide) => (command, read, stamp, past) => {
       const decision = decide(command, read, stamp, past);
@@ -76,14 +76,14 @@ export const moneyBugs = {
       ({ nextGrant: _nextGrant, regular: _regular, ...account }) => account,
     ),
   },
-  "a payment that the store has forgotten is not taken back": {
+  "a payment kept only in the ledger is not reversed": {
     rule: "web-payments",
     plant: forgetting(
       (command, read) =>
         command.name === "reverse-payment" && !read(`/q/paid/${command.user}/${command.payment}`),
     ),
   },
-  "a transfer recalls nothing": {
+  "a transfer does not recall offline credit": {
     rule: "erasures-and-transfers",
     plant: forgetting((command) => command.name === "recall-allowance"),
   },
@@ -94,19 +94,19 @@ export const moneyBugs = {
       activity: read(`/q/job/${row["job"]}`)?.["activity"],
     })),
   },
-  "a charge names the department of the day, and not the one that was checked": {
+  "a charge names the current department instead of the one checked at release": {
     rule: "attribution",
     plant: miswriting("settle", "/k/row/", (row, read) => ({
       ...row,
       department: read(`/q/user/${row["user"]}`)?.["department"],
     })),
   },
-  "a budget that pays by default is passed over": {
+  "a default budget is ignored": {
     rule: "payers",
     needsPayers: true,
     plant: misreading("reserve", "/q/budget/", ({ pays: _pays, ...budget }) => budget),
   },
-  "the payer of a group does not hold for the groups in it": {
+  "a group's payer does not apply to its subgroups": {
     rule: "payers",
     needsPayers: true,
     plant: misreading("reserve", "/q/page/group-parents/", () => undefined),
@@ -133,19 +133,19 @@ export const moneyBugs = {
       return decide(command, read, stamp, command.name === "refund" ? asOwnCharge : past);
     },
   },
-  "a row has a wrong value for its offered pages": {
+  "a row has a wrong value for its free pages": {
     rule: "offered-pages",
     needsPayers: true,
     plant: miswriting("settle", "/k/row/", (row) =>
       row["offered"] ? { ...row, offered: { ...row["offered"], amount: 1 } } : row,
     ),
   },
-  "a refund returns no offered pages": {
+  "a refund returns no free pages": {
     rule: "offered-pages",
     needsPayers: true,
     plant: miswriting("refund", "/k/row/", ({ offered: _offered, ...row }) => row),
   },
-  "a move books no refund": {
+  "moving a charge books no refund": {
     rule: "moved-charges",
     needsPayers: true,
     plant: (decide) => (command, read, stamp, past) => {
@@ -160,7 +160,7 @@ export const moneyBugs = {
     needsPayers: true,
     plant: misreading("move-charge", "/q/user/", (user) => ({ ...user, activities: ["P-1", "P-2"] })),
   },
-  "a month is closed while it runs": {
+  "a month is closed before it ends": {
     rule: "closed-months",
     needsPayers: true,
     plant: (decide) => (command, read, stamp, past) =>

@@ -17,15 +17,15 @@ const maxSimulations = 100;
  */
 const rareBugs: ReadonlySet<MoneyBug> = new Set<MoneyBug>([
   "a refund turns the grant that paid into own money",
-  "a take-back has the rate of its own day",
-  "a till that moves begins its receipts again",
-  "a charge names the department of the day, and not the one that was checked",
-  "the payer of a group does not hold for the groups in it",
+  "a reversal uses the VAT rate of its own day",
+  "a moved till restarts its receipt numbers",
+  "a charge names the current department instead of the one checked at release",
+  "a group's payer does not apply to its subgroups",
   "a budget is refilled at each release",
   "the refund of a budget's charge goes to the person",
-  "a refund returns no offered pages",
-  "a move books no refund",
-  "a month is closed while it runs",
+  "a refund returns no free pages",
+  "moving a charge books no refund",
+  "a month is closed before it ends",
 ]);
 const bugs = (Object.keys(moneyBugs) as MoneyBug[]).filter((bug) => isSweep || !rareBugs.has(bug));
 

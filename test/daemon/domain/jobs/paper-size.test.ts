@@ -48,25 +48,25 @@ const table: readonly (readonly [
   expected: string[],
   price: number,
 ])[] = [
-  ["A4 where there is A4", pages("a"), [a4, a3], undefined, [], 1],
-  ["Letter where there is only A4", pages("l"), [a4], a4, ["on-a4"], 1],
-  ["A4 where there is only Letter", pages("a"), [letter, tabloid], letter, ["on-letter"], 1],
-  ["A5 where there is none", pages("c"), [a4, a3], a4, ["on-a4"], 1],
-  ["A5 where there is A5", pages("c"), [a5, a4], undefined, [], 0.5],
-  ["Legal where there is none", pages("g"), [a4, a3], a4, ["on-a4"], 1],
-  ["A3 where there is none", pages("b"), [a4], a4, ["a3"], 1],
-  ["A3 where there is Tabloid", pages("b"), [letter, tabloid], tabloid, ["a3"], 2],
-  ["a poster of A2 where A3 is the largest", pages("d"), [a4, a3], a3, ["on-a3"], 2],
-  ["a poster of A2 at an office's printer", pages("d"), [a4], a4, ["on-a4"], 1],
-  ["a poster of A2 at a plotter without it", pages("d"), [a4, a3, a1], a1, ["on-other"], 2],
-  ["a poster of A1 at a plotter", pages("e"), [a4, a3, a2, a1], undefined, [], 2],
-  ["a poster where nothing is known", pages("e"), [], undefined, [], 2],
+  ["A4 on a printer with A4", pages("a"), [a4, a3], undefined, [], 1],
+  ["Letter on a printer with only A4", pages("l"), [a4], a4, ["on-a4"], 1],
+  ["A4 on a printer with only Letter", pages("a"), [letter, tabloid], letter, ["on-letter"], 1],
+  ["A5 on a printer without A5", pages("c"), [a4, a3], a4, ["on-a4"], 1],
+  ["A5 on a printer with A5", pages("c"), [a5, a4], undefined, [], 0.5],
+  ["Legal on a printer without Legal", pages("g"), [a4, a3], a4, ["on-a4"], 1],
+  ["A3 on a printer without A3", pages("b"), [a4], a4, ["a3"], 1],
+  ["A3 on a printer with Tabloid", pages("b"), [letter, tabloid], tabloid, ["a3"], 2],
+  ["an A2 poster on an A3 printer", pages("d"), [a4, a3], a3, ["on-a3"], 2],
+  ["an A2 poster on an office printer", pages("d"), [a4], a4, ["on-a4"], 1],
+  ["an A2 poster on a plotter without A2", pages("d"), [a4, a3, a1], a1, ["on-other"], 2],
+  ["an A1 poster on a plotter", pages("e"), [a4, a3, a2, a1], undefined, [], 2],
+  ["a poster on a printer with unknown paper", pages("e"), [], undefined, [], 2],
   ["slides", pages("o", slide), [a4, a3], a4, ["on-a4"], 1],
-  ["an envelope where there are some", pages("o", dl), [a4, envelope], undefined, [], 1],
-  ["one of Letter among others of A4", pages("aal"), [a4, a3], a4, ["on-a4"], 3],
+  ["an envelope on a printer with envelopes", pages("o", dl), [a4, envelope], undefined, [], 1],
+  ["one Letter page among A4 pages", pages("aal"), [a4, a3], a4, ["on-a4"], 3],
 ];
 for (const [what, facts, has, media, expectedPaper, price] of table) {
-  test(`paper: ${what}`, () => {
+  test(`the right paper is chosen and priced for ${what}`, () => {
     const way = planPrint(plainTicket, facts, "application/pdf", withMedia(...has), ["ghostscript"]);
     assert.ok(!("lacks" in way), JSON.stringify(way));
     assert.deepEqual([way.printerTicket.media, way.ticket.media], [media, media]);

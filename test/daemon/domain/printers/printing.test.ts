@@ -49,43 +49,49 @@ const all: Partial<Ticket> = {
 const table: readonly [string, Partial<Ticket>, DocumentFormat, Capabilities | undefined, string[]][] = [
   ["a plain job", {}, "application/pdf", old, []],
   ["a raster job", {}, "image/urf", old, ["document-format"]],
-  ["everything, where it can", all, "application/pdf", everything, []],
+  ["all options on a capable printer", all, "application/pdf", everything, []],
   [
-    "everything, where it cannot",
+    "all options on a basic printer",
     all,
     "application/pdf",
     old,
     ["copies", "sides", "print-color-mode", "number-up", "page-ranges", "media"],
   ],
   ["too many copies", { copies: 100 }, "application/pdf", everything, ["copies"]],
-  ["a layout it has not", { numberUp: 9 }, "application/pdf", everything, ["number-up"]],
-  ["monochrome where there is no colour", { color: "monochrome" }, "application/pdf", mono, []],
-  ["colour where there is none", { color: "color" }, "application/pdf", mono, ["print-color-mode"]],
-  ["staples and holes, where it has both", { finishing: "staple-punch" }, "application/pdf", finisher, []],
+  ["an unsupported layout", { numberUp: 9 }, "application/pdf", everything, ["number-up"]],
+  ["a monochrome job on a monochrome printer", { color: "monochrome" }, "application/pdf", mono, []],
+  ["a colour job on a monochrome printer", { color: "color" }, "application/pdf", mono, ["print-color-mode"]],
   [
-    "holes, where it only staples",
+    "staples and holes on a printer with both",
+    { finishing: "staple-punch" },
+    "application/pdf",
+    finisher,
+    [],
+  ],
+  [
+    "holes on a printer that only staples",
     { finishing: "staple-punch" },
     "application/pdf",
     { ...old, finishings: { staple: 4 } },
     ["finishings"],
   ],
   [
-    "a staple, where nothing was heard of one",
+    "a staple on a printer with no known stapler",
     { finishing: "staple" },
     "application/pdf",
     everything,
     ["finishings"],
   ],
-  ["a plain job, never asked", {}, "application/pdf", undefined, []],
+  ["a plain job on a printer never queried", {}, "application/pdf", undefined, []],
   [
-    "copies and sides, never asked",
+    "copies and duplex on a printer never queried",
     { copies: 2, sides: "two-sided-long-edge" },
     "application/pdf",
     undefined,
     [],
   ],
   [
-    "what it would leave aside, never asked",
+    "options that could be ignored, on a printer never queried",
     all,
     "application/pdf",
     undefined,
@@ -93,7 +99,7 @@ const table: readonly [string, Partial<Ticket>, DocumentFormat, Capabilities | u
   ],
 ];
 for (const [what, ticket, format, capabilities, lacks] of table) {
-  test(`${what}: the printer lacks ${lacks.join(", ") || "nothing"}`, () =>
+  test(`for ${what}, the check of options reports as unsupported: ${lacks.join(", ") || "nothing"}`, () =>
     assert.deepEqual(listUnsupportedFeatures({ ...plainTicket, ...ticket }, format, capabilities), lacks));
 }
 

@@ -30,7 +30,7 @@ const layouts = {
     "F-2025-0412;E174M510456;01/12/2024;28/02/2025;10;20;30;40;1,00",
     "F-2025-0412;W512K700123;01/01/2025;31/03/2025;385806;412806;34702;38912;266,04",
   ],
-  "two rows of heads": [
+  "two header rows": [
     "Facture;Matricule;Période;Noir;;Couleur;",
     ";;;Ancien;Nouveau;Ancien;Nouveau",
     "F-2025-0412;W512K700123;01/01/25 - 31/03/25;385806;412806;34702;38912",
@@ -54,7 +54,7 @@ const layouts = {
     "Meter Type    Begin Meter    End Meter     Total    Covered   Billable      Rate",
     "B\\W                 1,000        2,000     1,000     30,000          0   0.00385",
   ],
-  "heads that wrap": [
+  "headers that wrap": [
     "Facture F-2025-0412 du 01/01/2025 au 31/03/2025",
     "                  Ancien     Nouveau",
     "Désignation                             Qté",
@@ -68,7 +68,7 @@ const layouts = {
     "Compteur noir   Ancien relevé : 385 806   Nouveau relevé : 412 806",
     "Compteur couleur   Ancien relevé : 34 702   Nouveau relevé : 38 912",
   ],
-  "heads that are not known": [
+  "unknown headers": [
     "Facture F-2025-0412",
     "           Relevé 1                 Relevé 2                 Écart",
     "Noir       01/01/2025   385 806     31/03/2025   412 806    27 000    0,00385",

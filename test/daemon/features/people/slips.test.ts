@@ -127,7 +127,7 @@ test("a password slip's credentials expire after 30 days, and a new slip can the
 });
 
 for (const [event, request, body] of [
-  ["a role", "PATCH /users/ann", { roles: ["cashier"] }],
+  ["getting a role", "PATCH /users/ann", { roles: ["cashier"] }],
   ["a password from an administrator", "PUT /users/ann/password", { password: chosen }],
 ] as const)
   test(`${event} invalidates a password slip, its code and its session`, async () => {

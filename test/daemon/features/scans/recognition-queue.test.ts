@@ -42,16 +42,16 @@ async function openSite(t: TestContext, parts: Partial<ScansParts>, clock: Clock
 const failures: readonly (readonly [string, string, Recognizer | undefined])[] = [
   ["Tesseract is missing", "no-program", undefined],
   [
-    "the process dies amid its PDF",
+    "the OCR process dies while writing its PDF",
     "failed",
     ({ write }) => write(pdf).then(() => Promise.reject(new Error())),
   ],
   [
-    "the PDF finds no room",
+    "there is no space for the PDF",
     "too-large",
     (request) => request.write(Buffer.alloc(2e6)).then(() => succeed(request)),
   ],
-  ["the PDF outgrows the mail", "too-large", async () => ({ facts, scannedPages: 1, bytes: 1_001 })],
+  ["the PDF is too large to mail", "too-large", async () => ({ facts, scannedPages: 1, bytes: 1_001 })],
 ];
 for (const [cause, reason, recognizer] of failures)
   test(`if ${cause}, the scan is mailed without OCR, with the reason`, async (t) => {

@@ -172,9 +172,13 @@ test("a card bought at a dispenser gets its own account, with the change as cred
 });
 
 for (const [what, refused, prepare] of [
-  ["no card comes", "card-not-given", (terminal: DispenserTerminal) => void (terminal.cards = [])],
+  ["no card is dispensed", "card-not-given", (terminal: DispenserTerminal) => void (terminal.cards = [])],
   ["a card cannot be read", "card-unread", (terminal: DispenserTerminal) => void (terminal.reads = false)],
-  ["its card is somebody's", "card-taken", (terminal: DispenserTerminal) => terminal.giveAway("CARD-1")],
+  [
+    "the dispensed card already has an owner",
+    "card-taken",
+    (terminal: DispenserTerminal) => terminal.giveAway("CARD-1"),
+  ],
 ] as const)
   test(`if ${what}, the card's price is refunded and the console reports it`, async () => {
     const terminal = new DispenserTerminal();

@@ -17,20 +17,25 @@ async function applyOrder(document: string, order: PclOrder, pieceBytes = 1_000)
 const a4 = "iso_a4_210x297mm";
 const long = "a word ".repeat(50);
 const table: readonly (readonly [what: string, document: string, order: PclOrder, expected: string])[] = [
-  ["copies are left to the job", "\x1bE\x1b&l3Xone\f\x1bE", {}, "\x1bEone\f\x1bE"],
-  ["copies are the document's", "\x1bE\x1b&l1Xone\f\x1bE", { copies: 12 }, "\x1bE\x1b&l12Xone\f\x1bE"],
+  ["the copy count is left to the job", "\x1bE\x1b&l3Xone\f\x1bE", {}, "\x1bEone\f\x1bE"],
   [
-    "amid others of one escape",
+    "the copy count is set in the document",
+    "\x1bE\x1b&l1Xone\f\x1bE",
+    { copies: 12 },
+    "\x1bE\x1b&l12Xone\f\x1bE",
+  ],
+  [
+    "commands combined in one escape sequence",
     "\x1bE\x1b&l26a2x1S\x1b(s12H",
     { sides: "one-sided" },
     "\x1bE\x1b&l0S\x1b&l26A\x1b&l0S\x1b(s12H",
   ],
-  ["its own sides stay", "\x1bE\x1b&l2Sone", {}, "\x1bE\x1b&l2Sone"],
+  ["the document keeps its own duplex mode", "\x1bE\x1b&l2Sone", {}, "\x1bE\x1b&l2Sone"],
   ["without a reset", long, { sides: "two-sided-long-edge" }, `\x1b&l1S${long}`],
-  ["data is no command", "\x1b*b9W\x1b&l3X\x1bEXx\x1b&l3X", {}, "\x1b*b9W\x1b&l3X\x1bEXx"],
+  ["binary data is not read as commands", "\x1b*b9W\x1b&l3X\x1bEXx\x1b&l3X", {}, "\x1b*b9W\x1b&l3X\x1bEXx"],
   ["another paper", "\x1bE\x1b&l1x2Aone\f\x1bE", { media: a4 }, "\x1bE\x1b&l26A\x1b&l26A\x1b&l60Fone\f\x1bE"],
   [
-    "another paper, with lines of its own",
+    "another paper size, with the document's own line settings",
     "\x1b&l8D\x1b&l2Aone",
     { media: a4 },
     "\x1b&l26A\x1b&l8D\x1b&l26Aone",

@@ -76,7 +76,9 @@ for (const engine of ["auto", "pdfium", "poppler"] as const) {
     after(() => inspection.close());
 
     for (const name of engine === "auto" ? honest : pdfs) {
-      test(name, { skip: skipReasonFor(name) }, async () => {
+      test(`inspecting ${name} gives the expected pages or refusal`, {
+        skip: skipReasonFor(name),
+      }, async () => {
         const made = await fixture(name);
         let found = await inspectFixture(inspection, made);
         // Retry once after a converter crash, as accepted-jobs.ts does.

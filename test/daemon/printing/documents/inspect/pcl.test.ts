@@ -76,13 +76,13 @@ test("in PCL a form feed ends a page, and a reset ends a page that has content",
 
 const lines = (many: number, line = "line"): string => `${line}\r\n`.repeat(many);
 const perPage: readonly (readonly [what: string, setup: string, lines: number])[] = [
-  ["as a printer begins", "", 64],
+  ["with the printer's defaults", "", 64],
   ["on Letter", "\x1b&l2A", 60],
   ["on A5", "\x1b&l25A", 43],
-  ["eight to the inch", "\x1b&l8D", 85],
+  ["at eight lines per inch", "\x1b&l8D", 85],
   ["with a spacing in 1/48 inch", "\x1b&l10C", 51],
   ["with a text length", "\x1b&l50F", 50],
-  ["with a top margin, which sets the length anew", "\x1b&l50F\x1b&l10E", 57],
+  ["with a top margin, which resets the text length", "\x1b&l50F\x1b&l10E", 57],
   ["down to the edge of the paper", "\x1b&l0L", 67],
   ["across", "\x1b&l1O", 43],
   ["each line twice as wide as the page", "\x1b&s0C", 32],

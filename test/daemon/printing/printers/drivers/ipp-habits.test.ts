@@ -77,7 +77,7 @@ const temporaryRefusals: Record<string, (printer: FakePrinter, times: number) =>
   "not accepting jobs": (printer, times) =>
     printer.refuse(operations.createJob, statuses.notAcceptingJobs, times),
   "not possible": (printer, times) => printer.refuse(operations.createJob, statuses.notPossible, times),
-  "busy where it is asked what it can": (printer, times) =>
+  "a busy reply to a capability query": (printer, times) =>
     printer.refuse(operations.getPrinterAttributes, statuses.busy, times),
   "printer-is-accepting-jobs = false": (printer, times) =>
     printer.say([boolean("printer-is-accepting-jobs", false)], times),

@@ -180,10 +180,10 @@ const body = "%PDF-1.7 \u001b%-1234 not yet \u001b\u001b%-12345 %%EOF\n";
 const documents: readonly [name: string, document: string][] = [
   ["is sent as it is", body],
   [
-    "loses what a driver put around it",
+    "loses its driver's wrapper",
     `${uel}@PJL SET COPIES=9\r\n@PJL ENTER LANGUAGE=PDF\n${body}${uel}@PJL EOJ\r\n${uel}`,
   ],
-  ["is not followed by pages nobody counted", `${body}${uel}@PJL ENTER LANGUAGE=PCL\r\nfree pages`],
+  ["cannot be followed by uncounted pages", `${body}${uel}@PJL ENTER LANGUAGE=PCL\r\nfree pages`],
 ];
 for (const [name, document] of documents)
   test(`preparing a document for a PJL printer: a document ${name}`, async () => {

@@ -84,14 +84,10 @@ test("user names and titles cannot inject PJL commands", async (t) => {
 
 const counting: readonly [name: string, options: PjlPrinterOptions, impressions: number][] = [
   ["of one copy", { counts: "copy" }, 3],
-  ["that are always 0, by the pages it told of", { counts: "zero" }, 6],
-  [
-    "that are left out and tells of no page, by its own counter",
-    { counts: "none", omittedStatus: ["PAGE"] },
-    6,
-  ],
-  ["never, by its own counter", { omittedStatus: ["JOB", "PAGE"] }, 6],
-  ["never, and tells of nothing unasked", { omittedStatus: ["JOB", "PAGE", "DEVICE"] }, 6],
+  ["always as 0, but sends page events,", { counts: "zero" }, 6],
+  ["neither per job nor as events, but has a counter,", { counts: "none", omittedStatus: ["PAGE"] }, 6],
+  ["only through its counter", { omittedStatus: ["JOB", "PAGE"] }, 6],
+  ["only when polled", { omittedStatus: ["JOB", "PAGE", "DEVICE"] }, 6],
 ];
 for (const [name, options, impressions] of counting) {
   test(`a printer that reports pages ${name} still gives a usable count`, async (t) => {
