@@ -46,7 +46,7 @@ test("every ASVS requirement of levels 1 and 2 has exactly one verdict", () => {
   assert.deepEqual(verdicts.flatMap(numbersWith).sort(), requirements.toSorted());
 });
 
-test("a requirement that counts as tested names a test, and every named test exists", () => {
+test("each ASVS requirement marked as tested names a test file that exists", () => {
   for (const { number, verdict, text } of assessed)
     assert.equal(text.includes(".test.ts"), verdict === "tested", number);
   for (const [path] of page.matchAll(/test\/[\w./-]+\.test\.ts/g))

@@ -218,7 +218,7 @@ test("a command waits for the local replica to catch up when a key that it depen
   assert.equal(await executor.propose(undefined), "new");
 });
 
-test("a command that would write more than a value may hold fails alone", async () => {
+test("a command that writes an oversized value fails without affecting others", async () => {
   const projection = world.intercepted();
   const executor = createExecutor<number, string, undefined>({
     store: projection,

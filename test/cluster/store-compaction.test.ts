@@ -204,7 +204,7 @@ async function fill(store: StateStore): Promise<void> {
   }
 }
 
-test("a store that was filled by its history accepts writes again by itself, at every member", {
+test("a store filled up by old revisions recovers automatically on every member", {
   skip,
   timeout: 120_000,
 }, async (t) => {
@@ -278,7 +278,7 @@ test("compaction does not interrupt a running backup", { skip, timeout: 60_000 }
   await close();
 });
 
-test("a deleted record that has to be purged leaves the database file of every member", {
+test("a purged record disappears from the database file of every member", {
   skip,
   timeout: 120_000,
 }, async (t) => {
@@ -305,7 +305,7 @@ test("a deleted record that has to be purged leaves the database file of every m
 
 // Filling a file of the log takes 5,000 writes, so only the sweep does it.
 if (isSweep)
-  test("a purged record leaves etcd's write-ahead log, and etcd starts from the file that is left", {
+  test("a purged record disappears from etcd's write-ahead log, and etcd still starts", {
     skip,
     timeout: 240_000,
   }, async (t) => {

@@ -62,7 +62,7 @@ test("a card number already being typed when the reader is opened is discarded",
   assert.deepEqual(reported.cards, [["hall/reader", "04A1B2C3D4E5F6"]]);
 });
 
-test("a reader pulled out and put back under another path reads again within three seconds, and half a card is forgotten", async () => {
+test("a reader replugged at another path works within three seconds, and a partial read is discarded", async () => {
   const { bus, reported, pass, states } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   await pass(3000);

@@ -73,7 +73,7 @@ test("a user's timeline uses the site's dates, even in a browser that is a day b
   assert.equal(Number(query.get("to")), Date.parse("2026-03-11T00:00+14:00"));
 });
 
-test("the log can be searched for the name of its default level", { skip, timeout }, async () => {
+test("searching the log for the name of the default log level works", { skip, timeout }, async () => {
   const { page } = await consoleOn("/admin/log?level=warn");
   await page.getByLabel("Mots").fill("info");
   await page.getByRole("combobox", { name: "À partir de" }).selectOption("info");

@@ -30,7 +30,10 @@ const consoleOn = shareConsole(
   }),
 );
 
-test("a rule is found among many, and removing it leaves the others", { skip, timeout }, async () => {
+test("the console searches a long list of rules, and removing one keeps the others", {
+  skip,
+  timeout,
+}, async () => {
   const { page } = await consoleOn("/admin/rules");
   const name = "Mémo 17";
   await page.getByLabel(words("table.filter")).fill("memo 17");
@@ -55,7 +58,7 @@ test("a change affecting many printers is collapsed until the user expands it", 
   await entry.getByText("room-20").waitFor();
 });
 
-test("a copier's printer is searched among many, and can be unset", { skip, timeout }, async () => {
+test("a copier's printer can be searched in a long list, and unset", { skip, timeout }, async () => {
   const { page } = await consoleOn("/admin/copiers?add=1");
   const field = page.getByLabel(words("admin.copier.machine")).and(page.locator("input"));
   for (const name of ["room-44", words("admin.copier.machine.none")]) {
@@ -86,7 +89,7 @@ test("a long report shows all its rows on request and on paper", { skip, timeout
   await page.unrouteAll({ behavior: "wait" });
 });
 
-test("many uncalibrated printers are one task, which lists them all", { skip, timeout }, async () => {
+test("the home page combines many uncalibrated printers into one task", { skip, timeout }, async () => {
   const { page, assertAccessible } = await consoleOn("/admin");
   await page.getByRole("list", { name: words("admin.home.needs") }).waitFor();
   for (const more of await page.getByRole("button", { name: /^Voir (l.autre|les \d+ autres)/ }).all())

@@ -59,7 +59,7 @@ test("reports show a moved charge under its budget, and saved sheets by cause", 
   assert.deepEqual(await readTotal("costs", "Budget", "Spent", "Left"), [20_000, 0.15, 17_000]);
 });
 
-test("VAT is made due on payments, at a rate with a decimal", { skip, timeout }, async () => {
+test("the console can make VAT due on payments, at a decimal rate", { skip, timeout }, async () => {
   const { box } = await shared();
   const { page, picture } = await consoleOn("/admin/vat");
   await page.getByRole("radio", { name: say("fr", "vat.with-payment") }).check();

@@ -26,7 +26,7 @@ const shared = withPreparation(shareHall(), async ({ box }) => {
 });
 const consoleOn = shareConsole(shared);
 
-test("a department's pages stand in the report after a print, and in no other period", {
+test("a department's print appears in the report for its own period only", {
   skip,
   timeout,
 }, async () => {

@@ -152,7 +152,7 @@ test("denied requests are logged with caller, address and action, for an auditor
   assert.equal((await ulla("GET", "/diagnostics")).status, 403);
 });
 
-test("a wrong password and a sign-in are listed, and a login that matches nobody is not", async () => {
+test("the audit lists a wrong password and a sign-in, but not an unknown login", async () => {
   const { box } = await hall();
   const vera = await addAndSignIn(box, "vera", "auditor");
   await addAndSignIn(box, "walt", "cashier");

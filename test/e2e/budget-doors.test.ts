@@ -41,7 +41,7 @@ async function takePictures({ page, picture }: Window, name: string): Promise<vo
   }
 }
 
-test("a teacher without credit prints for the department, her own money stays, and as its head she adds a colleague", {
+test("a teacher without credit prints on the department's budget, and as its head adds a colleague", {
   skip,
   timeout,
 }, async (t) => {

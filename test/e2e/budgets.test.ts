@@ -28,7 +28,7 @@ async function send(box: TestBox) {
   return { ...job, price: job.price };
 }
 
-test("a teacher without credit prints for her department, and her own money stays", async (t) => {
+test("a teacher without credit prints on her department's budget, leaving her balance unchanged", async (t) => {
   await using smtp = await startSmtpServer();
   const { box } = await startHallInOwnProcess(t);
   const values = {
@@ -87,7 +87,7 @@ test("a teacher without credit prints for her department, and her own money stay
   assert.equal((await restored.quoin("ledger", "verify"))["ok"], true);
 });
 
-test("undoing an import leaves somebody who has printed, although a budget paid and their balance is the same", async (t) => {
+test("undoing an import keeps a user who has printed, even if a budget paid", async (t) => {
   const { box } = await startHall(t);
   const importList = async (text: string, ...options: string[]): Promise<string> => {
     const file = join(box.data, "list.csv");

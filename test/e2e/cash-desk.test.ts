@@ -122,7 +122,7 @@ test("a cashier serves a queue of people by card, amount and Enter, undoes one, 
   await picture("cash-desk-closings");
 });
 
-test("an auditor reads a till's count with its difference, and what the till holds", {
+test("an auditor sees a till's cash count, its discrepancy and its current contents", {
   skip,
   timeout,
 }, async (t) => {

@@ -15,7 +15,7 @@ const skip = needs("chromium-headless-shell");
 const words = (key: Key, values = {}): string => fill("fr", key, values);
 const terminal = "hall" as never;
 
-test("coins are shown at the screen, given back there, and counted at the console", {
+test("inserted coins are shown and returned at the touch screen, and counted in the console", {
   skip,
   timeout,
 }, async (t) => {

@@ -309,7 +309,7 @@ test("a copier reader's different number format is detected, and works once it i
   }
 });
 
-test("the panel admits a card without its owner's PIN, and refuses a spent quota, a missing right and a closed account", {
+test("a copier's panel accepts a card without PIN, but not without quota, right or open account", {
   skip,
 }, async () => {
   const { box, panel } = await freshPanel();

@@ -7,7 +7,7 @@ import { browserTestMs as timeout } from "./browser.ts";
 import { openConsole } from "./console.ts";
 import { fetchUser, startHall } from "./hall.ts";
 
-test("an administrator sees a debt beside a grant, finds it listed after the person left, and writes it off", {
+test("an administrator sees a user's debt, finds it listed after they leave, and writes it off", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {

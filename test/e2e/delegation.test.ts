@@ -51,7 +51,7 @@ async function addAssistant(box: TestBox): Promise<void> {
   await box.quoin("delegation", "add", "amelie", "odile", "--until", tomorrow());
 }
 
-test("the assistant's card shows the owner's documents, and the owner pays", async (t) => {
+test("a delegate's card shows the owner's jobs, and the owner pays", async (t) => {
   const { box } = await startHall(t);
   await addAssistant(box);
   await printJob(box.ready.ipp, buildCalibrationPdf("Contract"), "amelie", "Contract");

@@ -334,7 +334,7 @@ test("the demo's toolbar simulates a card, a jam and a copy, and shows the print
   assert.equal(await page.getByText("Textes du bac blanc").count(), 0);
 });
 
-test("a card on the library copier's own panel opens it, and the copy is charged", {
+test("in the demo, a card at the copier's panel unlocks it and the copy is charged", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
@@ -357,7 +357,7 @@ test("a card on the library copier's own panel opens it, and the copy is charged
   await until("the charge", async () => (await balance()) < before || undefined);
 });
 
-test("a guest pays on the simulated page, and gets a code", {
+test("in the demo, a guest pays on the simulated checkout and gets a code", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {

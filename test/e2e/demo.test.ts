@@ -71,7 +71,7 @@ async function assertOneJob(stdout: string): Promise<void> {
   );
 }
 
-test("npm run -s demo -- --once --json prints one job without a network, tells it in one line, and leaves nothing running", {
+test("npm run -s demo -- --once --json prints a job without a network, outputs one line and exits cleanly", {
   timeout,
 }, async (t) => {
   const directory = await newDirectory();

@@ -30,7 +30,7 @@ const print = (box: TestBox, user: string, secure: boolean) =>
 const listPlainLogins = async (box: TestBox) =>
   (await box.client.call("GET /api/v1/plain-printing", {})).senders.map(({ user }) => user?.login);
 
-test("a Chromebook's policy names the IPP port with TLS, and its job finds the owner of the mail address", async (t) => {
+test("the Chromebook policy uses IPP over TLS, and its jobs are matched to users by mail address", async (t) => {
   const { box } = await startHall(t, shipped);
   const policy = (await (await fetch(`${box.ready.http}/add/school/chromeos.json`)).json()) as Record<
     string,

@@ -223,7 +223,7 @@ async function queueMails(her: Send, office: Send, port: number): Promise<void> 
   await office("POST", `report-mails/${id}/send`);
 }
 
-test("an erasure reaches former names, comments, lists, job fields, and sealed mails and requests", async (t) => {
+test("erasure covers former names, comments, lists, job fields, and encrypted mails and requests", async (t) => {
   const { box, printer } = await startHall(t);
   await using mailServer = await startSmtpServer();
   mailServer.refusesRecipients = "451 4.3.0 later";
@@ -277,7 +277,7 @@ test("an erasure reaches former names, comments, lists, job fields, and sealed m
   await box.quoin("ledger", "verify");
 });
 
-test("an erasure leaves alone what only resembles the person", async (t) => {
+test("erasure keeps text that only resembles the person's name", async (t) => {
   const { box } = await startHall(t);
   const socketPath = join(box.data, "quoin.sock");
   const office = createSender((...request) => requestApi({ socketPath }, ...request));

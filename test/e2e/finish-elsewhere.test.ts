@@ -66,7 +66,7 @@ test("after a jam at page 37 of 120, a card tap at another printer prints the re
   );
 });
 
-test("quoin job continue finishes three two-sided copies, and each part is refunded by itself", {
+test("`quoin job continue` finishes three duplex copies, and each part can be refunded separately", {
   timeout,
 }, async (t) => {
   const { box, printer: hall } = await startHall(t);

@@ -14,7 +14,7 @@ import { takesPictures } from "./shared-browser.ts";
 
 const words = (key: Key): string => fill("fr", key, {});
 
-test("an hour later the console asks for the password before a download, and before a colleague's key is taken over", {
+test("after an hour the console asks for the password again before a download or an API key takeover", {
   skip: needs("chromium-headless-shell", "faketime"),
   timeout,
 }, async (t) => {

@@ -103,7 +103,7 @@ test("a lost store is never silently recreated empty, and a backup restores the 
   assert.equal((await fetchUser(await restartBoxProcess(t, data))).balance, 50_000);
 });
 
-test("another currency in the settings relabels nobody's money, and a newer version's state is not misread", async (t) => {
+test("the box neither relabels balances after a currency change nor misreads a newer version's state", async (t) => {
   const { data } = await copyStoppedBox(t);
   const { code, output } = await startExpectingFailure(data, `${hallConfig}currency: CHF\n`);
   assert.deepEqual([code, /currency: CHF\b.*\bEUR\b/.test(output)], [3, true], output);
@@ -121,7 +121,7 @@ test("another currency in the settings relabels nobody's money, and a newer vers
 /** Timeout for a restore and a start at every interruption point, on a busy machine. */
 const manyStartsMs = 900_000;
 
-test("a restore killed at any of its renames: the next start has the old box or the new one, whole", {
+test("a restore killed at any rename leaves either all the old data or all the new", {
   skip: needs("strace"),
   timeout: manyStartsMs,
 }, async (t) => {

@@ -69,7 +69,7 @@ const holdEffectsOfEmptyScreen = `{
   };
 }`;
 
-test("a screen that opens during a session shows the list, even if its code arrives between a render and its effects", {
+test("a touch screen opened mid-session shows the job list, even if its code loads during a render", {
   skip,
   timeout,
 }, async (t) => {

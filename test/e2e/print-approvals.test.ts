@@ -104,7 +104,7 @@ test("a teacher declines and approves colour from her phone, and a direct queue 
   ]);
 });
 
-test("a rule made in the console finds a word anywhere in a name, and the terminal asks for approval", {
+test("an approval rule made in the console matches a word in a job's name, and the terminal enforces it", {
   skip,
   timeout,
 }, async (t) => {

@@ -143,7 +143,7 @@ test("tray, paper, staples and folding requested by ipptool reach the printer an
   assert.equal((await fetchUser(box)).balance, money(50_000 - (6 * 500 + 4 * 400 + 2 * 200 + 2 * 300)));
 });
 
-test("CUPS, set up by the box's script, starts from a queue's defaults, and what `lp` chooses reaches the printer", {
+test("a CUPS queue installed by the box's script uses the queue's defaults and passes on `lp` options", {
   skip: noCupsd() || noIppeveprinter(),
   timeout,
 }, async (t) => {

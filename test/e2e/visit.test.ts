@@ -33,7 +33,7 @@ describe("printing by card at a terminal", () => {
     await removeDirectory(box.data);
   });
 
-  test("three pages, one in colour, wait for the card and cost 0.30", async () => {
+  test("a three-page job with one colour page is held until a card tap, and costs 0.30", async () => {
     const number = await printJob(box.ready.ipp, buildCalibrationPdf("Essay"));
     assert.equal(await waitForPricedJob(box), number);
     assert.equal(printer.documents.length, 0, "nothing leaves before the card");

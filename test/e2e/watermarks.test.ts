@@ -139,7 +139,7 @@ if (isSweep) {
     await takePictures("job");
   });
 
-  test("a queue without cards holds a job whose watermark has no font, and tells the owner", {
+  test("a direct queue holds a job whose watermark has no font, and notifies the owner", {
     skip,
   }, async (t) => {
     const { box, printer } = await startHall(t);

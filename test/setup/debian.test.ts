@@ -71,7 +71,7 @@ test("a build installs missing packages as root, and otherwise exits with the in
   );
 });
 
-test("every tool names its package, and a missing one gives a reason to skip", () => {
+test("every external test tool names its package, and a missing one gives a reason to skip", () => {
   assert.deepEqual(
     missingPackages(() => true),
     [],

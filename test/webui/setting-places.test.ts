@@ -180,7 +180,7 @@ test("the search treats the text after an action as a user's name", () => {
   assert.equal(read("badge Hugo", false), undefined);
 });
 
-test("the search offers nothing for noise, and nothing that the user may not open", () => {
+test("the console's search offers nothing for gibberish, and no page that the user may not open", () => {
   for (const text of ["", "de la", "zzzz", "(*["]) assert.deepEqual(find(text), []);
   assert.deepEqual(findPlaces("ajouter un élève", "fr", { pages, settings: [], may: () => false }), []);
   assert.deepEqual(findPlaces("sauvegarde", "fr", { pages: [], settings: [], may: () => true }), []);

@@ -17,7 +17,7 @@ test("dates and times are interpreted in the site's time zone", () => {
   assert.equal(parseLocalTime("Europe/Paris", "tomorrow"), undefined);
 });
 
-test("days of 23 and 25 hours end where the next begins", () => {
+test("daylight saving days of 23 and 25 hours end where the next day begins", () => {
   const hours = (day: string): number =>
     ((startOfNextDay("Europe/Paris", day) ?? 0) - (parseLocalTime("Europe/Paris", day) ?? 0)) / 3_600_000;
   assert.deepEqual(["2026-03-28", "2026-03-29", "2026-10-25", "2026-12-31"].map(hours), [24, 23, 25, 24]);

@@ -127,7 +127,7 @@ test("the work of paged lists, card sign-ins, IPP lists and timers grows at most
   assert.ok(judged >= 5, `only ${judged} cases did enough work to be judged`);
 });
 
-test("every measured route does work that grows no faster than the site", {
+test("the work of every benchmarked route grows at most linearly with the site", {
   timeout: 900_000,
   skip: !isSweep && "it costs a minute of processor, so it runs in sweeps",
 }, async (t) => {

@@ -114,7 +114,7 @@ test("a budget omitted when a month is closed still gets a statement, and erasur
   ]);
 });
 
-test("months are closed once, in their order, after their end and after the upgrade", () => {
+test("accounting months are closed once, in order, and only when over and all boxes are upgraded", () => {
   const world = createBudgetSchool();
   const refused = (facts: Record<string, string>) => refuse("month-not-closable", facts);
   assert.deepEqual(close(world, "2026-01"), refused({ running: "2026-01" }));
@@ -142,7 +142,7 @@ test("a month that is closed again after a restore gets new statement numbers", 
   assert.notEqual(numbers[0], numbers[1]);
 });
 
-test("a month closes with 5,000 budgets, and each statement has its code", () => {
+test("a month with 5,000 budgets can be closed, and each statement has its budget code", () => {
   const world = createBudgetSchool(50_000);
   world.now = Date.UTC(2026, 1, 2);
   const all = Array.from(

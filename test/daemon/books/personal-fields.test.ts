@@ -216,7 +216,7 @@ test("a job's extra fields are erasable only if its ledger row is marked for it"
   books.close();
 });
 
-test("somebody else's job loses only the values that name an erased person", () => {
+test("erasing a person removes only the mentions of them from other users' jobs", () => {
   const user = "zoe" as UserId;
   const marks = hashUserIdentifiers("salt", {
     user,

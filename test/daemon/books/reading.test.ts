@@ -32,7 +32,7 @@ function openLedgerAndReader(t: TestContext) {
   return { books, clock, reading, keep };
 }
 
-test("a timeline is narrowed to expired documents, to a printer, and to a span of time", async (t) => {
+test("a user's timeline can be filtered by expired jobs, printer and period", async (t) => {
   const { reading, keep } = openLedgerAndReader(t);
   const some = new Ledger();
   const hall = "hall" as PrinterName;

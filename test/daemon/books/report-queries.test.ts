@@ -145,7 +145,7 @@ test("a report filtered by people and departments includes only their prints", (
   assert.deepEqual(pagesOf({ users: [] }), []);
 });
 
-test("the volume by department has eleven exact columns and a correct total", () => {
+test("the department volume report has eleven exact columns and a correct total", () => {
   const lines = sampleDepartments.map(([key, mono, color, scans, twoSided, a4, copies]) => ({
     ...noSums,
     key,
@@ -263,7 +263,7 @@ test("a report becomes a PDF", async () => {
   assert.ok(body.length > 5_000);
 });
 
-test("of ten printers the two with fewer than 100 pages are listed, also one that never printed", () => {
+test("the underused printer report lists those with under 100 pages, including unused ones", () => {
   const printers = Array.from({ length: 10 }, (_, i) => `printer-${i}`);
   const result = {
     lines: printers.slice(0, 9).map((key, i) => ({ ...noSums, key, mono: i === 3 ? 99 : 100 + i, jobs: 1 })),
@@ -287,7 +287,7 @@ test("of ten printers the two with fewer than 100 pages are listed, also one tha
   assert.equal(table.total.values[0], 99);
 });
 
-test("a period is compared with the one before, also where a department printed in one of them only", () => {
+test("a report compares two periods, even for a department that printed in only one", () => {
   const now = ledgerOf({ department: "Physics", mono: 30 }, { department: "Music", mono: 5 });
   const earlier = ledgerOf({ department: "Physics", mono: 20 }, { department: "Art", mono: 8 });
   const before = computeReport(earlier, { by: "department", from: 0, to: 100 });

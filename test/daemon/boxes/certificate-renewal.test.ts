@@ -101,7 +101,7 @@ async function setUp(t: TestContext, own: BoxId, role: "voter" | "observer") {
   };
 }
 
-test("the only box that votes renews its own certificate, and keeps it whole on its disk", async (t) => {
+test("a cluster's only voter renews its own certificate and stores it on disk", async (t) => {
   const it = await setUp(t, hall, "voter");
   await writeCaKey(it.data, it.nodes.ca.key);
   const before = it.clustered.identity();

@@ -66,7 +66,7 @@ function leaveWithoutAnswer(t: TestContext, afterwards: Error, forget = false) {
   };
 }
 
-test("a box that is disconnected before it hears of its removal leaves all the same", async (t) => {
+test("a box leaves its cluster even if it is disconnected before the removal is confirmed", async (t) => {
   const { left, nextStep } = leaveWithoutAnswer(t, new RequestRejected("no-member", "not known"));
   assert.equal(await left, undefined);
   assert.equal(await nextStep(), "leave");

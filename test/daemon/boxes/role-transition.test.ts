@@ -302,7 +302,7 @@ test("a box interrupted while leaving its cluster is either reset or unchanged",
   );
 });
 
-test("a box that is promoted asks again when the only voter declines for a moment", async () => {
+test("a box retries its promotion when the only voter temporarily declines", async () => {
   const data = mkdtempSync(join(root, "promoted-"));
   let calls = 0;
   const moves = membershipChangesAt(data, { role: "observer", node: box, boxes: [] }, () => {

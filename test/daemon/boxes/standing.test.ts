@@ -45,7 +45,7 @@ test("a voter that was off for ten years gets an observer's certificate, and the
   );
 });
 
-test("a box with a valid certificate learns the certificates that the voters got meanwhile, and nothing else changes", async (t) => {
+test("a returning box with a valid certificate only learns the voters' new certificates", async (t) => {
   const it = await putAway(t, "observer", 250);
   const standing = it.switchOn();
   const { revision } = it.world;
@@ -112,7 +112,7 @@ const refusals: readonly [string, ShutOutReason, (it: Drawer) => unknown][] = [
 ];
 
 for (const [what, why, happen] of refusals)
-  test(`a voter that ${what} gets no certificate, and both sides know why`, async (t) => {
+  test(`a returning voter that ${what} gets no certificate, and both sides report why`, async (t) => {
     const it = await putAway(t, "voter", 400);
     await happen(it);
     const before = [it.world.revision, await readIdentity(it.data, attic)];
@@ -150,7 +150,7 @@ test("a box with a stopped clock can rejoin, and one years ahead only after its 
   assert.ok(await isAdmitted(ahead, 400));
 });
 
-test("a box that outlived the authority's certificate gets the renewed one", async (t) => {
+test("a box whose copy of the CA certificate has expired gets the renewed one", async (t) => {
   const days = 31 * 365;
   const it = await putAway(t, "observer", days);
   const { certificate } = await renewCa(it.ca, toolsAfter(21 * 365));

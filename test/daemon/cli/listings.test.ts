@@ -160,7 +160,7 @@ test("validation errors give the field and the reason in the user's language", a
   }
 });
 
-test("the newest ended jobs come first, also where there are more than are asked for", async () => {
+test("a limited list of finished jobs starts with the newest", async () => {
   for (let i = 0; i < 5; i++) await addPrintedJob(`Later ${i}`, { impressions: 2 });
   const { jobs, total } = (await requestApi(it.socket, "GET", "/api/v1/jobs?ended=true&limit=2")).json;
   assert.deepEqual(
@@ -265,7 +265,7 @@ test("a repeated list option collects all values, and any other option keeps the
   );
 });
 
-test("a class that came in as a department is nested, previewed and forbidden colour from the command line", async () => {
+test("commands nest an imported class in a group, preview the change and ban colour for it", async () => {
   const say = (...args: string[]): Promise<string> => runCommand(...args, "--language", "en");
   await say("user", "add", "lina", "--department", "6A");
   assert.match(await say("right", "set", "6A", "fax", "no"), /quoin group set "6A" --department "6A"/);

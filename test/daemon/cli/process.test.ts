@@ -127,7 +127,7 @@ test("without a running box, a command says how to start one and exits with 3", 
   await rm(data, { recursive: true });
 });
 
-test("doctor sees a data directory that others can read and a store that was set aside", async () => {
+test("doctor warns of a world-readable data directory and of a store that was moved aside", async () => {
   const data = await mkdtemp(join(tmpdir(), "quoin-ill-"));
   await mkdir(join(data, "store", "quarantine-1"), { recursive: true });
   await mkdir(join(data, "secrets"), { mode: 0o755 });

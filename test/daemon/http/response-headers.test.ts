@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { attachmentHeader } from "../../../daemon/http/response-headers.ts";
 import { requestApi, startFurnishedApi } from "./api-fixture.ts";
 
-test("answers, refusals and unknown addresses can be neither framed, sniffed, cached nor read by other sites", async () => {
+test("all HTTP responses forbid framing, sniffing, caching and cross-site reads", async () => {
   await using it = await startFurnishedApi();
   const stranger = { url: it.api.addresses.http };
   const preflight = { origin: "https://other.example", "access-control-request-method": "POST" };
@@ -46,7 +46,7 @@ test("a download's file name cannot inject headers, and keeps non-Latin letters"
   }
 });
 
-test("a request with two lengths is refused, and what follows it is not served", async () => {
+test("an HTTP request with two lengths is refused, and data after it is not processed", async () => {
   await using it = await startFurnishedApi();
   const { hostname, port } = new URL(it.api.addresses.http);
   const socket = connect(Number(port), hostname);

@@ -24,7 +24,7 @@ const post = (endpoint: Endpoint, path: string, body: object): Promise<ApiAnswer
 
 const namesOf = (things: readonly { name: string }[]): string[] => things.map(({ name }) => name);
 
-test("a site's administrator neither reads nor takes back another site's payments at a shared till", async () => {
+test("a site's administrator can neither read nor reverse another site's payments at a shared till", async () => {
   await using served = await startTestApi();
   const { caller } = await furnishSchool(served, administratorOfNorth);
   await mustRequest(caller, "POST tills/annex/payments", { login: "nora", amount: 700 });
@@ -68,7 +68,7 @@ test("a site's operator sees and uses the printers, terminals and orders of that
   await mustRequest(caller, `POST jobs/${id}/release`, { printer: "hall" });
 });
 
-test("an auditor reads tills and closings with their differences, and changes none", async () => {
+test("an auditor can read tills, closings and discrepancies, but change nothing", async () => {
   await using served = await startTestApi();
   await furnishSchool(served, administratorOfNorth);
   await mustRequest(served.socket, "POST tills/annex/count", { cash: 115_000 });

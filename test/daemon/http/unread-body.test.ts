@@ -27,7 +27,7 @@ async function sendThenRead(address: string, path: string, headers: readonly str
 }
 
 for (const connection of ["keep-alive", "close"])
-  test(`with connection ${connection}, a large upload is told that it is too large or not allowed`, async () => {
+  test(`with Connection: ${connection}, a client still receives the refusal of its large upload`, async () => {
     await using it = await startTestApi();
     const send = (path: string, ...headers: string[]) =>
       sendThenRead(it.api.addresses.http, path, [`Connection: ${connection}`, ...headers]);

@@ -157,7 +157,7 @@ test("the IPP client streams the document only after the printer's 100 Continue"
   assert.ok(seen.closed);
 });
 
-test("a printer that refuses at Expect gets no byte of the document", async (t) => {
+test("a printer that rejects Expect: 100-continue with an error gets none of the document", async (t) => {
   for (const [status, retry] of [
     [401, "never"],
     [503, "later"],
@@ -190,7 +190,7 @@ test("an IPP error response stops the upload of the document immediately", async
   assert.ok(seen.pulled < 100_000 && seen.closed);
 });
 
-test("a printer that wants TLS on its plain port (426) gets it there", async (t) => {
+test("the IPP client switches to TLS on the same port when a printer answers 426", async (t) => {
   const secure = createHttpsServer(keys[0] ?? {}, async (request, response) => {
     await readAll(request);
     response.end(ok);

@@ -31,7 +31,7 @@ async function startServer(context: { after(end: () => Promise<void>): void }) {
   return { service, port: await startIppServer(service, {}, context) };
 }
 
-test("a client may ask about each format that the queue announces, however it writes it", async (context) => {
+test("an IPP client may query each advertised document format, however it spells it", async (context) => {
   const service = new MemoryService();
   Object.assign(service, { reads: [...service.reads, "application/PCLm"] });
   service.addQueue("pull");

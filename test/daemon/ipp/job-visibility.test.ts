@@ -24,7 +24,7 @@ import {
 } from "./ipp-client.ts";
 import { basic, print, startServer } from "./people-fixture.ts";
 
-test("others see that a job exists and its state, and may do nothing with it", async (context) => {
+test("other users see only a job's existence and state, and cannot change it", async (context) => {
   const { service, port, secure } = await startServer(context);
   const made = await sendIpp(port, print("/ipp/print/named", { from: "127.0.0.2" }));
   const id = integerValue("job-id", jobIdOf(made));

@@ -59,7 +59,7 @@ test("only a forbidden IPP operation is logged as a security event", async (cont
   );
 });
 
-test("a queue is paused, held, closed and opened again by administrators, and says so to everybody", async (context) => {
+test("administrators can pause, hold, close and reopen a queue, and all clients see its state", async (context) => {
   const { act, fetchPrinterAttributes, service } = await setUp(context);
   const standing = async () => {
     const now = await fetchPrinterAttributes();

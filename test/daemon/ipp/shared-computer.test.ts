@@ -169,7 +169,7 @@ test("an unclaimed job can be claimed only by the user who was signed in at its 
   assert.equal(mayCallerAccessJob({ address: here, named: "ann" }, job, service), false);
 });
 
-test("behind a named proxy jobs belong to the client's address, and to none if the proxy names no client", async (context) => {
+test("behind a trusted proxy a job gets the forwarded client address, or none if that is missing", async (context) => {
   const { service } = await startServer(context);
   const proxies = [here];
   const port = await startIppServer(service, { proxies: () => proxies }, context);

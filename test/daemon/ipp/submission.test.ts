@@ -345,7 +345,7 @@ test("media-col selects paper by size, and an unsupported member does not discar
   ]);
 });
 
-test("Create-Job, Send-Document, Close-Job: the job waits for its document and then for its owner", async (context) => {
+test("a job sent by Create-Job, Send-Document and Close-Job waits for its document and is then held", async (context) => {
   const { service, port } = await startServer(context);
   const made = await sendIpp(port, {
     code: operations.createJob,

@@ -215,7 +215,7 @@ test("a CUPS server continues with the next job after the box refuses one for an
   }
 });
 
-test("a print server set up with lpadmin -m everywhere prints two jobs in a row, as its people asked", {
+test("a CUPS queue set up with lpadmin -m everywhere sends two jobs in a row with their options", {
   skip: noCupsd(),
 }, async (context) => {
   const { service, port } = await startServer(context);

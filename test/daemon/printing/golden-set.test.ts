@@ -118,7 +118,7 @@ const skipReasonFor = (name: string): string | false => tools[name.slice(name.la
 const inspection = createInspection({ clock: systemClock, log: quietLog });
 after(() => inspection.close());
 
-test(`${goldenSet.length} ways to print ${new Set(goldenSet.map(([name]) => name)).size} documents, each with its sides, colour, sizes and sheets`, async (t) => {
+test(`${goldenSet.length} option sets for ${new Set(goldenSet.map(([name]) => name)).size} documents give the expected sides, colour, sizes and sheets`, async (t) => {
   const found = new Map<string, ReturnType<typeof inspectFixture>>();
   for (const [name] of goldenSet)
     if (!skipReasonFor(name) && !found.has(name))

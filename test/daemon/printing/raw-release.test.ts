@@ -103,7 +103,7 @@ test("a job on a raw TCP printer is charged by the pages that the printer report
   assert.equal(handles.get(running.job.id), "counter:1000");
 });
 
-test("a jam whose owner has left: the one page that came out is charged, the rest is not", async (t) => {
+test("after an unattended jam only the one printed page is charged", async (t) => {
   const { printer, release, userCredit } = await setUp(t, {});
   printer.jam(1);
   const running = await release();

@@ -247,7 +247,7 @@ test("a document whose fsync fails with EIO is never acknowledged", {
   await assertRecovered(t, directory, { ...reported, opened: new Set() });
 });
 
-test("a document that was refused since a sync failed does not come back after a crash", {
+test("a document refused because fsync failed does not reappear after a crash", {
   skip: !existsSync("/usr/bin/strace"),
 }, async (t) => {
   for (const first of [5, 6, 7]) {

@@ -148,7 +148,7 @@ test("a restarted write-ahead log does not restore documents destroyed meanwhile
   assert.deepEqual(await recoverAfterCut(t, directory), new Map());
 });
 
-test("a document whose key was overwritten stays unreadable, also where the box stopped before its file went", async (t) => {
+test("a document whose key was overwritten stays unreadable, even if a crash left its file", async (t) => {
   const directory = await createTempDirectory(t);
   const spool = await openSpool(t, join(directory, "before"));
   const job = buildSpoolJob();

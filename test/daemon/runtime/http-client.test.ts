@@ -77,7 +77,7 @@ test("the HTTP client accepts a server only with a trusted certificate for its h
   });
 });
 
-test("a real proxy tunnels TLS, forwards plain HTTP, and its refusal is named", {
+test("the HTTP client works through a real proxy for TLS and plain HTTP, and reports its refusal", {
   skip: needs("tinyproxy"),
 }, async (t) => {
   const { port, authority } = await listenWithTls(t, "api.example");
@@ -154,7 +154,7 @@ test("the proxy is used for the internet, and never for the site's own addresses
   );
 });
 
-test("the box's own ports are refused by address, by name, after a redirect and with a proxy", async (t) => {
+test("requests to the box's own ports are refused by address or name, after a redirect or by proxy", async (t) => {
   let reached = 0;
   const own = await listen(
     t,

@@ -68,7 +68,7 @@ test("the sandbox is rated as full only if it hides the box's files", () => {
   assert.deepEqual(sandboxes.map(rateSandbox), ["none", "limits", "network", "full"]);
 });
 
-test("with a container's /proc, a helper reads its own entry, and nothing private of the daemon", {
+test("with a container's /proc, a sandboxed program sees its own entry but nothing private of the daemon", {
   skip: !bubblewrap,
 }, async () => {
   const ours = ["environ", "mem", `root${import.meta.filename}`].map(
@@ -206,7 +206,7 @@ test("bubblewrap gets no extra parent-death signal, which would orphan its child
   assert.ok(line.includes("--die-with-parent"));
 });
 
-test("a program that is not installed is not found", async () => {
+test("looking up a program that is not installed finds nothing", async () => {
   assert.equal(await findProgram("quoin-no-such-program"), undefined);
   assert.match((await findProgram("sh")) ?? "", /^\/.*\/sh$/);
 });

@@ -51,7 +51,7 @@ test("the worker thread reads long XLSX and CSV files the same as another librar
   assert.equal(await readInWorker(file.subarray(0, 500)), "damaged");
 });
 
-test("zeros, times, durations and the first weeks of 1900 are read as they are shown", async () => {
+test("spreadsheet zeros, times, durations and early 1900 dates are read as displayed", async () => {
   const cells = [
     ["0000", 42, "0042"],
     ["0000", 4.5, "4.5"],

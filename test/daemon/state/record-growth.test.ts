@@ -93,7 +93,7 @@ function furnish(small: number, large: number, level?: number): { world: World; 
   return { world, grown: listGrown(addLives(1, small), addLives(small, large)) };
 }
 
-test("no record grows when the site becomes four times as large", () => {
+test("no stored record grows when the site becomes four times as large", () => {
   const { world, grown } = furnish(3, 12);
   assert.deepEqual(grown.toSorted(), limitedLists);
   const repeated = [...Map.groupBy(world.records.keys(), kindOf).values()].filter(

@@ -115,7 +115,7 @@ for (const [key, set, count] of [
   [keys.grantPlans, setPlan, (world: World) => readTable(readerOf(world), "grant-plans").values().length],
   [keys.rights, setRight, (world: World) => rightsOf(world).length],
 ] as const)
-  test(`with an older box ${key} fills up and says so; after the upgrade it takes more and loses nothing`, () => {
+  test(`the record ${key} reports being full with an older box, and grows without loss after the upgrade`, () => {
     const world = createSchool();
     const nameOf = (n: number): string => `${n}`.padStart(200, "g");
     setFeatureLevel(world, 2);
@@ -154,7 +154,7 @@ test("2,000 print rules are stored in order and applied, and old versions leave 
   assert.partialDeepStrictEqual(executeStored(world, setRules(rules)), { refused: "upgrade-under-way" });
 });
 
-test("a record, a key or a transaction that the store would not take is refused, and nothing is written", () => {
+test("a record, key or transaction over the store's limits is refused without writing", () => {
   assert.deepEqual(transactionLimits, storeLimits);
   const world = createSchool();
   const rule = (n: number, length: number): Rule => ({

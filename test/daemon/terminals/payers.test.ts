@@ -43,7 +43,7 @@ test("the terminal shows who pays for copies, and key 9 changes the payer, acros
   assert.equal(simulation.session.state.name, "list");
 });
 
-test("a person who may charge more budgets than a terminal lists reads how to reach the others", () => {
+test("a user with more budgets than a terminal can list is told how to choose the others", () => {
   const ask = (choice: Payers, documents: number, ...keys: ("enter" | "9")[]): string => {
     const simulation = signIn(documents, choice);
     press(simulation, ...keys);

@@ -134,7 +134,7 @@ test("without a bank card reader low credit is refused, and inserting a coin ret
   assert.match(text(), /essay.*Copies/, "the page of the document");
 });
 
-test("people without an account get their change when they leave, and a code for the rest", async () => {
+test("a visitor gets change on leaving, and a voucher code for the remainder", async () => {
   const { payments, key, text, acts } = await setUpTerminal({ guest: true, credit: 3_000 });
   payments.coin(money(3_000));
   payments.change = { code: "ABCD-EFGH-JKLM", amount: money(1_000) };

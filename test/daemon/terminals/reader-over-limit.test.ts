@@ -23,7 +23,7 @@ function setUp() {
   return { clock, terminal };
 }
 
-test("a known and an unknown card lead through the same screens until the right PIN is typed", async () => {
+test("a rate-limited reader treats known and unknown cards alike until the right PIN is typed", async () => {
   const listScreens = async (card: string) => {
     const { clock, terminal } = setUp();
     const screens = [];

@@ -17,7 +17,7 @@ const placeholdersOf = (text: string): string[] =>
 /** Returns the placeholders of all forms together, because a singular may omit its count: "one job". */
 const allPlaceholdersOf = (text: Text): string[] => [...new Set(forms(text).flatMap(placeholdersOf))].sort();
 
-test("French and English hold the same keys", () => {
+test("the French and English message catalogues have the same keys", () => {
   assert.deepEqual(Object.keys(fr).sort(), Object.keys(en).sort());
   assert.ok(keys.length > 100, "the catalogues are read, not empty");
 });

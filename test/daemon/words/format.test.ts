@@ -19,14 +19,14 @@ import { fc } from "../../runner/properties.ts";
 /** Replaces the no-break spaces that Intl uses with plain ones. */
 const normalizeSpaces = (text: string): string => text.replace(/[\u00a0\u202f]/g, " ");
 
-test("206,84 € is written so in French and €206.84 in English", () => {
+test("an amount is formatted as 206,84 € in French and €206.84 in English", () => {
   const amount = parseMoney("206.84");
   assert.ok(amount !== undefined);
   assert.equal(normalizeSpaces(formatMoney("fr", amount, "EUR")), "206,84 €");
   assert.equal(normalizeSpaces(formatMoney("en", amount, "EUR")), "€206.84");
 });
 
-test("decimals beyond the currency's own appear only where the amount has them", () => {
+test("extra decimals are shown only if the amount needs them", () => {
   assert.equal(normalizeSpaces(formatMoney("fr", money(500), "EUR")), "0,05 €");
   assert.equal(normalizeSpaces(formatMoney("fr", money(195), "EUR")), "0,0195 €");
   assert.equal(normalizeSpaces(formatMoney("fr", money(-4_000), "EUR")), "-0,40 €");

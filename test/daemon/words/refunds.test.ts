@@ -4,7 +4,7 @@ import { test } from "node:test";
 import "../../../daemon/words/index.ts";
 import { describeDecision } from "../../../daemon/words/refunds.ts";
 
-test("a refund says whether pages or money came back, and where to", () => {
+test("a refund's message says whether pages or money were returned, and to whom", () => {
   const reader = { language: "en", money: (amount: number) => `€${amount}` } as const;
   const describe = (request: Omit<Parameters<typeof describeDecision>[1], "pages">): string =>
     describeDecision(reader, { pages: 3, ...request });

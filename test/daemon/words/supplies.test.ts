@@ -34,7 +34,7 @@ test("a supply name that is not generic is shown as the printer reports it", () 
   }
 });
 
-test("a waste box without a model's name is translated", () => {
+test("a generic waste toner box name is translated", () => {
   for (const name of ["Waste Toner Box", "waste toner", "Waste Ink Tank", "Toner Collection Unit"])
     assert.equal(supplyName("fr", name), "bac de récupération");
 });

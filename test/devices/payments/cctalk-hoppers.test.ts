@@ -86,7 +86,7 @@ test("an empty coin hopper stays marked empty across a restart, until refilled a
   assert.deepEqual([await give(desk, 1), desk.fault], [1, undefined]);
 });
 
-test("a hopper with a level sensor pays while it is low, and is ready once it is refilled", async () => {
+test("a coin hopper with a level sensor still pays while low, and is ready once refilled", async () => {
   const desk = await startWithHopper(sch2);
   Object.assign(desk.machine.hopper, { hasLevelSensor: true, coins: 2 });
   await desk.pass(7_000);

@@ -13,7 +13,7 @@ const profiles = Object.entries<AcceptorProfile>({
 });
 
 for (const [name, acceptor] of profiles) {
-  test(`the ${name} takes coins only while it is open, with or without echo, also after a short power loss`, async () => {
+  test(`the ${name} accepts coins only while enabled, with or without bus echo, even after a power loss`, async () => {
     for (const echoes of [true, false]) {
       const desk = new CoinDesk({ acceptor }, {});
       desk.machine.echoes = echoes;
@@ -96,7 +96,7 @@ for (const [name, acceptor, options, fault] of [
   ],
   ["at another address", sr5, { acceptor: 11 }, "cctalk-silent"],
 ] as const)
-  test(`an acceptor ${name} is not ready, and says why`, async () => {
+  test(`a coin acceptor ${name} is not ready, and reports why`, async () => {
     const desk = await new CoinDesk({ acceptor }, options).start();
     assert.deepEqual([desk.fault, desk.controls], [fault, undefined]);
   });

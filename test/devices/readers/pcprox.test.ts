@@ -48,7 +48,7 @@ test("a reader profile extracts the number printed on the card", async () => {
   assert.deepEqual(numbers(), ["12345678"]);
 });
 
-test("a reader that holds a card's data briefly and reads it again late still counts it once", async () => {
+test("a card counts once even if the reader drops its data and rereads it late", async () => {
   const { tap, numbers } = await plugInReader((reader) =>
     Object.assign(reader, { holdMs: 200, lockOutMs: 2_500 }),
   );

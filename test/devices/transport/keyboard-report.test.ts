@@ -20,7 +20,7 @@ test("a key that stays down counts once, a key pressed again counts again", () =
   assert.deepEqual(usages(report(0, [0x1e]), up, report(0, [0x1e]), up), [0x1e, 0x1e]);
 });
 
-test("several keys down at once count in the order of the report, and only the new ones", () => {
+test("simultaneous key presses are reported in order, and held keys are not repeated", () => {
   assert.deepEqual(
     usages(report(0, [0x1e]), report(0, [0x1e, 0x1f]), report(0, [0x1f]), report(0, [0x20, 0x1f]), up),
     [0x1e, 0x1f, 0x20],

@@ -65,7 +65,7 @@ function watchRequests(page: Page) {
   return { forbidden, settle };
 }
 
-test("the console asks for nothing that a lesser role may not see", {
+test("the console makes no request that the signed-in role may not make", {
   skip: needs("chromium-headless-shell"),
   timeout: 3_600_000,
 }, async (t) => {

@@ -183,17 +183,20 @@ test("sign-in on a copier's panel works at a non-voting box", options, async (t)
     },
   );
 
-  await t.test("a scan at another box's terminal is not charged to the person at the panel", async () => {
-    await signIn(school, "denis");
-    scanner.sheets = 2;
-    assert.equal((await scanAtTerminal(school))["state"], "done");
-    await copier.press({ scan: 4 });
-    assert.deepEqual(await waitForRow(school, 4), [undefined, 0, "copied-by-two"]);
-    assert.equal((await waitForRow(school, 2))[0], "amelie");
-    await systemClock.sleep(settleMs);
-    await copier.press({ scan: 5 });
-    assert.equal((await waitForRow(school, 5))[0], "denis");
-  });
+  await t.test(
+    "a scan started at another box's terminal is not charged to the user at the copier's panel",
+    async () => {
+      await signIn(school, "denis");
+      scanner.sheets = 2;
+      assert.equal((await scanAtTerminal(school))["state"], "done");
+      await copier.press({ scan: 4 });
+      assert.deepEqual(await waitForRow(school, 4), [undefined, 0, "copied-by-two"]);
+      assert.equal((await waitForRow(school, 2))[0], "amelie");
+      await systemClock.sleep(settleMs);
+      await copier.press({ scan: 5 });
+      assert.equal((await waitForRow(school, 5))[0], "denis");
+    },
+  );
 
   await t.test("a card blocked at another box cannot unlock the copier", async () => {
     await signIn(school, "farid");

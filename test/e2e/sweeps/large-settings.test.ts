@@ -53,7 +53,7 @@ async function furnish({ client }: TestBox, uri: string): Promise<void> {
   });
 }
 
-test("a university's quotas, rights, rules, budgets and queue are kept, and a job prints", {
+test("a university-sized configuration is stored intact, and a job still prints", {
   timeout: 900_000,
 }, async (t) => {
   const hall = await startHallInOwnProcess(t);

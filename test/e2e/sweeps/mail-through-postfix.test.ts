@@ -94,7 +94,7 @@ async function printThrough(t: TestContext, to: Parameters<typeof startPostfix>[
 
 const provenJobs = ["Forwarded.txt proven", "Outlook.txt proven"];
 
-test("Postfix delivers a mail by SMTP, and OpenDKIM's verdict proves its sender", { skip }, async (t) => {
+test("a mail from Postfix over SMTP is authenticated by OpenDKIM's result", { skip }, async (t) => {
   const port = await freePort();
   assert.deepEqual(
     await printThrough(t, { port }, `listen: "127.0.0.1:${port}", trustedRelays: [127.0.0.1]`),
@@ -102,7 +102,7 @@ test("Postfix delivers a mail by SMTP, and OpenDKIM's verdict proves its sender"
   );
 });
 
-test("Postfix delivers a mail into Dovecot, and OpenDKIM's verdict proves its sender", {
+test("a mail from Postfix through Dovecot is authenticated by OpenDKIM's result", {
   skip,
 }, async (t) => {
   await using mailbox = await startDovecot();

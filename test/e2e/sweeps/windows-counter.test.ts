@@ -30,7 +30,7 @@ const events = (first: number, count: number, second: number, pages = 2) =>
     };
   });
 
-test("the Windows script counts a long log, a cleared one, an overwritten one and an archived one", {
+test("the Windows script counts prints from long, cleared, overwritten and archived event logs", {
   skip,
 }, async (t) => {
   const { box } = await startHall(t);

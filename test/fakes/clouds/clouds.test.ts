@@ -235,7 +235,7 @@ test("the test Dovecot accepts only the mail tokens of the two fake clouds", {
   await assert.rejects(signIn(await askMicrosoft(application)), { authenticationFailed: true });
 });
 
-test("each step of a SCIM client uses only ids that an earlier step saved", () => {
+test("each step of the scripted SCIM clients uses only ids saved by an earlier step", () => {
   for (const steps of [entraSteps, oktaSteps]) {
     const saved = new Set<string | undefined>();
     for (const step of steps) {

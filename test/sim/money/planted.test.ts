@@ -46,7 +46,7 @@ test("each rule of the money auditor has a planted bug that breaks it", () => {
   assert.deepEqual([...new Set(bugs.map((bug) => moneyBugs[bug].rule))], rules);
 });
 
-test("the auditor imports nothing of the product but types", () => {
+test("the simulation's auditor imports only types from the product", () => {
   const folder = join(import.meta.dirname, "audit");
   const imports = readdirSync(folder).flatMap(
     (name) => readFileSync(join(folder, name), "utf8").match(/^import [^;]+;/gm) ?? [],

@@ -41,7 +41,7 @@ test("one colour page in 21 is priced as one colour and twenty black", () => {
   assert.deepEqual([priced.impressions, priced.impressionsColor, priced.total], [21, 1, 12_000]);
 });
 
-test("five colour at 0.50 and five black at 0.20 are exactly 3.50", () => {
+test("five colour pages at 0.50 and five black at 0.20 cost exactly 3.50", () => {
   assert.equal(
     quoteDocument(pages(..."cccckkkkkc"), plainTicket, profile("0.20", "0.50")).total,
     parseMoney("3.50"),
@@ -243,7 +243,7 @@ test("a percentage of a price is rounded half up, once", () => {
   assert.equal(applyPermille(money(1), 499), 0);
 });
 
-test("money is read and shown without loss", () => {
+test("amounts are parsed and formatted without loss", () => {
   fc.assert(
     fc.property(fc.integer({ min: -1_000_000_000_000, max: 1_000_000_000_000 }), (amount) => {
       assert.equal(parseMoney(showMoney(money(amount))), amount);

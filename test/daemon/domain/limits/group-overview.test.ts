@@ -177,7 +177,7 @@ test("with 100,000 people in 1,000 groups, the overview checks one person per gr
   assert.deepEqual([cards.length, cards[0]?.people, checks], [1001, 200, 999]);
 });
 
-test("a group's printers follow its own rights, those of its parents, and those of everybody else", () => {
+test("a group's allowed printers depend on its own, its parents' and the default rights", () => {
   const printers = [...school.printers, { name: "lab" as PrinterName, groups: ["Library"] }];
   const countsOf = (rights: GroupFacts["rights"]) =>
     Object.fromEntries(cardsOf({ rights, printers }).map(({ name, openPrinters }) => [name, openPrinters]));
@@ -193,7 +193,7 @@ test("a group's printers follow its own rights, those of its parents, and those 
   );
 });
 
-test("the overview lets other work run between any two sets of people", () => {
+test("computing the group overview yields to other work between sets of people", () => {
   let judged = 0;
   const findObstacle = (): Obstacle => {
     judged += 1;

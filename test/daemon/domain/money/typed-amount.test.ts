@@ -11,7 +11,7 @@ import {
 } from "../../../../daemon/words/format.ts";
 import { fc } from "../../../runner/properties.ts";
 
-test("one amount is read in every way that people write it", () => {
+test("an amount is parsed in all the ways that people write it", () => {
   const ways: readonly (readonly [number, readonly string[]])[] = [
     [
       50_000,

@@ -71,7 +71,7 @@ const copiesIn = ({ making, printerTicket }: PrintPlan): number[] => [
   printerTicket.copies,
 ];
 
-test("the box makes the copies of a raster, unless the printer announces them for that format", () => {
+test("the box duplicates raster pages unless the printer supports copies for that format", () => {
   assert.deepEqual(copiesIn(plan({ copies: 3 }, document(2), pdf)), [3, 1]);
   assert.deepEqual(copiesIn(plan({ copies: 999 }, document(20), pdf)), [999, 1]);
   assert.deepEqual(
@@ -105,7 +105,7 @@ test("raster copies that would share a sheet or a staple are sent as separate jo
   );
 });
 
-test("uncollated copies are made sheet by sheet, or refused where only a job for each is possible", () => {
+test("uncollated copies are made sheet by sheet, or refused if each copy needs its own job", () => {
   assert.equal(plan({ copies: 3, uncollated: true }, document(2), pdf).making?.uncollated, true);
   const ticket: Ticket = { ...plainTicket, copies: 3, uncollated: true, sides: longEdge };
   const printer: Capabilities = { ...inkjet, collations: ["collated", "uncollated"] };

@@ -96,7 +96,7 @@ test("an aborted backup download leaves no file behind", async (t) => {
   assert.deepEqual(await readdir(data), []);
 });
 
-test("a backup that cannot be made says why, and the next one may try", async () => {
+test("a failed backup reports its reason and does not block the next one", async () => {
   const backup = async () => refuse("bad-input", { field: "file", detail: "not-writable" });
   const backups = createBackups({
     data: "nowhere",

@@ -117,7 +117,7 @@ test("an older counter file never charges a user again", () => {
   assert.deepEqual(outcomes(true, [130, 45], [140, 900_000], [140, 45]), [175, "other", 10]);
 });
 
-test("counters that the operator has reset count from 0, once", () => {
+test("copier counters that the operator has reset are counted from 0, once", () => {
   assert.deepEqual(outcomes(true, [130, 5], [4, 20, "all"], [4, 20, "all"], [130, 5, "all"]), [
     135,
     24,

@@ -95,7 +95,7 @@ test("a former user is dropped from the copier code list, and their last pages a
   assert.deepEqual(await booked(1), [["copy", 3, "ann", 1_500, undefined]]);
 });
 
-test("a box that takes a copier over charges none of the pages that the box before has read", async (t) => {
+test("a box that takes over a copier does not charge pages that the previous box already read", async (t) => {
   const { it, world, list, upload, booked, passUntil, record } = await startRicoh(t);
   await upload(30);
   await booked(1);
@@ -128,7 +128,7 @@ test("a box that takes a copier over charges none of the pages that the box befo
   assert.deepEqual([(await upload(50)).json.pages, (await upload(52)).json.pages], [0, 2]);
 });
 
-test("users whose codes would be the same get different ones, and keep them", async () => {
+test("users whose copier codes would collide get different, stable codes", async () => {
   const { accounting } = fakeBox().deps;
   // Force a collision: every user's first code is the same.
   const parts = {

@@ -103,7 +103,7 @@ test("a sent fax is charged to the signed-in user, and a received fax to nobody"
   assert.deepEqual([jobs()[1]?.service, jobs()[1]?.price], ["fax", undefined]);
 });
 
-test("a copier that miscounted its trial copies charges no user, and its pages are listed", {
+test("a copier that failed its setup test charges nobody, and its pages are listed", {
   skip,
 }, async (t) => {
   const { machine, signIn, booked, status } = await startSnmpCopierBox(t, "kyocera", {
@@ -180,7 +180,7 @@ test("a card tapped while a copier's settings are being saved still unlocks it",
   assert.deepEqual(await booked(1), [["copy", 2, "ann", 1_000, undefined]]);
 });
 
-test("copies are paid by the budget, and by the person from the moment they choose so", {
+test("a budget pays for copies until the user chooses to pay personally", {
   skip,
 }, async (t) => {
   const { world, by, ann, copiers, machine, signIn, booked, jobs, passUntil, record } =

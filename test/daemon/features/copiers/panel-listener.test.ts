@@ -101,7 +101,7 @@ test("the LDAP listener closes stalled handshakes and idle connections, despite 
   assert.equal(await answer, "");
 });
 
-test("a message that is too long, and a request hidden behind StartTLS, end the connection", async (t) => {
+test("an oversized LDAP message, or a request pipelined behind StartTLS, closes the connection", async (t) => {
   const { setSecret, open } = startPanels(t);
   await setSecret("one");
   assert.match(await exchange(open(), Uint8Array.of(0x30, 0x82, maxMessageBytes >> 8, 0)), /too long/);

@@ -125,7 +125,7 @@ test("a copy run that continues after the next sign-in is not charged to the nex
   assert.equal(await admit("ann"), "alarm");
 });
 
-test("pages that one copier cannot book yet count at the box's other copiers", { skip }, async (t) => {
+test("copies not yet booked at one copier reduce the credit available at the others", { skip }, async (t) => {
   const { machine, admit, pass, copiers, ann, it, by } = await startPanelBox(t);
   const { accounting } = it.box.deps;
   const copier = "office" as CopierName;
@@ -147,7 +147,7 @@ test("pages that one copier cannot book yet count at the box's other copiers", {
   assert.equal(copiers.sumUnbookedCost(budgetAccount({ kind: "department", name: "Physics" })), 0);
 });
 
-test("a scan from a terminal is not charged to the person at the panel", { skip }, async (t) => {
+test("a scan started at a terminal is not charged to the user at the copier's panel", { skip }, async (t) => {
   const { machine, admit, pass, pagesByOwner, copiers } = await startPanelBox(t);
   await admit("bob");
   await copiers.point(library)?.noteTerminalScan("north", 10_000);

@@ -67,7 +67,7 @@ test("an administrator of one department sees the debts of its people only", asy
   assert.deepEqual([people.map(({ login }: { login: string }) => login), total], [["zoe"], 20_000]);
 });
 
-test("an open payment stops an erasure before the account is closed; free credit does not", async () => {
+test("a pending payment blocks a user's erasure, but free credit does not", async () => {
   await using it = await startTestApi();
   const { world } = it.box;
   await post(it, "users", { login: "zoe", name: "Zoé" });

@@ -95,7 +95,7 @@ test("a gift's total decides if re-authentication and approval are needed, and r
   assert.equal((await ask(boss, "POST /gifts", { ...order, amount: 200_000 })).json.code, "proof-needed");
 });
 
-test("the command line gives to a class, names the gift in statements, and still books `topup` as a payment", async () => {
+test("a command gives a class free credit that statements show as a gift, while `topup` stays a payment", async () => {
   await using it = await startTestApi();
   await addClass(it);
   const quoin = async (words: string): Promise<string> =>

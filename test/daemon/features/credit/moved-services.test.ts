@@ -78,7 +78,7 @@ const services: Readonly<Record<string, Service>> = {
 
 for (const [name, use] of Object.entries(services))
   for (const first of ["credit", "offered", "establishment"] as const)
-    test(`the charge of ${name}, first ${first}, moves to a budget and to the person, and is refunded there`, async () => {
+    test(`the charge for ${name} (at first ${first}) can be moved to a budget and to the user, and refunded`, async () => {
       await using it = await startFurnishedApi();
       const { world, deps } = it.box;
       const { id } = deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;

@@ -386,7 +386,7 @@ test("months follow the site's time zone, including daylight saving changes", as
   );
 });
 
-test("an operator refunds pages at their price, and grants a request for pages that cost nothing", async () => {
+test("an operator refunds pages at their price, and can also refund free pages", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const { id } = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;

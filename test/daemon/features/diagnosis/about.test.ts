@@ -6,7 +6,7 @@ import { listInstalledPackages } from "../../../../daemon/features/diagnosis/pac
 import own from "../../../../package.json" with { type: "json" };
 import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
-test("the about route returns the version, the platform and the data directory", async () => {
+test("the about route returns the box's name, Node version, licence and data directory", async () => {
   await using it = await startTestApi();
   const { json } = await requestApi(it.web, "GET", "/api/v1/about");
   assert.deepEqual(

@@ -97,7 +97,7 @@ test("an administrator API key is issued once, when the request is repeated afte
   assert.equal((await create()).json.code, "approval-then-repeat");
 });
 
-test("a site's only administrator needs no approval to name another or lift the limits", async () => {
+test("a site's only administrator needs no approval to appoint another or lift the approval limits", async () => {
   await using site = await startWithTwoAdministrators();
   const { it, boss } = site;
   await site.switchOnApprovals();
@@ -162,7 +162,7 @@ test("a file awaiting approval cannot be replaced by reusing its idempotency key
   assert.equal((await ask(boss, "GET /users/rich")).status, 404);
 });
 
-test("an approved request fails if it now names another person, has grown, or its sender has left", async () => {
+test("an approved request fails if its target changed, its size grew or its author has left", async () => {
   await using site = await startWithTwoAdministrators();
   const { boss, other } = site;
   await must(boss, "POST /users", { login: "puppet" });

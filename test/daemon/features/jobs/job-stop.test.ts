@@ -88,7 +88,7 @@ test("no other box can release a job whose deletion is pending, and undo makes i
   assert.ok(!isRefusal(await release()));
 });
 
-test("a job that another box released meanwhile is stopped and deleted", async () => {
+test("a job with a pending deletion that another box has released is stopped and deleted", async () => {
   const { clock, fake, deps: linked, job, isThere, deletion } = setUpHeldJob();
   fake.cameOut = 0;
   // A cut-off box cannot tell the other boxes about its pending deletion.

@@ -129,7 +129,7 @@ test("a signed mail creates one job per attachment, and the reply gives price, p
   );
 });
 
-test("a mail's subject chooses the budget that pays, and the answer names it", async (t) => {
+test("a mailed job's subject selects the paying budget, and the reply names it", async (t) => {
   await using answers = await startSmtpServer();
   const fake = boxWithAmelie(answers.port);
   const owner = { kind: "department", name: "Letters" } as const;

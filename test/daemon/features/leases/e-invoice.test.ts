@@ -75,7 +75,7 @@ test("an e-invoice line that may be only part of the page count or rent is flagg
   await assertRead(clicks, /doesn't confirm its price/, [{ ...colorLine, price: 0.04, amount: 162.09 }]);
 });
 
-test("credit notes and prepayments give no figures, and another currency gives no amounts", async () => {
+test("credit notes and prepayment invoices yield no figures, and foreign-currency invoices no amounts", async () => {
   await assertRead({}, /credit note/, [colorLine], { type: 381 });
   await assertRead({}, /credit note/, [{ ...colorLine, quantity: -340 }]);
   await assertRead({}, /prepayment/, [colorLine], { type: 386 });

@@ -87,7 +87,7 @@ test("an invoice that catches up on earlier pages is not flagged as overbilling"
   assert.equal(from(34_702 - 40).excess, 300);
 });
 
-test("A3 counts as the lease says, and a device with one counter is compared by its total", () => {
+test("the invoice check counts A3 by the lease's terms, and compares single-counter devices by total", () => {
   const withA3 = [
     { ...readingOn(0), colorLarge: 10 },
     { ...readingOn(90), colorLarge: 350 },
@@ -254,7 +254,7 @@ test("invoiced rent is checked against its own period, and not disputed if that 
   }
 });
 
-test("a counter from IPP may lack the copies, so it confirms an invoice and never refutes one", () => {
+test("an IPP counter, which may omit copies, can confirm an invoice but never dispute it", () => {
   const readings = dailyReadings.map((each) => ({ ...each, source: "ipp" }));
   assert.equal(check({ color: { clicks: 3_870 } }, readings).verdict, "agrees");
   assert.partialDeepStrictEqual(check(tooMany, readings), {

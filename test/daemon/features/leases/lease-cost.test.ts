@@ -7,7 +7,7 @@ import { money } from "../../../../daemon/domain/money/money.ts";
 import { readClickPrice, readClicks } from "../../../../daemon/words/clicks.ts";
 import { quarter, terms } from "./lease-fixture.ts";
 
-test("periods follow the lease's first day, and the reminder comes three months before notice is due", () => {
+test("a lease's periods start from its first day, and its reminder comes three months before notice is due", () => {
   assert.deepEqual(includedPeriodOn({ ...terms, starts: "2024-01-15" }, "2025-04-14"), {
     from: "2025-01-15",
     to: "2025-04-14",

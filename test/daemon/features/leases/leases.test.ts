@@ -195,7 +195,7 @@ test("a page's true cost is shown beside its price and the charges for the same 
   );
 });
 
-test("a copier without readings is costed by its jobs, and keeps its lease when it is removed", async () => {
+test("a copier without meter readings is costed from its jobs, and its lease outlives its removal", async () => {
   await using it = await startLeasedHall([]);
   await must(it.socket, "PUT /copiers/office", { address: "simulated:office", interface: "none" });
   const periodSums = async ({ periods, only }: PeriodsQuery) => ({

@@ -194,7 +194,7 @@ const changesOfTable: readonly ((table: Table) => Table)[] = [
   (table) => [...table, ["Total", "2"]],
 ];
 
-test("each export gives the same people and keys, however it is saved", async () => {
+test("a user export yields the same people and matching keys in every file format", async () => {
   let seed = 41;
   const pick = <Item>(items: readonly Item[]): Item => {
     seed = (seed * 48_271) % 2_147_483_647;
@@ -231,7 +231,7 @@ test("each export gives the same people and keys, however it is saved", async ()
   }
 });
 
-test("a list of logins without headers needs no choice of columns", async () => {
+test("a plain list of logins is imported without a column mapping", async () => {
   for (const file of [
     "karim\nzoe",
     "jdupont;6A\namartin;6B",

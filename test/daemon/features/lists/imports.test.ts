@@ -55,7 +55,7 @@ test("a user import can be previewed, applied in one step and fully undone", asy
   assert.equal((await requestApi(it.web, "DELETE", `/api/v1/imports/${done.id}`)).status, 404, "once");
 });
 
-test("undoing an import keeps users who have credit or were edited since", async () => {
+test("undoing an import keeps users who were given credit since", async () => {
   await using it = await startTestApi();
   const done = (await requestApi(it.web, "POST", "/api/v1/imports", list(["login", "bob", "eve"]))).json;
   const paid = { body: { amount: 50_000, reason: "cash" }, headers: { "idempotency-key": "import-test-1" } };

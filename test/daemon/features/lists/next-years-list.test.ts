@@ -155,7 +155,7 @@ test("the import skips a workbook's cover sheet and asks about unknown columns",
   assert.equal((await send("imports?columns=firstName,lastName&headerRow=1", unknown)).added, 1);
 });
 
-test("a newcomer does not get the account of a namesake whose class has left", async () => {
+test("a new pupil does not inherit the account of a former pupil with the same name", async () => {
   await using school = await openSchool();
   const { send } = school;
   const head = "Nom;Prénom;Classe";
@@ -189,7 +189,7 @@ test("the import asks about a changed surname, and treats a twin as another pers
   assert.equal((await school.send("imports", next)).unchanged, 3);
 });
 
-test("a mail address does not hand an account to a sister or a later namesake", async () => {
+test("a shared mail address does not match a sibling or a later namesake to an existing account", async () => {
   await using school = await openSchool();
   const send = (...rows: string[]) =>
     school.send("imports?logins=email", ["Nom;Prénom;Né(e) le;Email", ...rows]);
@@ -204,7 +204,7 @@ test("a mail address does not hand an account to a sister or a later namesake", 
   assert.deepEqual([next.unchanged, kinds(next)], [2, ["4 doubt", "5 doubt", "2 by-name", "3 by-name"]]);
 });
 
-test("a list with logins is compared with the accounts of a list without", async () => {
+test("an import with logins is matched against accounts created by an import without logins", async () => {
   await using school = await openSchool();
   const { send, user } = school;
   await send("imports", ["Nom;Prénom;INE;Classe", "MARTIN;Léa;150000001AA;3A", "ROUX;Paul;;6A"]);

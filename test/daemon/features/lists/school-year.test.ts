@@ -136,7 +136,7 @@ test("starting a school year twice grants nobody its credit twice", async () => 
   );
 });
 
-test("pupils whose class is in the group count as its members, leave with it, and get no group of their own", async () => {
+test("a new school year treats pupils as group members through their class, without adding them directly", async () => {
   await using it = await startSchool();
   for (const department of ["2A", "3B"])
     await requestApi(it.web, "PUT", `/api/v1/groups/${department}`, {

@@ -34,7 +34,7 @@ function furnishSite(mailPort: number, hosts: Readonly<Record<string, string>>) 
   return { clock, deps, world, record };
 }
 
-test("the timer mails a lessor its own device's reading after each month", async () => {
+test("each month a lessor is mailed the meter reading of its own device", async () => {
   await using server = await startSmtpServer();
   const { clock, deps, world, record } = furnishSite(server.port, { hall: "a.example", office: "b.example" });
   record("hall", -1, 41_000);

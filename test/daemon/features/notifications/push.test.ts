@@ -202,7 +202,7 @@ for (const [sender, names, subjects] of [
   ["print@college.fr", [], ["mailto:print@college.fr"]],
   ["print@ad.college.fr", [], ["mailto:print@ad.college.fr", "https://www.rfc-editor.org/rfc/rfc8292"]],
 ] as const)
-  test(`with the sender ${sender}, Apple's service gets a contact that it accepts`, async () => {
+  test(`with the sender ${sender}, Apple's push service gets a contact address that it accepts`, async () => {
     const { deps } = fakeBox();
     const config = {
       ...deps.settings.config,

@@ -157,7 +157,7 @@ test("reversing a payment kept only in the ledger books just the difference, at 
   assert.equal(books.verify().ok, true);
 });
 
-test("the store keeps a payment for as long as the ledger lacks one of its rows", async (t) => {
+test("a payment stays in the store until all its rows are in the ledger", async (t) => {
   const { trim, forget, reverse, stored } = await openSite(t);
   await trim();
   assert.equal(stored(), 1);

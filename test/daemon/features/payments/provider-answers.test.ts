@@ -119,7 +119,7 @@ const replaceInBody =
 const isUnreachable = (error: unknown): boolean =>
   error instanceof Error && !(error instanceof ProviderRefused);
 
-test("Stripe: a refused card leaves the page open, and a debit is pending until the bank pays or refuses it", async () => {
+test("Stripe: a declined card leaves the checkout open, and a debit is pending until the bank decides", async () => {
   await using server = await startStripe();
   const box = contractWith(stripe, server);
   const payment = await box.begin();

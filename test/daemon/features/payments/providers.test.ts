@@ -43,7 +43,7 @@ test("Stripe: a signed event is accepted for five minutes, and rejected if alter
   assert.equal(receive({ signature: "" }), "forged");
 });
 
-test("PayZen: a notification is signed with the REST password, whatever key it names", () => {
+test("PayZen: a notification is verified with the REST password, whichever key it names", () => {
   const answer = `{"orderStatus":"PAID","orderDetails":{"orderTotalAmount":1000,"orderCurrency":"EUR","mode":"PRODUCTION","orderId":"${payment}","_type":"V4/OrderDetails"},"_type":"V4/Payment"}`;
   // Made by openssl dgst -sha256 -hmac.
   const hash = "1be96e0435803df80782cd08b14536e36cd84aa65abc03eeac6a7d766761c6eb";

@@ -205,7 +205,7 @@ test("a user can request a refund only for their own print, and a cashier decide
   assert.equal(mine.decision.reason, "we saw it");
 });
 
-test("people who left are listed with their credit, and recorded as paid once", async () => {
+test("former users are listed with their credit, and their pay-out is recorded once", async () => {
   await using it = await startFurnishedApi();
   assert.deepEqual((await requestApi(it.socket, "GET", "/api/v1/pay-outs")).json, { people: [], total: 0 });
   assert.equal((await requestApi(it.socket, "DELETE", "/api/v1/users/ann")).status, 200);

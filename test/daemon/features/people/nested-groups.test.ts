@@ -21,7 +21,7 @@ async function addClasses(it: ServedBox): Promise<string[]> {
   return [ann.json.id, bob.json.id];
 }
 
-test("counts, filters and a person's record show who is in a group through a class", async () => {
+test("member counts, filters and user records include group membership through a class", async () => {
   await using it = await startFurnishedApi();
   await addClasses(it);
   const { members, groups, parents } = await get(it, "groups/Sixièmes");
@@ -36,7 +36,7 @@ test("counts, filters and a person's record show who is in a group through a cla
   assert.equal((await call(it, "PUT", "groups/6C", { department: "6C" })).status, 404);
 });
 
-test("a department gets one group, which never takes over a group of the same name", async () => {
+test("a department gets one group of its own, and never takes over an existing group of that name", async () => {
   await using it = await startFurnishedApi();
   await call(it, "PATCH", "users/ann", { department: "Art, music" });
   await call(it, "POST", "users", { login: "bob", groups: ["Art music"] });

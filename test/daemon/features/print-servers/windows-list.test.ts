@@ -75,7 +75,7 @@ test("a Windows queue list is read from a single table or from JSON", async () =
   ]);
 });
 
-test("an LPR port keeps its queue and its driver's language, and never becomes a raw one", () => {
+test("an imported Windows LPR port keeps its queue name and driver language, and never becomes raw", () => {
   const port = { drivername: "Ricoh PCL6", portname: "p", printerhostaddress: "10.0.0.7", protocol: "LPR" };
   const queues = toWindowsQueues([
     { ...port, name: "Hall", lprqueuename: "lp" },

@@ -40,7 +40,7 @@ print(json.dumps(plistlib.loads(sys.stdin.buffer.read()), default=lambda data: b
     .PayloadContent;
 }
 
-test("managed devices get the printer with the box's certificate, in each system's own format", {
+test("installers for managed devices include the printer and the box's certificate, for each system", {
   skip: needs("python3"),
 }, async () => {
   await using it = await startFurnishedApi();

@@ -6,7 +6,7 @@ import { defaultCapabilities } from "../../../../daemon/domain/printers/printer-
 import { runQuoinInProcess } from "../../cli/quoin.ts";
 import { startFurnishedApi } from "../../http/api-fixture.ts";
 
-test("finishes and paper types get prices, which stay until their list is replaced", async () => {
+test("prices of finishing options and paper types are kept until their list is replaced", async () => {
   await using it = await startFurnishedApi();
   const setPrice = (...options: readonly string[]) =>
     runQuoinInProcess(["price", "set", "default", ...options, "--data", it.data]);
@@ -33,7 +33,7 @@ test("finishes and paper types get prices, which stay until their list is replac
   );
 });
 
-test("a queue's defaults are set, kept, refused with the valid values, and removed", async () => {
+test("a queue's default options can be set and removed, and invalid ones list the valid values", async () => {
   await using it = await startFurnishedApi();
   const capabilities = { ...defaultCapabilities, trays: ["tray-1", "tray-2"] };
   it.box.world.must({

@@ -212,7 +212,7 @@ test("nobody with credit is erased", async () => {
   await place.close();
 });
 
-test("after a restore, whoever was erased since the backup is erased again, with the credit that was paid out", async () => {
+test("a restore repeats the erasures and pay-outs made since the backup", async () => {
   const place = await withZoe("restored");
   await place.accounting.execute({
     name: "top-up",

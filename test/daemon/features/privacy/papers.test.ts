@@ -78,7 +78,7 @@ test("the data processing register downloads as a French PDF with the configured
   assert.match(text, /Les pages ne sont pas chiffrées/);
 });
 
-test("without an audit the accessibility statement says so, and leaves open what it does not know", async () => {
+test("the accessibility statement says if no audit was done, and leaves unknown facts blank", async () => {
   await using it = await startFurnishedApi();
   const text = await fetchPaper(it, "accessibility");
   assert.match(text, /État de conformité : non conforme/);

@@ -79,7 +79,7 @@ test("a personal data export includes copies, scans, budgets and approvals, but 
   assert.match(long, /What happened before .* is left out/);
 });
 
-test("an export without titles names no recipient of a scan", async () => {
+test("a personal data export without titles also omits scan recipients", async () => {
   const sent = { ...scan, mailTo: "a@town.example", sentTo: ["b@town.example"], faxTo: "c@town.example" };
   const data = { user, rows: [], waiting: [], scans: [sent] } as unknown as PersonData;
   assert.deepEqual((await finishInTurns(withoutTitles(data))).scans, [{ ...scan, name: "" }]);

@@ -71,7 +71,7 @@ test("the cost report makes no comparison with days before the first job", async
   assert.equal((await computeTrend(Date.UTC(2026, 0, 5))).period.before, undefined, "half of last year");
 });
 
-test("a budget is announced as running out only if that happens before the summer", () => {
+test("the cost report warns that a budget will run out only if that happens before the summer", () => {
   const year = { from: "2026-09-01", to: "2026-12-09" };
   const standing = (balance: number) => ({ budget: {}, balance }) as Parameters<typeof forecastRunningOut>[0];
   assert.equal(forecastRunningOut(standing(30 * euro), 100 * euro, year), "2027-01-08");

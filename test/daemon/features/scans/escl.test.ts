@@ -187,7 +187,7 @@ test("a scan that ends early says why", async () => {
   assert.deepEqual(await scanFive({}, {}, 5), [5, undefined]);
 });
 
-test("half a page is left out with a warning, and the scanner's job is canceled", async () => {
+test("a half-scanned page is dropped with a warning, and the scanner's job is canceled", async () => {
   await using device = await startEsclScanner((number) => (number === 2 ? page.subarray(0, -100) : page));
   device.sheets = 3;
   const { pages, broken } = await runScan(new EsclScanner(device.address, parts));

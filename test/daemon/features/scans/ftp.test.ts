@@ -255,7 +255,7 @@ answer(ftp.abort()[:3], ftp.getresp()[:3])`);
   assert.deepEqual(aborted, ["426", "226"]);
 });
 
-test("a scan that was provisional when the box stopped is booked and delivered after the start", {
+test("an FTP scan not yet finalised at shutdown is charged and delivered after the restart", {
   skip,
 }, async (t) => {
   const { python, made } = await startSite(t);

@@ -26,7 +26,7 @@ async function signInAtPanel(t: TestContext, locked: boolean, box = "here") {
 }
 
 for (const locked of [true, false])
-  test(`a scan at ${locked ? "a locked" : "an unlocked"} panel does not go to somebody at the terminal`, async (t) => {
+  test(`a scan at ${locked ? "a locked" : "an unlocked"} copier panel is not assigned to the user at the nearby terminal`, async (t) => {
     const { site, scan } = await signInAtPanel(t, locked);
     assert.deepEqual(await scan(), locked ? [amelie, [amelie]] : [undefined, []]);
     site.visits.begin(hall, hugo);

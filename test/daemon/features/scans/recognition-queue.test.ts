@@ -76,7 +76,7 @@ for (const [stops, expected] of [
   [1, searchable],
   [3, pdf],
 ] as const)
-  test(`after ${stops} stops of the box amid recognition, the scan arrives ${stops === 1 ? "with" : "without"} text`, async (t) => {
+  test(`after ${stops} shutdowns during OCR, the scan is delivered ${stops === 1 ? "with" : "without"} a text layer`, async (t) => {
     let starts = 0;
     const { site, take, mailed } = await openSite(t, {
       recognizer: (request) => (++starts > stops ? succeed : hang)(request),

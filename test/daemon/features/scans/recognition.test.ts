@@ -221,7 +221,9 @@ if (isSweep) {
     assert.deepEqual([pdfA, pdf.includes("/EmbeddedFile")], [false, true]);
   });
 
-  test("a scan stays as it is if rewriting it would lose something or add nothing", { skip }, async () => {
+  test("OCR leaves a scan unchanged if rewriting it would lose something or add nothing", {
+    skip,
+  }, async () => {
     const signed = await buildCopierPdf();
     signed.catalog.set(PDFName.of("AcroForm"), signed.context.obj({ Fields: [{ FT: "Sig" }] }));
     assert.equal(await findFailure(await signed.save()), "protected");

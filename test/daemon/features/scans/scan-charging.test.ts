@@ -42,7 +42,7 @@ async function commandsForScan(
   return proposed;
 }
 
-test("a scan that the copier's counters or codes count is not booked a second time", async () => {
+test("a scan already counted by the copier is not charged again on arrival", async () => {
   assert.deepEqual(await commandsForScan({ interface: "counters", profile: "kyocera" }), []);
   assert.deepEqual(await commandsForScan({ interface: "codes", profile: "ricoh" }), []);
 });

@@ -69,7 +69,7 @@ test("a logo is scaled down to fit, and an invalid PNG is refused", () => {
     assert.deepEqual(buildLogo(file), { refused });
 });
 
-test("a mail comes from the establishment and carries its logo; a fax gets neither", async () => {
+test("outgoing mail carries the establishment's name and logo, but a fax does not", async () => {
   await using server = await startSmtpServer();
   const logo = buildLogo(drawPlain(40, 20));
   assert.ok(!isRefusal(logo));

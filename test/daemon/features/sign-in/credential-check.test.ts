@@ -110,7 +110,7 @@ test("a local password works even if a directory has a user with the same login"
   assert.deepEqual(await signIn.byPassword("ann", "wrong", from("10.0.0.1")), failed);
 });
 
-test("an unknown login costs the same work as a known one", async () => {
+test("checking an unknown login takes as much work as a known one", async () => {
   const checkedHashes: (string | undefined)[] = [];
   const clock = new ManualClock();
   const state = new AccountingDouble(clock);
@@ -235,7 +235,7 @@ test("tapping a card without its PIN does not reset the count of failed attempts
   assert.equal(state.tries(`pin.${ann.id}`), 4);
 });
 
-test("20 wrong cards or codes lock the reader, 100 the box", async () => {
+test("20 wrong cards or codes lock a reader, and 100 lock the whole box", async () => {
   const { signIn } = setUp();
   const answers: string[] = [];
   for (let tried = 0; tried < 21; tried++) {

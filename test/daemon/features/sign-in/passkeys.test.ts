@@ -216,7 +216,7 @@ test("several passkeys and an authenticator app coexist, and an administrator's 
   assert.equal((await signIn()).status, 200);
 });
 
-test("whoever removes somebody's only passkey counts as having set their second factor", async (t) => {
+test("an operator who removes a user's only passkey is treated as having set their second factor", async (t) => {
   const { it } = await startWithPasskey(t);
   const bob = await signInBrowser(it, "bob", ["administrator"]);
   assert.equal((await requestApi(bob, "DELETE", "/api/v1/users/ann/second-factor")).status, 200);

@@ -52,7 +52,7 @@ test("an administrator signs a user out of all browsers, but nobody beyond their
   assert.match(JSON.stringify(it.box.world.rows.at(-1)), /user signed out/);
 });
 
-test("a password has 8 to 256 characters of any kind, and counts as it was typed", async () => {
+test("a password may have 8 to 256 characters of any kind, and is compared exactly as typed", async () => {
   await using it = await startFurnishedApi();
   const set = async (password: string): Promise<number> =>
     (await requestApi(it.socket, "PUT", "/api/v1/users/ann/password", { body: { password } })).status;

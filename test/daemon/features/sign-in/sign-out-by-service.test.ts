@@ -43,7 +43,7 @@ test("OpenID Connect: the provider ends a session from server to server, by a to
   assert.deepEqual([await sendLogout(oidc.logoutToken("7")), await isIn()], [200, false]);
 });
 
-test("SAML: a signed request ends the session, from server to server and by a form", async (t) => {
+test("SAML: a signed logout request ends the session, by back channel or by form", async (t) => {
   await using here = await setUp();
   const saml = await startSamlProvider({ amelie: {} });
   t.after(() => saml.close());

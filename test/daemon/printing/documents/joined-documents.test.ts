@@ -59,7 +59,7 @@ test("banner pages are dropped, and only a known classification label is copied 
   assert.deepEqual([documents, cover], [[pdf("essay")], { coverSheet: true, coverMarking: "Top Secret" }]);
 });
 
-test("a document that only looks like a banner is kept: alone, between others, or with more pages", async () => {
+test("a document that only resembles a banner page is kept", async () => {
   for (const documents of [
     [pdf(bannerText)],
     [pdf("a"), pdf(bannerText), pdf("b")],

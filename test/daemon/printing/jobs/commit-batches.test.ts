@@ -29,11 +29,11 @@ async function turnsOfInspection(jobsIn10Ms: number): Promise<number[]> {
   return turns;
 }
 
-test("at a hundred jobs a second, inspection never waits", async () => {
+test("document inspection is not postponed at a hundred jobs a second", async () => {
   assert.equal((await turnsOfInspection(1)).length, 200);
 });
 
-test("during a burst, inspection gets a turn every half second", async () => {
+test("during a burst of jobs, document inspection still runs every half second", async () => {
   const halfSeconds = (await turnsOfInspection(20)).map((ms) => Math.floor(ms / 500));
   assert.deepEqual(halfSeconds, [1, 2, 3]);
 });

@@ -89,7 +89,7 @@ test("a delivery is recorded on disk before the driver runs, and the printer's j
   assert.deepEqual(await delivering, done);
 });
 
-test("a second job waits, says so, and is recorded as being sent only when its turn comes", async () => {
+test("a second job is reported as waiting, and recorded as sending only when its turn comes", async () => {
   const { steps, deliver, nth, delivery } = setUp();
   const first = deliver("a");
   const following = createRecordingWatcher();

@@ -86,7 +86,7 @@ test("time switched off counts towards a job's expiry once the clock is trusted,
   assert.equal(box.job, undefined);
 });
 
-test("a hardware clock is believed after five minutes, unless a time server has corrected it", async (t) => {
+test("a hardware clock is trusted after five minutes, unless a time server has corrected it", async (t) => {
   for (const [wrongByMs, offMs, state, isKept] of [
     [0, 2 * dayMs, "chip", false],
     [2 * dayMs, hourMs, "network", true],

@@ -115,7 +115,7 @@ test("an empty document, a client that breaks off and a full quota leave no job 
   assert.deepEqual([accepted, await listJobFiles(directory), intake.freshJobs()], [[], [], []]);
 });
 
-test("Create-Job, Send-Document: open until the last document, then held", async (t) => {
+test("a job from Create-Job stays open until its last document, and is then held", async (t) => {
   const { intake, accepted, clock } = await createIntakeFixture(t);
   const opened = assertAccepted(await intake.open(buildSubmission()));
   assert.deepEqual(opened.reasons, ["job-incoming"]);

@@ -248,7 +248,7 @@ test("a job's hold time survives restarts, and includes downtime if the clock is
   }
 });
 
-test("a damaged record of hold times destroys nothing", async (t) => {
+test("a damaged file of hold times causes no document to be deleted", async (t) => {
   const data = await createTempDirectory(t);
   const clock = new ManualClock();
   await writeFile(join(data, "hold-times.json"), '{"boot":"run 1","up":0,"waited":{"j":"long"}}');

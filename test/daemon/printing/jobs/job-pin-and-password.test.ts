@@ -214,7 +214,7 @@ test("a job deleted or reassigned during its password check is not recreated for
   }
 });
 
-test("guesses at one PIN are counted over all jobs of its owner", async (t) => {
+test("wrong guesses at a job PIN are counted across all jobs of its owner", async (t) => {
   const { parts } = await lockedJob(t);
   const pin = `slowly ${createHash("sha256").update("2468").digest("hex")}`;
   const sent: Job[] = [];

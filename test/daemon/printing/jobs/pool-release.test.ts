@@ -121,7 +121,7 @@ test("the owner is told that a printer pool is stalled and later where the job p
   assert.deepEqual([sent, messages()], [["j1 attic"], [["printed", "Attic"]]]);
 });
 
-test("jobs that arrive together go to different printers", async () => {
+test("simultaneous jobs in a pool go to different printers", async () => {
   const printing = Promise.withResolvers<Evidence>();
   const { sent, send, wait } = await setUpPool([hall, attic], () => printing.promise);
   send(1);
@@ -161,7 +161,7 @@ test("a job that waits behind a jammed one moves to a printer that works", async
   assert.deepEqual(sent, ["j1 attic"]);
 });
 
-test("a small second document waits for the inspection of the first, and follows it to its printer", async () => {
+test("a small second job waits for the first one's inspection, and goes to the same printer", async () => {
   const { accounting, stopped, sent, slow, send, wait } = await setUpPool([hall, attic], async () => {
     stopped.clear();
     return onePagePrinted;
@@ -194,7 +194,7 @@ test("documents keep their order when the printer is off for the first", async (
   assert.deepEqual(sent, ["j1 hall", "j2 hall", "j3 hall"]);
 });
 
-test("documents that a card prints together keep their order while the first is being converted", async () => {
+test("jobs released together keep their order while the first is being converted", async () => {
   const conversion = Promise.withResolvers<Evidence>();
   const { releases, sent, send, wait, job } = await setUpPool(
     [hall],

@@ -155,7 +155,7 @@ test("a sleeping printer that needs 18 s for its first answer is added", async (
   assert.equal(clock.monotonic(), 18_000);
 });
 
-test("a box that stops does not wait for a silent printer, nor call it unreachable", async (t) => {
+test("shutdown does not wait for an unresponsive printer, or mark it as unreachable", async (t) => {
   const silent = createServer((socket) => {
     socket.on("error", () => undefined).resume();
     monitor.close();

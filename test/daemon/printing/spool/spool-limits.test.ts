@@ -142,7 +142,7 @@ test("a delivery record is on disk before it is acknowledged, and a later attemp
   assert.deepEqual(await readdir(directory), ["numbers"]);
 });
 
-test("a closed spool records no delivery, so that nothing is sent after the box has stopped", async (t) => {
+test("a closed spool refuses to record a delivery, so nothing is sent after shutdown", async (t) => {
   const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);
   await spool.close();

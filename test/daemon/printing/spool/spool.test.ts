@@ -154,7 +154,7 @@ test("two concurrent requests to destroy one document both succeed", async (t) =
   assert.ok(!(await readdir(directory)).includes(`${job.id}.job`));
 });
 
-test("a document being read is not cut short by its destruction", async (t) => {
+test("destroying a document does not interrupt a read in progress", async (t) => {
   const spool = await openSpool(t, await createTempDirectory(t));
   const job = buildSpoolJob();
   const document = randomDocument(400_000);

@@ -146,7 +146,7 @@ test("attachments are extracted from forwarded mails five levels deep, and mails
   ]);
 });
 
-test("the limit on parts holds for a mail and the mails inside it together", async () => {
+test("the limit on MIME parts applies to a mail and its nested mails together", async () => {
   const inner = forwardedPart(mailWith(multipart("mixed", pdf("One.pdf"), ...Array(300).fill(textPart))));
   assert.deepEqual(await found(multipart("mixed", inner, inner)), ["One.pdf", "Lesson.eml: damaged"]);
 });

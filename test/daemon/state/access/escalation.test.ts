@@ -140,7 +140,7 @@ test("giving somebody more free pages through a group or department needs the ri
   assert.deepEqual(tryAll(addKey(world, "people", "money")), ["done", "done", "done"]);
 });
 
-test("a group's rights and grants are given only by those who could give them directly", () => {
+test("only an operator who could grant a group's rights and credit directly can add people to it", () => {
   const world = createSchool();
   const site = addSiteAdministrator(world);
   const people = addKey(world, "people");

@@ -98,7 +98,7 @@ test("each role can change only what it is responsible for", () => {
   }
 });
 
-test("ordinary and former users can edit nobody, and system callers can edit anybody", () => {
+test("ordinary and expired users cannot top up an account, but the API token and the command line can", () => {
   const world = createSchool();
   addStaff(world, "paul", []);
   const gone = addStaff(world, "mia", ["cashier"]);
@@ -179,7 +179,7 @@ test("clearing an operator's scope gives access to all sites", () => {
   assert.equal(refusal(world, topUp("paul")), "done");
 });
 
-test("a user whose login matches a system caller's name does not get its rights", () => {
+test('commands sent as "api" are still accepted when a user also has that login', () => {
   const world = createSchool();
   addStaff(world, "api", ["cashier"]);
   // Commands sent with the API token carry the operator name "api", so this layer cannot tell them from the

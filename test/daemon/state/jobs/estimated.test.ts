@@ -15,7 +15,7 @@ import {
 } from "../school.ts";
 import { box } from "../world.ts";
 
-test("pages that were only estimated are charged unverified, whatever the printer counted", () => {
+test("a charge for an estimated page count is always marked unverified", () => {
   for (const estimated of [false, true]) {
     const world = acceptTestJob(
       createSchool(),

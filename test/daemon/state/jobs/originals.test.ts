@@ -243,7 +243,7 @@ test("a PIN-locked driver job is charged unverified, and no rule prints it unatt
   assert.deepEqual(wayOf(world, send(world, lockedJob)), [["locked-print"], 1_500]);
 });
 
-test("a rule converts a job, and its owner is told what was lost; PCL that cannot be made black is refused", () => {
+test("a rule forces a driver file's conversion and lists lost options, or refuses PCL that cannot be black", () => {
   const world = createWithQueue({ driver, mode: "direct" });
   inBlack(world);
   print(world, send(world, copierJob), { impressions: 3 }, { by: byBox });

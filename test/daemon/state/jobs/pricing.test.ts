@@ -248,7 +248,7 @@ test("a form opened before scheduled prices took effect does not restore the old
   );
 });
 
-test("a profile on three printers is changed once: all three charge the new price, and earlier jobs keep theirs", () => {
+test("changing a shared price profile affects all three printers, but not earlier jobs", () => {
   const world = createSchool();
   const name = "standard" as PriceName;
   const printers = ["north", "south", "west"] as PrinterName[];

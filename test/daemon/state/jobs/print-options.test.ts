@@ -173,7 +173,7 @@ test("a queue's default options must be supported by its printers", () => {
   assert.equal(setDefaults({ options: { fold: "staple" } }), "“fold” isn't valid: one of none, fold-half.");
 });
 
-test("a raw queue, which could not print in black, does not price its jobs as black", () => {
+test("a raw queue cannot force black, so it does not price its jobs as black", () => {
   const defaults = { color: "monochrome" } as const;
   assert.deepEqual(
     [defaultTicket({ defaults }).color, defaultTicket({ defaults, raw: true }).color],

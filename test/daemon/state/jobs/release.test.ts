@@ -148,7 +148,7 @@ test("a job of which nothing was sent is held again and can be released anew", (
   assert.equal(balance(world), 48_500);
 });
 
-test("settling twice charges once; voiding after settling does nothing", () => {
+test("settling a reservation twice charges once, and voiding it afterwards does nothing", () => {
   const world = acceptTestJob(createSchool());
   const { id } = reserve(world, "j1") as Reservation;
   world.must({ name: "settle", by: byBox, reservation: id, evidence: printedEvidence(3) });
@@ -167,7 +167,7 @@ test("settling twice charges once; voiding after settling does nothing", () => {
   assert.equal(balance(world), 48_500);
 });
 
-test("a reservation voided before it came can never commit", () => {
+test("a reservation that was voided before it arrived can never commit", () => {
   const world = acceptTestJob(createSchool());
   const late = `j1.${box}.1.1` as ReservationId;
   world.must({ name: "void", by: byBox, reservation: late, job: "j1" as JobId, reason: "nobody knows" });
@@ -242,7 +242,7 @@ test("a tracking-only queue prints an unauthenticated job and records owner and 
   assert.partialDeepStrictEqual(world.rows, [{ kind: "job", login: "amelie", price: 1500, charged: 0 }]);
 });
 
-test("an unclaimed job is priced for nobody and printed for nobody, until it is assigned with a reason", () => {
+test("an unclaimed job is neither priced nor printed until it is assigned with a reason", () => {
   const world = acceptTestJob(createSchool(), {
     ...jobOf("j1", buildDocumentFacts(3), "none"),
     sender: { strength: "none", named: "mobile", address: "192.0.2.9" },
@@ -286,7 +286,7 @@ test("nobody releases another's job", () => {
   );
 });
 
-test("a client's own hold is not lifted by a card", () => {
+test("a card does not release a job that its IPP client has put on hold", () => {
   const world = acceptTestJob(createSchool(), { ...jobOf("j1", buildDocumentFacts(3)), heldByClient: true });
   assert.deepEqual(reserve(world, "j1"), { refused: "job-not-possible" });
   world.must({ name: "change-job", by: byBox, job: "j1" as JobId, heldByClient: false });
@@ -344,7 +344,7 @@ test("the same top-up sent twice is one payment; other content under its id is r
   assert.equal(balance(world), 50_000);
 });
 
-test("a correction cannot take what a print has set aside", () => {
+test("a balance correction cannot take credit reserved for a print", () => {
   const world = acceptTestJob(createSchool(money(1500)));
   reserve(world, "j1");
   const refused = world.execute({
@@ -361,7 +361,7 @@ test("a correction cannot take what a print has set aside", () => {
   });
 });
 
-test("a person who is being printed for cannot be closed; afterwards their held jobs go and their money stays", () => {
+test("an account cannot be closed mid-print, and closing it deletes held jobs but keeps the balance", () => {
   const world = acceptTestJob(acceptTestJob(createSchool()), jobOf("j2", buildDocumentFacts(1)));
   const { id } = reserve(world, "j1") as Reservation;
   const close = {

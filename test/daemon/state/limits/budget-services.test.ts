@@ -140,7 +140,7 @@ test("offline credit is recalled before a copy, scan or fax is left unpaid", () 
   assert.ok(!isRefusal(beforeUpgrade(world, () => copy(world, "older box", 1, { purse: "credit" }))));
 });
 
-test("copies that the establishment pays have no limit, and their row holds their value", () => {
+test("copies paid by the establishment are unlimited, and their value is recorded in the ledger", () => {
   const world = withCopier(createBudgetSchool());
   setPayer(world, { kind: "user", name: amelie }, { pays: "establishment" });
   assert.equal(termsOf(world)?.credit, undefined);
@@ -175,7 +175,7 @@ test("a print-room order is checked against its budget, reserved on acceptance a
 });
 
 for (const way of ["at a printer", "by hand"] as const)
-  test(`an order printed ${way} is paid by the budget that accepted it, although its owner has moved`, () => {
+  test(`an order printed ${way} is charged to its original budget, although its owner has moved`, () => {
     const world = createBudgetSchool();
     const job = quoteOrder(world);
     world.must({ name: "change-job", by: operator, job, purse: "department:Lettres" });
@@ -191,7 +191,7 @@ for (const way of ["at a printer", "by hand"] as const)
     assert.deepEqual([...balancesOf(world), ...world.breaches()], [50_000, 10_000]);
   });
 
-test("an order that the establishment pays moves no money, and its row holds the accepted price", () => {
+test("an order paid by the establishment moves no money, and its accepted price is recorded", () => {
   const world = createBudgetSchool();
   setPayer(world, { kind: "user", name: amelie }, { pays: "establishment" });
   quoteOrder(world);
@@ -202,7 +202,7 @@ test("an order that the establishment pays moves no money, and its row holds the
   assert.deepEqual(balancesOf(world), [50_000, 10_000]);
 });
 
-test("an order that the establishment paid and no quota counted can be moved to a budget", () => {
+test("an order paid by the establishment outside any quota can be recharged to a budget", () => {
   const world = createBudgetSchool();
   setPayer(world, { kind: "user", name: amelie }, { pays: "establishment" });
   const reservation = unreservedChargeId(quoteOrder(world));
@@ -289,7 +289,7 @@ test("print messages mention free pages or the establishment as payer, never an 
   assert.match(lastMessage(), /1 page, at no cost to you\. Paid by the establishment\.$/);
 });
 
-test("messages about a jam and an order name the budget, and promise its member no refund", () => {
+test("messages about a jam or an order name the paying budget, and promise the user no refund", () => {
   const world = createBudgetSchool();
   const lastMessage = followMessages(world);
   settle(world, release(world, sendJob(world, 3)), 1);

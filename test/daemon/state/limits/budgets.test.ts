@@ -29,7 +29,7 @@ function payerOfPrint(world: World, more: { purse?: Purse; activity?: string } =
   return lastJobRow(world)?.purse ?? "credit";
 }
 
-test("a teacher prints for her department: one row names her and the budget, and her own money stays", () => {
+test("a teacher's print is charged to her department's budget in her name, not to her own credit", () => {
   const world = createBudgetSchool();
   const reservation = release(world, sendJob(world, 40));
   assert.deepEqual([accountOf(world, letters).reserved, accountOf(world).reserved], [20_000, 0]);
@@ -103,7 +103,7 @@ test("the payer is chosen by job, then activity, user, groups and department", (
   assert.deepEqual(world.breaches(), []);
 });
 
-test("the establishment pays without limit: no money moves, and the job's row holds the value", () => {
+test("prints paid by the establishment are unlimited, move no money and record their value", () => {
   const world = createSchool();
   const rows = world.rows.length;
   setPayer(world, { kind: "user", name: amelie }, { pays: "establishment" });

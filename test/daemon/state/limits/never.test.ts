@@ -82,7 +82,7 @@ for (const [mode, strength, afterNo] of [
     assert.deepEqual([release("j2", 1), release("j3", 0)], ["right-missing", "done"]);
   });
 
-test("a file that cannot be read does not reach a colour printer for somebody who may never print in colour", () => {
+test("a file that cannot be inspected is kept from colour printers for a user banned from colour", () => {
   const world = createClass();
   world.must({
     name: "set-queue",

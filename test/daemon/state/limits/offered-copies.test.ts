@@ -173,7 +173,7 @@ test("free pages reduce a print-room order's price, as shown before acceptance",
   assert.deepEqual([account(world).balance, formatQuotaUsage(world, person)], [50_000, "0/6 pages a month"]);
 });
 
-test("an order beyond a quota that allows no paying is refused, and a canceled one frees its pages", () => {
+test("an order over a quota that forbids paying is refused, and canceling an order frees its pages", () => {
   const strict = offering({ pages: 6 }, "refuse");
   quoteOrder(strict);
   const refused = answer(strict, { price: money(20_000) });

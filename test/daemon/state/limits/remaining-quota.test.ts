@@ -224,7 +224,7 @@ test("a changed quota applies from next month, or immediately on request", () =>
   assert.equal(remainingIn(world, activity), 0);
 });
 
-test("a quota of sheets counts paper, and one of money what was paid", () => {
+test("a sheet quota counts sheets of paper, and a money quota the amount paid", () => {
   const world = createSchool(money(1_000_000));
   limit(world, person, { pages: 3, amount: 2_000 }, { sheets: true });
   const job = jobOf("j1", buildDocumentFacts(6));

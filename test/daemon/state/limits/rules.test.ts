@@ -272,7 +272,7 @@ test("a closed printer says when it opens, and confidential jobs print only on c
   assert.equal(refusedFor(reserve(world, "j1")), "printed");
 });
 
-test("a person with several activities has to name one, and one that is not theirs does not count", () => {
+test("a user with several activities must choose one of their own", () => {
   const world = createSchool(money(1_000_000));
   world.must({
     name: "change-user",

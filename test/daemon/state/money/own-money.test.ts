@@ -61,7 +61,7 @@ test("a chargeback's debt is paid by the next payment, never by free credit", ()
   assert.equal(site.account(amelie).owed, undefined);
 });
 
-test("a visitor's voucher holds the coins, not the free credit of the visitors' group", () => {
+test("a visitor's voucher contains the coins that they paid, but no free credit", () => {
   const site = new Bursary();
   site.world.must({
     name: "set-grant-plan",
@@ -122,7 +122,7 @@ test("a refund to a former user restores own money, while free credit lapses", (
   assert.deepEqual(site.pockets(amelie), [6 * pagePrice, 0]);
 });
 
-test("own money that a box holds or a print reserves is not paid out, whatever the overdraft", () => {
+test("own money that is set aside for a box or a print cannot be paid out, even with an overdraft", () => {
   const site = new Bursary();
   const ann = site.add("ann", { overdraft: 5 * euro });
   site.payAtTill(ann, 3 * euro);
@@ -150,7 +150,7 @@ test("an offline print becomes a debt if the payment behind it was charged back"
   assert.deepEqual(site.world.breaches(), []);
 });
 
-test("a refund undoes the write-off of its print, and leaves a later print alone", () => {
+test("refunding a print reverses its debt write-off, without affecting a later print", () => {
   const site = new Bursary();
   const ann = site.add("ann", { overdraft: euro });
   const forgiven = site.print(ann, 10);

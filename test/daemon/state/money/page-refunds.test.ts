@@ -237,7 +237,7 @@ test("a print-room order is checked against the quota on acceptance, and reserve
 });
 
 for (const way of ["at a printer", "by hand", "by hand after a jam"] as const)
-  test(`an order that is printed ${way} counts although its quota has shrunk, stands in reports, and is refunded`, () => {
+  test(`an order printed ${way} counts against a since reduced quota, is reported and can be refunded`, () => {
     const world = withQuotas();
     const job = quoteOrder(world);
     accept(world);

@@ -269,7 +269,7 @@ test("a rejected refund request pays nothing, and a refund made at the desk mean
   assert.equal(accountOf(world).balance, 50_000);
 });
 
-test("a leaver is paid out once, with its reference, and never more than they had", () => {
+test("a former user is paid out once, with a reference, and never more than their balance", () => {
   const world = createSchool();
   world.must({ name: "close-user", by: operator, user: amelie, jobs: [], reason: "left" });
   const out = {

@@ -280,7 +280,7 @@ test("refunded credit is taxed as it was before its charge, although other credi
   assert.deepEqual(vatByRate(world), { 100: 1 });
 });
 
-test("a balance that is carried over bears no VAT, and is taxed when spent only if payments were not", () => {
+test("a carried-over balance has no VAT, and is taxed when spent only if top-ups were not taxed", () => {
   for (const [rule, due] of [
     [200, {}],
     [undefined, { 100: 0.1 }],
@@ -296,7 +296,7 @@ test("a balance that is carried over bears no VAT, and is taxed when spent only 
   }
 });
 
-test("a payment without a till is taken back once, with the VAT of its own day", () => {
+test("a payment made without a till is reversed once, at its original VAT rate", () => {
   const world = setUp();
   setRule(world, 200);
   const payment = id();

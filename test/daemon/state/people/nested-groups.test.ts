@@ -50,7 +50,7 @@ function createClasses(): World {
   return world;
 }
 
-test("a person is in their class's group and all above it, and their record is not rewritten", () => {
+test("a user inherits their class's group and its parents without their record being rewritten", () => {
   const world = createClasses();
   const before = world.records.get(keys.user(amelie));
   assert.deepEqual(groupsOf(stateOf(world), amelieIn(world)), ["chess", "Class 6A", "Sixièmes", "Élèves"]);

@@ -110,7 +110,7 @@ test("after random changes, the user index pages like a plain sort and filter of
   );
 });
 
-test("paging the user list continues correctly even if the previous page's last user was deleted", () => {
+test("paging the user list continues correctly even if the previous page's last user has moved", () => {
   const index = new PeopleIndex();
   for (let n = 0; n < 6; n++) put(index, { n, name: `p${n}`, limited: true, closed: false, balance: 0 });
   const query = { sort: "name", down: false, words: [], closed: false, limit: 2 } as const;

@@ -88,7 +88,7 @@ test("users with the same login in two directories stay separate, each with thei
   assertNoBreaches(world);
 });
 
-test("a former login goes to whoever a directory gives it to", () => {
+test("a directory can give a former user's login to somebody else", () => {
   const world = createWithTwoSources();
   sync(world, sciences, "1", "martin");
   sync(world, sciences, "1", "martin2");

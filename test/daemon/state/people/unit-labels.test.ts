@@ -27,7 +27,7 @@ function createNesting(onLookUp: () => void = () => undefined): Nesting {
   };
 }
 
-test("a group counts each person once, through any of their groups or their department, year after year", () => {
+test("a group's member count includes each person once, however they belong to it", () => {
   const index = new PeopleIndex();
   const nesting = createNesting();
   for (const year of [0, 1, 2]) {

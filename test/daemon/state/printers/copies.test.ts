@@ -72,7 +72,7 @@ const charges = (world: World): MoneyRow[] =>
 const balance = (world: World): number =>
   (world.get(`/q/account/user.${amelie}`) as { balance: number }).balance;
 
-test("seven copies cost seven times the copy price, and stand in the ledger as copies", () => {
+test("seven copies cost seven times the copy price, and are recorded as copies", () => {
   const world = withCopier();
   assert.deepEqual(bookCopies(world, "c1", { mono: 7 }), { impressions: 7, charged: 2800 });
   assert.equal(balance(world), 50_000 - 2800);
@@ -85,7 +85,7 @@ test("seven copies cost seven times the copy price, and stand in the ledger as c
   assert.deepEqual(world.breaches(), []);
 });
 
-test("scans and faxes have prices of their own, and a copy without one costs what a print does", () => {
+test("scans and faxes have their own prices, and copies default to the print price", () => {
   const world = withCopier();
   assert.equal(bookCopies(world, "c1", { mono: 5, service: "scan" }).charged, 500);
   assert.equal(bookCopies(world, "c2", { mono: 2, service: "fax" }).charged, 2000);
@@ -118,7 +118,7 @@ test("copies beyond a user's credit are listed for review instead of overdrawing
   assert.deepEqual(world.breaches(), []);
 });
 
-test("copies that nobody or two people made are charged to nobody and listed", () => {
+test("copies with no user, or two possible users, are listed and charged to nobody", () => {
   const world = withCopier();
   assert.equal(bookCopies(world, "c1", { mono: 3, nobody: true }).review, "copied-by-nobody");
   assert.equal(
@@ -251,7 +251,7 @@ test("at a copier, rules cannot wait for approval, do check the quota, and ignor
   assert.deepEqual(terms(world)?.functions, ["scan", "fax"]);
 });
 
-test("outside its hours a copier is closed, and copies count by the time at which they were made", () => {
+test("a copier is locked outside its opening hours, and copies are judged by when they were made", () => {
   const world = withCopier();
   const night = { from: "00:00", to: "00:01" };
   rules(world, { when: { hours: { from: "08:00", to: "18:00" } }, action: { do: "refuse" } });

@@ -49,7 +49,7 @@ test("messages follow the box's defaults unless the user has their own preferenc
   );
 });
 
-test("a message is confirmed once, from any device, and the others stay", () => {
+test("confirming a message on any device removes only that message", () => {
   const world = createSchool();
   world.apply(
     new Map([

@@ -14,7 +14,7 @@ test("a cluster at feature level 2 refuses a SCIM source, and says why", async (
   assert.equal((await ask(site.boss, "GET /sources/cloud")).status, 404);
 });
 
-test("removing an alias by hand says that the directory keeps it", async () => {
+test("removing a directory's alias by hand reports that the directory manages it", async () => {
   await using site = await startScim();
   await site.addUser("nora");
   await site.apply();

@@ -101,7 +101,7 @@ test("a paused SCIM source previews pushed users and adds them once resumed", as
   assert.equal(site.person("nora")?.name, "Nora Vidal");
 });
 
-test("a removed source leaves no records, and its people keep their accounts when it is added again", async () => {
+test("removing a SCIM source deletes its records, and its users keep their accounts if it is re-added", async () => {
   await using site = await startScim();
   await site.addGroup("Staff", await site.addUser("nora"), await site.addUser("omar"));
   await site.apply();
@@ -179,7 +179,7 @@ test("a SCIM token that can affect an administrator needs a second approval, but
   assert.equal((await site.push("GET /Users")).status, 200);
 });
 
-test("pushing one more person reads as many records at a large source as at a small one", async () => {
+test("adding one user by SCIM reads no more records in a large source than in a small one", async () => {
   await using site = await startScim();
   const { world } = site.it.box;
   const path = `/Groups/${await site.addGroup("All")}`;

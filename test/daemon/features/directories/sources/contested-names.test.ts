@@ -96,7 +96,7 @@ test("a manually entered address does not capture mailed jobs of the user who ha
   assert.deepEqual(findByNameAndMail(), [undefined, undefined]);
 });
 
-test("an alias cannot be moved by hand until its source is removed", async (t) => {
+test("a directory's alias cannot be reassigned by hand until that directory is removed", async (t) => {
   const { sync, must, find, setLogins } = await setUp(t);
   await sync("omar", { aliases: [email] });
   await setLogins(find("omar").id, ["o.said"]);

@@ -199,7 +199,7 @@ test("erasure removes a person's row from a stored list, and keeps the rest and 
   assert.equal(user("zoe.quartz"), undefined);
 });
 
-test("an erasure passes over a missing folder of lists, and fails on one that cannot be read", async (t) => {
+test("erasure skips a missing folder of uploaded lists, but fails on an unreadable one", async (t) => {
   const { runs, folder } = await setUp(t);
   const zoe = "zoe" as UserId;
   const marks = hashUserIdentifiers("salt", { user: zoe, logins: ["zoe.quartz"], names: [] });

@@ -80,7 +80,7 @@ test("a synced list that loses its login column changes nobody until generated l
   assert.deepEqual([(await send(without, "logins=name")).counts, user("la")?.department], [[0, 1, 0], "6A"]);
 });
 
-test("an erasure takes the person's row out of the file, and leaves their namesake's", async () => {
+test("erasure removes a person's row from a synced list, but not that of somebody with the same name", async () => {
   await using school = await openSchool();
   const { it, accounting, send, waitForRun, user } = school;
   const list = ["Schule", "Nachname;Vorname;Klasse", "MARTIN;Léa;6A", "MARTIN;Léa;5A", "ROUX;Paul;6A"];
@@ -96,7 +96,7 @@ test("an erasure takes the person's row out of the file, and leaves their namesa
   assert.deepEqual([user("lea.martin"), user("lea.martin2")?.department], [undefined, "5A"]);
 });
 
-test("a run and its preview name the unread sheets of a workbook, and an erasure deletes them", async () => {
+test("a sync and its preview report a workbook's unread sheets, and an erasure deletes them", async () => {
   await using school = await openSchool();
   const { web } = school.it;
   const sheets = Object.entries({ "6A": "ALPHA", "6B": "BRAVO", "6C": "ECHO" }).map(([sheet, name]) => ({

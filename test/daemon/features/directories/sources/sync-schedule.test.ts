@@ -32,7 +32,7 @@ test("the nightly sync runs once, whenever the schedule is polled", () => {
     );
 });
 
-test("incremental syncs run between nightly ones if the server supports them", () => {
+test("syncs between the nightly ones are incremental if the server supports it, and otherwise full", () => {
   const at = Date.UTC(2026, 0, 15, 12);
   const hourly = { everyHours: 1 };
   assert.equal(dueRun(hourly, run(at - hour, { marker: "20260115110000Z" }), at, "UTC"), "changes");

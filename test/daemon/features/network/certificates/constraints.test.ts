@@ -184,7 +184,7 @@ test("the box issues a certificate for a queue's advertised host, but not for an
   assert.ok(!(await accepts(pem(), "router.local")));
 });
 
-test("after a restore brings another authority, the certificates of the replaced one are not served", async (t) => {
+test("after a restore replaces the CA, certificates from the old CA are no longer served", async (t) => {
   const data = await makeDirectory(t);
   const names: string[] = [];
   const replaced = await startListener(t, data, names);

@@ -91,7 +91,7 @@ for (const [name, profile] of Object.entries(readers)) {
     assert.deepEqual([hall.result, hall.money], ["refused", [1_000, 0, []]]);
   });
 
-  test(`wherever the box is killed, ${name} is ready again and the card has paid what was printed`, async () => {
+  test(`after a crash at any step, ${name} recovers and the bank card has paid for what was printed`, async () => {
     let kills = 0;
     for (const prints of [true, false])
       for (let steps = 0; ; steps++) {

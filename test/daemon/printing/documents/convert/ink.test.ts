@@ -156,7 +156,7 @@ const printers: Readonly<Record<TargetFormat, (document: Buffer) => Pixels | Pro
   "application/vnd.hp-PCLXL": renderPclXl,
 };
 
-test("a printer without PDF gets the same picture, in colour or without", {
+test("conversion for a printer without PDF preserves the image, in colour or grey", {
   skip: needs("gs", "pdftoppm"),
 }, async (t) => {
   const conversion = await createTestConversion(t);

@@ -179,7 +179,7 @@ const oddPages = buildPdf(
   ["/MediaBox[0 0 297.5 421]/UserUnit 2"],
 );
 
-test("the watermark stands at the foot of every page, whatever its rotation, crop box and size", {
+test("the watermark is at the foot of every page, whatever its rotation, crop box and size", {
   skip,
 }, async (t) => {
   const pdf = await print(t, oddPages);
@@ -313,7 +313,7 @@ const variants = [
   [90, "monochrome"],
 ] as const;
 for (const format of isSweep ? producibleFormats : (["image/pwg-raster"] as const))
-  test(`a printer of ${format} gets the watermark, without any colour`, { skip }, async (t) => {
+  test(`a ${format} printer gets the watermark without any colour being added`, { skip }, async (t) => {
     for (const [rotation, color] of isSweep ? variants : variants.slice(0, 1)) {
       const ticket = format.startsWith("image/") ? {} : { color };
       const sent = await print(t, buildPdf([`/Rotate ${rotation}`]), {

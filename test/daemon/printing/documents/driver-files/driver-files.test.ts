@@ -181,7 +181,7 @@ test("a harmless driver file is passed through byte for byte, however it is chun
   );
 });
 
-test("commands that change the printer, store the job or make unpaid pages are taken out, and only those", async () => {
+test("only commands that reconfigure the printer, store the job or add unpaid pages are stripped", async () => {
   const kept = pjl('SET USERCODE="1001"', "SET QTY=2", "XCPT <ticket/>");
   const harmful = pjl(
     "DEFAULT PAPER=A3",

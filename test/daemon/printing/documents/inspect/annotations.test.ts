@@ -102,7 +102,7 @@ const expected: Readonly<Record<string, Readonly<Record<string, boolean>>>> = {
 };
 
 for (const [name, document] of Object.entries(markupDocuments))
-  test(`PDFium, poppler and the print agree on ${name}`, { skip }, async () => {
+  test(`PDFium, poppler and the printed output agree on ${name}`, { skip }, async () => {
     const bytes = markupPdf(document);
     const titles = Object.keys(document.pages);
     const [small, large] = await Promise.all([inspect(pdfium, bytes), inspect(poppler, bytes)]);
@@ -142,7 +142,7 @@ test("red text in a PDF annotation is detected in an encrypted document too", as
   }
 });
 
-test("a hidden layer does not come out of a raster printer", { skip }, async (t) => {
+test("a hidden PDF layer is not printed on a raster printer", { skip }, async (t) => {
   const { layers } = markupDocuments;
   assert.ok(layers);
   const pages = Object.fromEntries(

@@ -238,7 +238,7 @@ test("a document too large to buffer is refused unread, unless it is a raster", 
   assert.ok(!isRefusal(await inspectFixture(inspection, await fixture("gray.pwg"))));
 });
 
-test("a document longer than it was said to be is refused by the inspector", async () => {
+test("inspection refuses a document longer than its declared size", async () => {
   const inspection = narrow;
   const bytes = Buffer.alloc(50_000, "%PDF-1.4\n");
   const found = await inspection.inspect("application/pdf", () => asSingleChunk(bytes), 10);

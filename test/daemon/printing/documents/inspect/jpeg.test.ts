@@ -41,7 +41,7 @@ for (const [name, bytes] of [
   ["progressive, no subsampling, restarts", progressiveFullPhoto()],
   ["restart markers", restartPhoto()],
 ] as const) {
-  test(`${name}: a picture smaller than its paper at 50 dpi is decoded in full, like jpeg-js`, () => {
+  test(`${name}: a low-resolution JPEG is fully decoded, with the same result as jpeg-js`, () => {
     const sorted = differences(bytes);
     // The decoders upsample chroma differently, so counts may differ near the threshold but never far from
     // it.

@@ -88,7 +88,7 @@ const perPage: readonly (readonly [what: string, setup: string, lines: number])[
   ["each line twice as wide as the page", "\x1b&s0C", 32],
 ];
 for (const [what, setup, max] of perPage) {
-  test(`a line that no longer fits begins the next page: ${what}`, () => {
+  test(`in PCL a line that does not fit starts a new page: ${what}`, () => {
     const wide = setup.includes("&s0C") ? "x".repeat(150) : "line";
     assert.equal(summarize(`\x1bE${setup}${lines(max, wide)}\x1bE`).split(" ")[0]?.length, 1, `${max} lines`);
     assert.equal(

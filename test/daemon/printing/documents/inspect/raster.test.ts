@@ -145,7 +145,7 @@ test("paper size, duplex and copies are read from the raster header", async () =
   });
 });
 
-test("copies that a client drew into a raster are counted, collated or not", () => {
+test("copies that a client repeated inside a raster are counted, collated or not", () => {
   const repeats = (pages: string, duplex?: "long"): number | undefined => {
     const page = (letter: string): RasterPageToWrite => ({
       width: 8,

@@ -57,7 +57,7 @@ test("missing DNS-SD records are queried, and the printer appears once they arri
   assert.equal(announcements.printers()[0]?.uri, "ipp://192.0.2.99/ipp/print");
 });
 
-test("a printer's plain and TLS records merge into one TLS entry, but same-named hosts stay separate", () => {
+test("a printer's plain and TLS records merge into one TLS entry, and another host stays separate", () => {
   const announcements = new Announcements();
   announcements.add([...hallRecords(), ...hallRecords("_ipps._tcp.local")], "192.0.2.20");
   assert.deepEqual(

@@ -58,7 +58,7 @@ test("the special supply levels -1, -2 and -3 are never shown as low or 0 %", ()
   ]);
 });
 
-test("a waste box is nearly full at the level the printer names, and never low for being empty", () => {
+test("a waste toner box is nearly full at the printer's threshold, and never low when empty", () => {
   const waste = (level: number, ...high: number[]) =>
     read(
       names("Waste"),

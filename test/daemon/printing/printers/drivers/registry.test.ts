@@ -26,7 +26,7 @@ for (const uri of [
   "folder:///var/a%20b",
   "IPP://UPPER/",
 ]) {
-  test(`${uri} has a driver`, () => assert.ok(!isRefusal(open(uri))));
+  test(`the printer URI ${uri} selects a driver`, () => assert.ok(!isRefusal(open(uri))));
 }
 
 const refused: readonly [uri: string, detail: string][] = [

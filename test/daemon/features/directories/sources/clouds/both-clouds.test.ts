@@ -124,7 +124,7 @@ for (const preset of cloudPresets) {
     assert.deepEqual(logins(), ["a", "admin", "b", "c"]);
   });
 
-  test(`${preset}: members who are missing from an answer stay, and those who were taken out leave`, {
+  test(`${preset}: group members missing from one response are kept, and really removed ones are dropped`, {
     skip,
   }, async (t) => {
     const { tenant, configure, read, gateway, logins } = await setUp(t, preset);
@@ -157,7 +157,7 @@ for (const preset of cloudPresets) {
     assert.deepEqual([(await read(true, 51)).counts?.left, logins()], [51, ["admin"]]);
   });
 
-  test(`${preset}: namesakes in two domains are two people, and a reused address is a new person`, {
+  test(`${preset}: the same name in two domains gives two users, and a reused address a new user`, {
     skip,
   }, async (t) => {
     const { tenant, read, named, logins } = await setUp(t, preset);
@@ -185,7 +185,9 @@ for (const preset of cloudPresets) {
     );
   });
 
-  test(`${preset}: an alias finds its person, and moves with the address`, { skip }, async (t) => {
+  test(`${preset}: a mail alias resolves to its user, and follows when it is reassigned`, {
+    skip,
+  }, async (t) => {
     const { accounting, tenant, read, named } = await setUp(t, preset);
     const [nora, omar] = [tenant.add("nora"), tenant.add("omar")];
     const email = "head@school.example";

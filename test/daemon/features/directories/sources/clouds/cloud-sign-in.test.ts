@@ -77,7 +77,7 @@ async function setUpSignIn(t: TestContext, preset: CloudPreset) {
 }
 
 for (const preset of cloudPresets)
-  test(`${preset}: a sign-in finds the account's own user, whatever its address has become`, {
+  test(`${preset}: single sign-on finds the right user even after their address has changed`, {
     skip,
   }, async (t) => {
     const { tenant, read, signIn, logins } = await setUpSignIn(t, preset);

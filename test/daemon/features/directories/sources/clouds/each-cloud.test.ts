@@ -171,7 +171,7 @@ test("Google sync handles rate limits, the all-users group, custom fields and a 
   assert.deepEqual([(await read()).problem, logins()], [undefined, ["abby", "admin", "nora"]]);
 });
 
-test("a connection that fails during a read is tried again, and a cloud that is out of reach is not", {
+test("cloud sync retries a connection that fails mid-read, but not an unreachable service", {
   skip,
 }, async (t) => {
   const { read, gateway, pauses } = await setUp(t, "google");
