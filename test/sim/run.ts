@@ -87,7 +87,7 @@ for (const quirk of quirks) {
     for (let step = 1; step <= calm.steps; step++) {
       count(
         await new BoxSimulation({ seed, quirk, actions: 12, crashAtStep: step }).run(),
-        `SimLife({ seed: ${seed}, quirk: "${quirk}", deeds: 12, crashAtStep: ${step} })`,
+        `SimLife({ seed: ${seed}, quirk: "${quirk}", actions: 12, crashAtStep: ${step} })`,
       );
       enumerated += 1;
     }

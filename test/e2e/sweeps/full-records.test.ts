@@ -16,7 +16,7 @@ const changes = [
   { list: "rights", path: "rights", body: { ticks: { print: true, copy: true }, printer: "p".repeat(60) } },
 ] as const;
 
-test("quotas and rights that fill the second release's records are refused with a sentence, until the upgrade", {
+test("quotas and rights beyond the second release's storage limit are refused until the upgrade", {
   skip: needs("etcd", "faketime", "tar") || needsSecondRelease(),
   timeout: 480_000,
 }, async (t) => {

@@ -101,7 +101,7 @@ test(
   },
 );
 
-test("a service of the second release goes on with the metadata that its provider has", {
+test("a SAML service set up by the second release keeps working without new metadata at its provider", {
   ...options,
   skip: options.skip || needs("tar") || needsSecondRelease(),
 }, async (t) => {
