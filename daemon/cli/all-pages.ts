@@ -1,5 +1,5 @@
 // Reads a list of the API to its end, or says that it goes on.
-import { type Language, say } from "../words/index.ts";
+import type { Lines, Say } from "./context.ts";
 
 /** Asks for one page after the other, and returns them all. */
 export async function readAllPages<Page extends { readonly next?: string }>(
@@ -13,5 +13,5 @@ export async function readAllPages<Page extends { readonly next?: string }>(
 }
 
 /** Returns the last line for the newest page of a history, which is too long to be read whole. */
-export const mentionOlder = (language: Language, { next }: { readonly next?: string | number }): string[] =>
-  next === undefined ? [] : [say(language, "cli.older-rows")];
+export const mentionOlder = (say: Say, next: string | number | undefined): Lines =>
+  next !== undefined && say("cli.older-rows");

@@ -70,8 +70,14 @@ const answerTimeoutMs = 300_000;
 const connectTimeoutMs = 15_000;
 const maxAnswerBytes = 64 * 1024 * 1024;
 
+/** An optional field may also be undefined, and is then not sent. */
+export type OrUndefined<Fields> = {
+  [Name in keyof Fields]: undefined extends Fields[Name] ? Fields[Name] | undefined : Fields[Name];
+};
+type Parts<Input> = { [Part in keyof Input]: OrUndefined<Input[Part]> };
+
 /** Input of a call. Requests that move money carry an idempotency key, `once`. */
-type Call<N extends RouteName> = ClientInput<Contract[N]> &
+type Call<N extends RouteName> = Parts<ClientInput<Contract[N]>> &
   (Contract[N] extends { readonly repeat: "by-key" } ? { readonly once: string } : unknown) &
   (Contract[N] extends { readonly document: readonly string[] }
     ? { readonly document?: Uint8Array }
@@ -117,8 +123,11 @@ export class Client {
    * Calls a route. Throws {@link ProblemAnswer} if the box reports a problem, {@link BoxUnreachable} if no
    * box answers.
    */
-  async call<N extends RouteName>(route: N, input: Call<N>): Promise<ClientAnswer<Contract[N]>> {
-    const untyped = input as UntypedInput;
+  async call<N extends RouteName>(
+    route: N,
+    ...[input]: object extends Call<N> ? [input?: Call<N>] : [input: Call<N>]
+  ): Promise<ClientAnswer<Contract[N]>> {
+    const untyped = (input ?? {}) as UntypedInput;
     const mayRepeat = !route.startsWith("POST ") || untyped.once !== undefined;
     for (let attempt = 0; ; attempt++) {
       const pause = mayRepeat ? retryDelaysMs[attempt] : undefined;

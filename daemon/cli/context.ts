@@ -2,7 +2,6 @@
 import { once } from "node:events";
 import { join, resolve } from "node:path";
 import type { Readable, Writable } from "node:stream";
-import type { ArgumentsCamelCase, Argv } from "yargs";
 import type { RestoredBackup, RestoreInput } from "../domain/boxes/backup.ts";
 import { defined } from "../domain/defined.ts";
 import { money, showMoney } from "../domain/money/money.ts";
@@ -10,8 +9,9 @@ import type { Refusal } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { type Random, uuidv7 } from "../runtime/random.ts";
 import { formatDate, formatMoney } from "../words/format.ts";
-import { type Language, languages } from "../words/index.ts";
+import { fill, type Key, type Language, languages, say, type Values } from "../words/index.ts";
 import { Client, type Target } from "./client.ts";
+import { type Column, formatPairs, formatTable, type Pair } from "./text-columns.ts";
 
 /** The streams and system services that main.ts provides to a command. */
 export interface Io {
@@ -52,30 +52,38 @@ export interface Globals {
   readonly language?: string | undefined;
 }
 
+/** Lines of output. `false` and `undefined` are left out, so `isLate && say(…)` is a line or none. */
+export type Lines = string | false | undefined | readonly Lines[];
+
+export const flattenLines = (lines: Lines): string[] =>
+  typeof lines === "string" ? [lines] : (lines || []).flatMap(flattenLines);
+
 /**
  * Result of a command: `value` for `--json` (undefined if already printed), `lines` for people, and an exit
  * code if not 0.
  */
 export interface Output {
   readonly value: unknown;
-  readonly lines: readonly string[];
+  readonly lines: Lines;
   readonly code?: 0 | 1;
 }
-
-/** The yargs parser to which commands are added. */
-export type Cli = Argv<Globals>;
-/** Wraps a command's action: builds the context before it, then prints the output and sets the exit code. */
-export type RunCommand = <A extends Globals>(
-  act: (context: Context, args: ArgumentsCamelCase<A>) => Promise<Output>,
-) => (args: ArgumentsCamelCase<A>) => Promise<void>;
 
 /** Exit code: 0 success, 1 refused, 2 usage error, 3 fault. */
 export type ExitCode = 0 | 1 | 2 | 3;
 
-/** An invalid command line, reported in one sentence with exit code 2. */
-export class UsageError extends Error {
-  override readonly name = "Usage";
+export type Say = <K extends Key>(key: K, ...values: Values<K>) => string;
+export const sayIn =
+  (language: Language): Say =>
+  (key, ...values) =>
+    say(language, key, ...values);
+
+/** Formats a number. A missing number stays missing. */
+interface NumberFormat {
+  (value: number): string;
+  (value: number | undefined): string | undefined;
 }
+const unlessMissing = (format: (value: number) => string): NumberFormat =>
+  ((value?: number) => (value === undefined ? undefined : format(value))) as NumberFormat;
 
 /**
  * Context of one run of a command: its streams, its language, and the client of the box that the global
@@ -84,6 +92,8 @@ export class UsageError extends Error {
 export class Context {
   readonly io: Io;
   readonly language: Language;
+  readonly isLanguageChosen: boolean;
+  readonly say: Say;
   readonly json: boolean;
   readonly data: string;
   readonly target: Target;
@@ -92,6 +102,8 @@ export class Context {
   constructor(io: Io, globals: Globals, data: string, language: Language) {
     this.io = io;
     this.language = language;
+    this.isLanguageChosen = globals.language !== undefined;
+    this.say = sayIn(language);
     this.json = globals.json ?? false;
     this.data = resolve(data);
     this.target =
@@ -123,17 +135,29 @@ export class Context {
    * Formats an amount in the box's currency, or as a plain number if no box has answered (such as when
    * reading a stopped box's ledger).
    */
-  money(amount: number): string {
+  readonly money = unlessMissing((amount) => {
     const { currency } = this.client;
     return currency === undefined
       ? showMoney(money(amount))
       : formatMoney(this.language, money(amount), currency);
-  }
+  });
 
   /** Formats a time in the box's time zone, or in this machine's if no box has answered. */
-  date(at: number): string {
-    return formatDate(this.language, at, this.client.zone);
-  }
+  readonly date = unlessMissing((at) => formatDate(this.language, at, this.client.zone));
+
+  readonly yesOrNo = (isYes: boolean | undefined): string => this.say(isYes ? "cli.yes" : "cli.no");
+
+  readonly pairs = (pairs: readonly Pair[]): string[] => formatPairs(this.language, pairs);
+
+  readonly table = <Row>(rows: readonly Row[], columns: readonly Column<NoInfer<Row>>[]): string[] =>
+    formatTable<Row>(this, rows, columns);
+
+  /** Formats a table, or says the sentence `none` if it has no rows. */
+  readonly list = <Row>(
+    rows: readonly Row[],
+    none: Key,
+    columns: readonly Column<NoInfer<Row>>[],
+  ): string[] => (rows.length === 0 ? [fill(this.language, none, {})] : this.table(rows, columns));
 
   print(line: string): void {
     this.io.stdout.write(`${line}\n`);
@@ -147,7 +171,7 @@ export class Context {
   finish(output: Output): ExitCode {
     if (this.json && output.value !== undefined) this.print(JSON.stringify(output.value));
     if (this.json) return output.code ?? 0;
-    for (const line of output.lines) this.print(line);
+    for (const line of flattenLines(output.lines)) this.print(line);
     return output.code ?? 0;
   }
 }

@@ -60,19 +60,26 @@ import { type Fault, isFault } from "../runtime/faults.ts";
 import { faultSentence } from "../words/faults.ts";
 import { type Language, languageOf, say } from "../words/index.ts";
 import { BoxUnreachable, ProblemAnswer } from "./client.ts";
-import {
-  type Cli,
-  Context,
-  type ExitCode,
-  type Io,
-  parseLanguageOption,
-  type RunCommand,
-  UsageError,
-} from "./context.ts";
-import { withParsing } from "./parsing.ts";
+import { command } from "./command.ts";
+import { Context, type ExitCode, type Io, parseLanguageOption } from "./context.ts";
+import { choice, flag, text } from "./options.ts";
+import { declareSyntax, type Runner, withParsing } from "./parsing.ts";
 import { UnknownCertificate } from "./secure-connection.ts";
+import { UsageError, usageError } from "./usage-error.ts";
 
-const commandGroups: readonly ((cli: Cli, run: RunCommand, language: Language) => Cli)[] = [
+const globalOptions = {
+  data: text("cli.option.data"),
+  box: text("cli.option.box").with({ conflicts: "data" }),
+  token: text("cli.option.token").with({ implies: "box" }),
+  fingerprint: text("cli.option.fingerprint").with({ implies: "box" }),
+  json: flag("cli.option.json"),
+  language: choice(["fr", "en"], "cli.option.language").with({ type: "string" }),
+};
+
+/** In the order of `--help`. */
+const commands = [
+  // daemon/main.ts runs a box if `run` is the first word.
+  command("run", { run: () => Promise.reject(usageError("cli.usage.run")) }),
   userCommands,
   guestCommands,
   unitCommands,
@@ -133,7 +140,7 @@ const commandGroups: readonly ((cli: Cli, run: RunCommand, language: Language) =
   clusterCommands,
   doctorCommand,
   simCommands,
-];
+].flat();
 
 export async function runCli(rawArgs: readonly string[], io: Io): Promise<ExitCode> {
   // Rewrite a negative amount with a decimal comma, because yargs would read "-1,50" as an option.
@@ -142,15 +149,14 @@ export async function runCli(rawArgs: readonly string[], io: Io): Promise<ExitCo
   const json = argv.includes("--json");
   const data = peekOption(argv, "data") ?? (await io.dataDirectory());
   let code: ExitCode = 0;
-  const run: RunCommand = (act) => async (args) => {
-    if (args.box !== undefined && args.token === undefined)
-      throw new UsageError(say(language, "cli.usage.token"));
-    const box = args.box === undefined ? undefined : parseBoxAddress(args.box, language);
+  const run: Runner["run"] = async (args, act) => {
+    if (args.box !== undefined && args.token === undefined) throw usageError("cli.usage.token");
+    const box = args.box === undefined ? undefined : parseBoxAddress(args.box);
     const context = new Context(io, { ...args, box }, data, language);
-    code = context.finish(await act(context, args));
+    code = context.finish(await act(context));
   };
   try {
-    await parseAndRun(argv, language, io, run);
+    await parseAndRun(argv, io, { language, run });
   } catch (error) {
     code = reportError(error, { language, json, io, data });
   }
@@ -158,41 +164,20 @@ export async function runCli(rawArgs: readonly string[], io: Io): Promise<ExitCo
 }
 
 /** Parses a box's address as the console shows it. A bare HOST:PORT means http. */
-function parseBoxAddress(text: string, language: Language): string {
+function parseBoxAddress(text: string): string {
   const url = URL.parse(/^(?:[^/:@]+|\[[\da-f:]+\]):\d+$/i.test(text) ? `http://${text}` : text);
   if (url?.protocol !== "http:" && url?.protocol !== "https:")
-    throw new UsageError(say(language, "cli.usage.box", { url: text }));
+    throw usageError("cli.usage.box", { url: text });
   return url.href;
 }
 
-function parseAndRun(argv: readonly string[], language: Language, io: Io, run: RunCommand): Promise<unknown> {
-  let cli: Cli = yargs([...argv])
+function parseAndRun(argv: readonly string[], io: Io, runner: Runner): Promise<unknown> {
+  const { language } = runner;
+  const cli = yargs([...argv])
     .scriptName("quoin")
     .locale(language)
-    .usage(say(language, "cli.usage"))
-    .option("data", { type: "string", requiresArg: true, describe: say(language, "cli.option.data") })
-    .option("box", { type: "string", requiresArg: true, describe: say(language, "cli.option.box") })
-    .option("token", { type: "string", requiresArg: true, describe: say(language, "cli.option.token") })
-    .option("fingerprint", {
-      type: "string",
-      requiresArg: true,
-      describe: say(language, "cli.option.fingerprint"),
-    })
-    .option("json", { type: "boolean", describe: say(language, "cli.option.json") })
-    .option("language", {
-      type: "string",
-      choices: ["fr", "en"],
-      requiresArg: true,
-      describe: say(language, "cli.option.language"),
-    })
-    .conflicts("box", "data")
-    .implies("token", "box")
-    .implies("fingerprint", "box");
-  cli = cli.command("run", say(language, "cli.help.run"), {}, () => {
-    throw new UsageError(say(language, "cli.usage.run"));
-  });
-  for (const addCommands of commandGroups) cli = addCommands(cli, run, language);
-  return withParsing(cli)
+    .usage(say(language, "cli.usage"));
+  return withParsing(declareSyntax(cli, { usage: "quoin", options: globalOptions, verbs: commands }, runner))
     .strict()
     .demandCommand(1, 1, say(language, "cli.usage.command"), say(language, "cli.usage.command"))
     .version(io.version)
@@ -225,7 +210,8 @@ function reportError(
     return 3;
   }
   if (error instanceof UsageError || (error instanceof Error && error.name === "YError")) {
-    const sentence = `${firstLine(error.message).replace(/([^.!?])$/, "$1.")} ${say(language, "cli.usage.help")}`;
+    const message = error instanceof UsageError ? error.sentence(language) : error.message;
+    const sentence = `${firstLine(message).replace(/([^.!?])$/, "$1.")} ${say(language, "cli.usage.help")}`;
     report(sentence, { kind: "usage", code: "usage", detail: sentence });
     return 2;
   }

@@ -2,8 +2,8 @@
 // read as lines, because any process can see another's arguments.
 import { createInterface } from "node:readline";
 import { Writable } from "node:stream";
-import { say } from "../words/index.ts";
-import { type Context, UsageError } from "./context.ts";
+import type { Context } from "./context.ts";
+import { usageError } from "./usage-error.ts";
 
 /** Splits a list such as "staff, chess" or "staff; chess", dropping empty items. */
 export const splitList = (text: string): string[] =>
@@ -11,6 +11,16 @@ export const splitList = (text: string): string[] =>
     .split(/[,;]/)
     .map((part) => part.trim())
     .filter((part) => part !== "");
+
+/** Splits at commas only, for names that may contain a semicolon. */
+export const splitNames = (text: string): string[] =>
+  text
+    .split(",")
+    .map((name) => name.trim())
+    .filter((name) => name !== "");
+
+/** Splits at commas and spaces, for addresses and domains. */
+export const splitWords = (text: string): string[] => text.split(/[\s,]+/).filter((word) => word !== "");
 
 /**
  * Reads a line for each question: at a terminal without an echo, else from the pipe. Missing lines are "".
@@ -40,6 +50,6 @@ export async function promptLines(
 /** Reads one line as {@link promptLines} does; an empty line is a usage error. */
 export async function promptLine(context: Context, question: string): Promise<string> {
   const [line = ""] = await promptLines(context, [question]);
-  if (line === "") throw new UsageError(say(context.language, "cli.usage.input"));
+  if (line === "") throw usageError("cli.usage.input");
   return line;
 }

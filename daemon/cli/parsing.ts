@@ -1,5 +1,11 @@
-// Configures how yargs parses the command line.
-import type { Argv } from "yargs";
+// Hands the declared commands to yargs, and reads their arguments from what it has parsed.
+import type { Argv, PositionalOptions } from "yargs";
+import { assert } from "../domain/bug.ts";
+import { fill, isKey, type Language } from "../words/index.ts";
+import { type Command, positionalsOf } from "./command.ts";
+import { type Context, type Globals, type Output, sayIn } from "./context.ts";
+import { type Help, type OptionTable, text } from "./options.ts";
+import { UsageError } from "./usage-error.ts";
 
 /** Keep values as text: card numbers and logins may have leading zeros, and a reason may contain a dot. */
 const parserSettings = {
@@ -25,13 +31,71 @@ export const withParsing = <T>(cli: Argv<T>): Argv<T> =>
       if (Array.isArray(value) && !lists.includes(key)) args[key] = value.at(-1);
   }, true);
 
-/** Adds a positional argument that takes several words. */
-export const withWords = <T, Name extends string>(y: Argv<T>, name: Name) =>
-  y.positional(name, { type: "string", array: true, default: [] as string[] });
+export interface Runner {
+  readonly language: Language;
+  /** Builds the context before a command, then prints its output and sets the exit code. */
+  run(globals: Globals, act: (context: Context) => Promise<Output>): Promise<void>;
+}
 
-/** Splits an option such as "staff, chess" into its names. */
-export const splitNames = (list: string | undefined): string[] | undefined =>
-  list
-    ?.split(",")
-    .map((name) => name.trim())
-    .filter((name) => name !== "");
+/** Declares a command's options and verbs. Those of a verb are declared only once it is named. */
+export function declareSyntax(
+  cli: Argv,
+  parent: Command,
+  runner: Runner,
+  path: readonly string[] = [],
+): Argv {
+  const { language } = runner;
+  const { verbs = [], missingVerb = "cli.usage.verb", extraWord } = parent;
+  const translate = (help: Help): string =>
+    typeof help === "string" ? fill(language, help, {}) : help(sayIn(language));
+  for (const [name, { parts }] of listOptions(parent)) {
+    const syntax = { ...parts.syntax, describe: parts.help && translate(parts.help) };
+    if (positionalsOf(parent.usage).includes(name)) cli.positional(name, syntax as PositionalOptions);
+    else cli.option(name, syntax);
+  }
+  for (const verb of verbs) {
+    const { usage, alias, help, run } = verb;
+    const words = isDefault(verb) ? path : [...path, usage.replace(/ .*/, "")];
+    cli.command(
+      alias ? [usage, alias] : usage,
+      translate(help ?? helpKeyOf(words)),
+      (below) => declareSyntax(below, verb, runner, words),
+      run &&
+        ((typed) =>
+          runner.run(typed as Globals, async (context) =>
+            run(context, await readArguments(context, verb, typed)),
+          )),
+    );
+  }
+  if (extraWord)
+    cli.middleware(({ _: words }) => {
+      const name = words[path.length];
+      if (name !== undefined) throw new UsageError(fill(language, extraWord, { name }));
+    }, true);
+  return parent.run || verbs.some(isDefault) ? cli : cli.demandCommand(1, translate(missingVerb));
+}
+
+const isDefault = ({ usage }: Command): boolean => usage.startsWith("$0");
+
+function helpKeyOf(words: readonly string[]): Help {
+  const key = `cli.help.${words.join(".")}`;
+  assert(isKey(key), `a command lacks its text ${key}`);
+  return key;
+}
+
+/** Lists the positional arguments, and then the options. */
+const listOptions = ({ usage, options }: Command): [string, OptionTable[string]][] =>
+  Object.entries({ ...Object.fromEntries(positionalsOf(usage).map((name) => [name, text()])), ...options });
+
+async function readArguments(
+  context: Context,
+  verb: Command,
+  typed: Readonly<Record<string, unknown>>,
+): Promise<Record<string, unknown>> {
+  const args: Record<string, unknown> = {};
+  for (const [name, { parts }] of listOptions(verb)) {
+    const field = parts.field ?? name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
+    args[field] = typed[name] === undefined ? undefined : await parts.read(typed[name], context);
+  }
+  return args;
+}

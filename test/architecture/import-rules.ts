@@ -273,8 +273,8 @@ const startupRules: readonly IForbiddenRuleType[] = [
   },
   {
     name: "only-cli-imports-yargs",
-    comment: "yargs costs memory at start-up. Use it only in daemon/cli and in a feature's cli files.",
-    from: { path: product, pathNot: cliFiles },
+    comment: "yargs costs memory at start-up. Only daemon/cli uses it; a feature declares its commands.",
+    from: { path: product, pathNot: "^daemon/cli/" },
     to: { path: "^node_modules/yargs" },
   },
   {

@@ -270,11 +270,9 @@ const planted: Readonly<Record<string, PlantedImports>> = {
     forbidden: [
       dynamicImport("daemon/main.ts", "yargs"),
       valueImport("daemon/features/jobs/index.ts", "yargs"),
-    ],
-    allowed: [
-      valueImport("daemon/cli/index.ts", "yargs"),
       valueImport("daemon/features/jobs/cli/list.ts", "yargs"),
     ],
+    allowed: [valueImport("daemon/cli/index.ts", "yargs")],
   },
   "ldap-server-is-loaded-on-demand": {
     forbidden: [

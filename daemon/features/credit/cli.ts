@@ -6,4 +6,4 @@ export { payOutCommands } from "./cli/pay-outs.ts";
 export { refundCommands } from "./cli/refund-requests.ts";
 export { moneyCommands } from "./cli/top-ups.ts";
 export { transferCommand } from "./cli/transfers.ts";
-export { parseCreditOptions, withCreditOptions } from "./cli/credit-options.ts";
+export { creditOptions } from "./cli/credit-options.ts";

@@ -1,2 +1,109 @@
-// All commands of directories.
-export { sourceCommands } from "./cli/sources.ts";
+// Commands `sources`: the directories and list files from which users are synchronised.
+import {
+  choice,
+  command,
+  type Context,
+  dryRunOption,
+  noun,
+  type Output,
+  text,
+  upload,
+} from "../../cli/declare.ts";
+import { creditOrigins } from "../../domain/money/credit-origin.ts";
+import { readingOptions } from "../lists/cli.ts";
+import { cloudVerbs } from "./cli/cloud-sources.ts";
+import { addDirectoryVerb } from "./cli/ldap-sources.ts";
+import { scimVerb } from "./cli/scim-sources.ts";
+import type { SourceView } from "./routes/sources.ts";
+
+export const sourceCommands = noun({ name: "sources", alias: "directory", help: "cli.help.source" }, [
+  addDirectoryVerb,
+  ...cloudVerbs,
+  scimVerb,
+  command("list", {
+    help: "cli.help.source.list",
+    route: "GET /api/v1/sources",
+    show: ({ say, date, list }, { sources }) =>
+      list(sources, "cli.source.none", [
+        ["thing.source", "name"],
+        [
+          "source.address",
+          ({ directory, list, cloud, scim }) =>
+            directory?.address ??
+            list?.file ??
+            (cloud ? say(`source.cloud.${cloud.preset}`) : scim && "SCIM"),
+        ],
+        ["source.last", ({ run }) => date(run?.startedAt) ?? say("source.state.never")],
+        ["", ({ run }) => run?.problem?.sentence ?? (run?.counts && say("source.counts", run.counts))],
+      ]),
+  }),
+  command("file <name> <file>", {
+    help: "cli.help.source.file",
+    options: {
+      file: upload("cli.option.list"),
+      ...readingOptions,
+      group: text("cli.option.list-group"),
+      "credit-as": choice(creditOrigins, "cli.option.credit-as"),
+    },
+    async run(context, { name, document, ...query }) {
+      const request = { params: { source: name }, query, document };
+      return waitForRun(context, await context.client.call("POST /api/v1/sources/{source}/file", request));
+    },
+  }),
+  command("run <name>", {
+    help: "cli.help.source.run",
+    options: { "dry-run": dryRunOption, leavers: text("cli.option.leavers").parse(Number) },
+    async run(context, { name, dryRun, ...body }) {
+      if (dryRun) return preview(context, name);
+      const request = { params: { source: name }, body };
+      return waitForRun(context, await context.client.call("POST /api/v1/sources/{source}/runs", request));
+    },
+  }),
+  command("remove <name>", {
+    help: "cli.help.source.remove",
+    route: "DELETE /api/v1/sources/{source}",
+    done: "cli.removed",
+  }),
+]);
+
+async function preview({ client, say }: Context, name: string): Promise<Output> {
+  const value = await client.call("POST /api/v1/sources/{source}/preview", { params: { source: name } });
+  const { problem, added, changed, left, refused } = value;
+  if (problem) return { value, lines: problem.sentence, code: 1 };
+  const lines = [
+    say("cli.source.would", { added: added.n, changed: changed.n, left: left.n }),
+    value.unreadSheets,
+    ...added.names.map((each) => `+ ${each}`),
+    ...left.names.map((each) => `- ${each}`),
+    ...refused.map(({ row, why }) => `${row} · ${why}`),
+  ];
+  return { value, lines };
+}
+
+const pollIntervalMs = 300;
+
+/** Polls until the synchronisation of a user source has ended, and reports its result. */
+async function waitForRun(context: Context, source: SourceView): Promise<Output> {
+  const { client, io, say } = context;
+  for (;;) {
+    const value = await client.call("GET /api/v1/sources/{source}", { params: { source: source.name } });
+    const { run } = value.source;
+    if (run?.endedAt === undefined) {
+      await io.clock.sleep(pollIntervalMs);
+      continue;
+    }
+    const { counts = { read: 0, added: 0, changed: 0, left: 0 }, problem, awaits } = run;
+    const rows = value.refused.map(({ row, why }) => `${row} · ${why}`);
+    // Only a run that has read rows has replaced those of the run before.
+    if (problem)
+      return { value, lines: [problem.sentence, ...(problem.code === "nobody-found" ? rows : [])], code: 1 };
+    const { read, added, changed, left } = counts;
+    const lines = [
+      say("cli.source.done", { read, added, changed, left }),
+      awaits !== undefined && say("cli.source.awaits", { n: awaits, name: source.name }),
+      run.unreadSheets,
+      ...rows,
+    ];
+    return { value, lines };
+  }
+}

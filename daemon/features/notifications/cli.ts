@@ -1,147 +1,104 @@
 // The `mail` command: shows whether mail leaves and the mailbox is read, tries both, and sets them up at Microsoft
 // 365 or Google.
-import type { Argv } from "yargs";
-import type { Cli, Context, Output, RunCommand } from "../../cli/context.ts";
-import { readFileArgument } from "../../cli/list-files.ts";
-import { formatPairs } from "../../cli/text-columns.ts";
+import {
+  type Arguments,
+  command,
+  type Context,
+  flag,
+  noun,
+  type Output,
+  type Pair,
+  text,
+  textFile,
+} from "../../cli/declare.ts";
 import { defined } from "../../domain/defined.ts";
-import { type Language, say } from "../../words/index.ts";
 import type { OAuthSetup, OAuthTrialView } from "./routes/mail-oauth.ts";
 
-const text = (describe: string) => ({ type: "string", requiresArg: true, describe }) as const;
+const mailboxOptions = {
+  sender: text("cli.option.mail-sender"),
+  mailbox: text("cli.option.mail-mailbox"),
+  to: text("cli.option.mail-to"),
+  untried: flag("cli.option.mail-untried"),
+};
+const microsoftOptions = {
+  ...mailboxOptions,
+  tenant: text("cli.option.source-tenant"),
+  "client-id": text("cli.option.source-client"),
+  "secret-file": textFile("cli.option.source-secret").as("secret"),
+  "secret-ends": text("cli.option.source-secret-ends"),
+};
 
-const withMailboxes = <T>(y: Argv<T>, language: Language) =>
-  y
-    .option("sender", text(say(language, "cli.option.mail-sender")))
-    .option("mailbox", text(say(language, "cli.option.mail-mailbox")))
-    .option("to", text(say(language, "cli.option.mail-to")))
-    .option("untried", { type: "boolean", describe: say(language, "cli.option.mail-untried") });
-
-export const mailCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli.command("mail", say(language, "cli.help.mail"), (mail) =>
-    mail
-      .command("status", say(language, "cli.help.mail.status"), {}, run(showMail))
-      .command(
-        "test",
-        say(language, "cli.help.mail.test"),
-        (y) => y.option("to", text(say(language, "cli.option.mail-to"))),
-        run(tryMail),
-      )
-      .command(
-        "retry",
-        say(language, "cli.help.mail.retry"),
-        {},
-        run(async ({ client }) => ({
-          value: await client.call("POST /api/v1/mail/retry", {}),
-          lines: [say(language, "cli.mail.retried")],
-        })),
-      )
-      .command(
-        "microsoft",
-        say(language, "cli.help.mail.microsoft"),
-        (y) =>
-          withMailboxes(y, language)
-            .option("tenant", text(say(language, "cli.option.source-tenant")))
-            .option("client-id", text(say(language, "cli.option.source-client")))
-            .option("secret-file", text(say(language, "cli.option.source-secret")))
-            .option("secret-ends", text(say(language, "cli.option.source-secret-ends"))),
-        run((context, args) => setUp(context, "microsoft", args)),
-      )
-      .command(
-        "google",
-        say(language, "cli.help.mail.google"),
-        (y) => withMailboxes(y, language).option("key-file", text(say(language, "cli.option.source-key"))),
-        run((context, args) => setUp(context, "google", { ...args, "secret-file": args["key-file"] })),
-      )
-      .command(
-        "disconnect",
-        say(language, "cli.help.mail.disconnect"),
-        {},
-        run(async ({ client }) => ({
-          value: await client.call("DELETE /api/v1/mail/oauth", {}),
-          lines: [say(language, "mail.oauth.ended")],
-        })),
-      )
-      .demandCommand(1, say(language, "cli.usage.command")),
-  );
-
-async function showMail({ client, language }: Context): Promise<Output> {
-  const value = await client.call("GET /api/v1/mail", {});
-  const { servers, mailbox, mails } = value;
-  const stateOf = ({ sentence, works }: { readonly sentence?: string; readonly works?: boolean }): string =>
-    sentence ?? say(language, works ? "mail.state.works" : "mail.state.untried");
-  const [sending, reading] = [say(language, "mail.sending"), say(language, "mail.reading")];
-  const off = say(language, "mail.state.off");
-  const pairs: [string, string][] = [
-    ...servers.map((one): [string, string] => [sending, `${one.server}  ${stateOf(one)}`]),
-    [reading, mailbox ? `${mailbox.user}  ${mailbox.server}  ${stateOf(mailbox)}` : off],
-  ];
-  const waiting = mails.length > 0 ? [say(language, "mail.waiting", { n: mails.length })] : [];
-  return {
-    value,
-    lines: [...formatPairs([servers.length === 0 ? [sending, off] : undefined, ...pairs]), ...waiting],
-  };
-}
+export const mailCommands = noun({ name: "mail", missingVerb: "cli.usage.command" }, [
+  command("status", {
+    route: "GET /api/v1/mail",
+    show({ say, pairs }, { servers, mailbox, mails }) {
+      const stateOf = ({ sentence, works }: { sentence?: string; works?: boolean }): string =>
+        sentence ?? say(works ? "mail.state.works" : "mail.state.untried");
+      const off = say("mail.state.off");
+      const states = pairs([
+        ["mail.sending", servers.length === 0 && off],
+        ...servers.map((one): Pair => ["mail.sending", `${one.server}  ${stateOf(one)}`]),
+        ["mail.reading", mailbox ? `${mailbox.user}  ${mailbox.server}  ${stateOf(mailbox)}` : off],
+      ]);
+      return [states, mails.length > 0 && say("mail.waiting", { n: mails.length })];
+    },
+  }),
+  command("test", { options: { to: mailboxOptions.to }, run: (context, { to }) => tryMail(context, to) }),
+  command("retry", { route: "POST /api/v1/mail/retry", done: "cli.mail.retried" }),
+  command("microsoft", {
+    options: microsoftOptions,
+    run: (context, args) => setUp(context, "microsoft", args),
+  }),
+  command("google", {
+    options: { ...mailboxOptions, "key-file": textFile("cli.option.source-key").as("secret") },
+    run: (context, args) => setUp(context, "google", args),
+  }),
+  command("disconnect", { route: "DELETE /api/v1/mail/oauth", done: "mail.oauth.ended" }),
+]);
 
 /** Without `to`, tries only the mailbox. */
-async function tryMail(
-  { client, language }: Context,
-  { to }: { readonly to?: string | undefined },
-): Promise<Output> {
-  const { mailbox } = await client.call("GET /api/v1/mail", {});
+async function tryMail(context: Context, to: string | undefined): Promise<Output> {
+  const { client, say } = context;
+  const { mailbox } = await client.call("GET /api/v1/mail");
   if (to !== undefined) await client.call("POST /api/v1/mail/trial", { body: { to } });
-  const sending =
-    to === undefined ? undefined : { works: true, sentence: say(language, "mail.trial.done", { to }) };
-  const reading = mailbox || !sending ? await client.call("POST /api/v1/mail/mailbox/trial", {}) : undefined;
-  return presentTrial(language, defined({ sending, reading }));
+  const sending = to === undefined ? undefined : { works: true, sentence: say("mail.trial.done", { to }) };
+  const reading = mailbox || !sending ? await client.call("POST /api/v1/mail/mailbox/trial") : undefined;
+  return presentTrial(context, defined({ sending, reading }));
 }
 
-function presentTrial(language: Language, value: OAuthTrialView): Output {
+function presentTrial({ pairs }: Context, value: OAuthTrialView): Output {
   const { sending, reading } = value;
-  const lines = formatPairs([
-    sending && [say(language, "mail.sending"), sending.sentence],
-    reading && [say(language, "mail.reading"), reading.sentence],
+  const lines = pairs([
+    ["mail.sending", sending?.sentence],
+    ["mail.reading", reading?.sentence],
   ]);
   return { value, lines, code: sending?.works === false || reading?.works === false ? 1 : 0 };
 }
-
-type SetupOption = "tenant" | "client-id" | "secret-file" | "secret-ends" | "sender" | "mailbox" | "to";
-type SetupArguments = Readonly<Partial<Record<SetupOption, string | undefined>>> & {
-  readonly untried?: boolean | undefined;
-};
 
 /** What is not given stays as it is. A setup that fails its trial is not saved. */
 async function setUp(
   context: Context,
   provider: OAuthSetup["provider"],
-  args: SetupArguments,
+  { secret, to, untried, ...args }: Partial<Arguments<typeof microsoftOptions>>,
 ): Promise<Output> {
-  const { client, language } = context;
-  const { oauth } = await client.call("GET /api/v1/mail", {});
+  const { client, say } = context;
+  const { oauth } = await client.call("GET /api/v1/mail");
   const saved = oauth?.provider === provider ? oauth : undefined;
-  const file =
-    args["secret-file"] === undefined ? undefined : await readFileArgument(context, args["secret-file"]);
   const body = {
     provider,
-    ...defined({
-      tenant: args.tenant ?? saved?.tenant,
-      clientId: args["client-id"] ?? saved?.clientId,
-      secret: file && Buffer.from(file).toString(),
-      // The end date belongs to the secret, so a new secret does not inherit it.
-      secretEndsOn: args["secret-ends"] ?? (file ? undefined : saved?.secretEndsOn),
-      sender: (args.sender ?? saved?.sender) || undefined,
-      mailbox: (args.mailbox ?? saved?.mailbox) || undefined,
-    }),
+    tenant: args.tenant ?? saved?.tenant,
+    clientId: args.clientId ?? saved?.clientId,
+    secret,
+    // The end date belongs to the secret, so a new secret does not inherit it.
+    secretEndsOn: args.secretEnds ?? (secret === undefined ? saved?.secretEndsOn : undefined),
+    sender: (args.sender ?? saved?.sender) || undefined,
+    mailbox: (args.mailbox ?? saved?.mailbox) || undefined,
   };
-  const trial = presentTrial(
-    language,
-    args.untried
-      ? {}
-      : await client.call("POST /api/v1/mail/oauth/trial", {
-          body: { ...body, ...defined({ to: args.to }) },
-        }),
-  );
+  const tried = untried ? {} : await client.call("POST /api/v1/mail/oauth/trial", { body: { ...body, to } });
+  const trial = presentTrial(context, tried);
   if (trial.code === 0) await client.call("PUT /api/v1/mail/oauth", { body });
-  const outcome = say(language, trial.code === 0 ? "mail.oauth.saved" : "cli.mail.not-saved");
-  return { ...trial, lines: [...trial.lines, outcome] };
+  return {
+    ...trial,
+    lines: [trial.lines, say(trial.code === 0 ? "mail.oauth.saved" : "cli.mail.not-saved")],
+  };
 }

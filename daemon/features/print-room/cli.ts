@@ -1,142 +1,67 @@
 // Command `order`: quotes, prints and hands over the orders of the print room.
-
-import { parseAmountArgument } from "../../cli/amounts.ts";
-import { type Cli, type Context, type RunCommand, UsageError } from "../../cli/context.ts";
-import { formatTable } from "../../cli/text-columns.ts";
-import { defined } from "../../domain/defined.ts";
+import {
+  amount,
+  choice,
+  command,
+  type Context,
+  noun,
+  onOrOff,
+  parseAmount,
+  text,
+  texts,
+  usageError,
+} from "../../cli/declare.ts";
 import type { OrderState } from "../../domain/jobs/print-room-order.ts";
-import { type Language, say } from "../../words/index.ts";
 
-export const orderCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli.command("order", say(language, "cli.help.order"), (order) =>
-    roomVerb(orderVerbs(order, run, language), run, language),
-  );
+export const orderCommands = noun("order", [
+  command("list", {
+    route: "GET /api/v1/orders",
+    show: ({ say, list }, { orders }) =>
+      list(orders, "cli.no-orders", [
+        ["payments.person", "login"],
+        ["orders.document", "title"],
+        ["portal.copies", "copies"],
+        ["payments.state", ({ state }) => say(`order.state.${state}`)],
+        ["orders.price", { money: "price" }],
+        ["thing.order", "id"],
+      ]),
+  }),
+  command("quote <order> [price]", {
+    options: { price: amount(), answer: text("cli.option.answer") },
+    route: "PUT /api/v1/orders/{order}/quote",
+    show: describeState,
+  }),
+  command("mark <order> <state>", {
+    options: { state: choice(["printed", "collected"]).with({ type: "string" }) },
+    route: "PUT /api/v1/orders/{order}/state",
+    show: describeState,
+  }),
+  command("room <state>", {
+    options: {
+      state: onOrOff.as("open"),
+      papers: texts("cli.option.papers"),
+      bindings: texts("cli.option.bindings"),
+    },
+    route: "PUT /api/v1/print-room",
+    async input({ open, papers, bindings }, { client }) {
+      const before = await client.call("GET /api/v1/print-room");
+      return {
+        open,
+        papers: papers?.map(parsePricedOption) ?? before.papers,
+        bindings: bindings?.map(parsePricedOption) ?? before.bindings,
+      };
+    },
+    show: ({ say }, { open }) => say(open ? "cli.print-room-open" : "cli.print-room-closed"),
+  }),
+]);
 
-const withOrderId = (y: Cli) => y.positional("order", { type: "string", demandOption: true });
-
-const orderVerbs = (order: Cli, run: RunCommand, language: Language): Cli =>
-  order
-    .command(
-      "list",
-      say(language, "cli.help.order.list"),
-      (y) => y,
-      run(async (context) => {
-        const value = await context.client.call("GET /api/v1/orders", {});
-        const head = (
-          [
-            "payments.person",
-            "orders.document",
-            "portal.copies",
-            "payments.state",
-            "orders.price",
-            "thing.order",
-          ] as const
-        ).map((key) => say(context.language, key));
-        const rows = value.orders.map(({ id, login, title, copies, state, price }) => [
-          login,
-          title,
-          String(copies),
-          say(context.language, `order.state.${state}`),
-          price === undefined ? "" : context.money(price),
-          id,
-        ]);
-        return {
-          value,
-          lines: rows.length === 0 ? [say(context.language, "cli.no-orders")] : formatTable(head, rows),
-        };
-      }),
-    )
-    .command(
-      "quote <order> [price]",
-      say(language, "cli.help.order.quote"),
-      (y) =>
-        withOrderId(y)
-          .positional("price", { type: "string" })
-          .option("answer", {
-            type: "string",
-            requiresArg: true,
-            describe: say(language, "cli.option.answer"),
-          }),
-      run(async (context, { order: id, price, answer }) => {
-        const body = {
-          ...(price === undefined ? {} : { price: parseAmountArgument(context, price) }),
-          ...defined({ answer }),
-        };
-        const value = await context.client.call("PUT /api/v1/orders/{order}/quote", {
-          params: { order: id },
-          body,
-        });
-        return { value, lines: [describeOrderState(context, value)] };
-      }),
-    )
-    .command(
-      "mark <order> <state>",
-      say(language, "cli.help.order.mark"),
-      (y) =>
-        withOrderId(y).positional("state", {
-          type: "string",
-          choices: ["printed", "collected"] as const,
-          demandOption: true,
-        }),
-      run(async (context, { order: id, state }) => {
-        const value = await context.client.call("PUT /api/v1/orders/{order}/state", {
-          params: { order: id },
-          body: { state },
-        });
-        return { value, lines: [describeOrderState(context, value)] };
-      }),
-    );
-
-const describeOrderState = (
-  { language }: Context,
-  { title, state }: { readonly title: string; readonly state: OrderState },
-): string => say(language, "cli.order-now", { title, state: say(language, `order.state.${state}`) });
-
-const roomVerb = (order: Cli, run: RunCommand, language: Language): Cli =>
-  order
-    .command(
-      "room <state>",
-      say(language, "cli.help.order.room"),
-      (y) =>
-        y
-          .positional("state", { type: "string", choices: ["on", "off"] as const, demandOption: true })
-          .option("papers", {
-            type: "string",
-            array: true,
-            requiresArg: true,
-            describe: say(language, "cli.option.papers"),
-          })
-          .option("bindings", {
-            type: "string",
-            array: true,
-            requiresArg: true,
-            describe: say(language, "cli.option.bindings"),
-          }),
-      run(async (context, { state, papers, bindings }) => {
-        const { version: _version, ...before } = await context.client.call("GET /api/v1/print-room", {});
-        const parseOptions = (typed: readonly string[] | undefined) =>
-          typed?.map((text) => parsePricedOption(context, text));
-        const body = {
-          open: state === "on",
-          papers: parseOptions(papers) ?? before.papers,
-          bindings: parseOptions(bindings) ?? before.bindings,
-        };
-        const value = await context.client.call("PUT /api/v1/print-room", { body });
-        return {
-          value,
-          lines: [say(context.language, value.open ? "cli.print-room-open" : "cli.print-room-closed")],
-        };
-      }),
-    )
-    .demandCommand(1, say(language, "cli.usage.verb"));
+function describeState({ say }: Context, { title, state }: { title: string; state: OrderState }): string {
+  return say("cli.order-now", { title, state: say(`order.state.${state}`) });
+}
 
 /** Parses a paper or binding with its price, such as `Spiral=1.50`. */
-function parsePricedOption(
-  context: Context,
-  text: string,
-): { readonly name: string; readonly price: number } {
+function parsePricedOption(text: string): { readonly name: string; readonly price: number } {
   const [, name, price] = /^(.+)=([^=]+)$/.exec(text) ?? [];
-  if (name === undefined || price === undefined)
-    throw new UsageError(say(context.language, "cli.usage.field", { text }));
-  return { name: name.trim(), price: parseAmountArgument(context, price) };
+  if (name === undefined || price === undefined) throw usageError("cli.usage.field", { text });
+  return { name: name.trim(), price: parseAmount(price) };
 }

@@ -2,10 +2,9 @@
 // mail.
 import { writeFile } from "node:fs/promises";
 import { extname } from "node:path";
-import type { Cli, Context, Output, RunCommand } from "../../cli/context.ts";
+import { choice, command, type Context, flag, type Lines, noun, text } from "../../cli/declare.ts";
 import { splitList } from "../../cli/input.ts";
-import { formatTable } from "../../cli/text-columns.ts";
-import { defined } from "../../domain/defined.ts";
+import { mailSpans } from "../../domain/reports/report-mail.ts";
 import {
   mailedReports,
   type ReportFormat,
@@ -13,8 +12,6 @@ import {
   reportKeys,
   reportNames,
 } from "../../domain/reports/report.ts";
-import { mailSpans } from "../../domain/reports/report-mail.ts";
-import { type Language, say } from "../../words/index.ts";
 import { formatReportRow } from "./cells.ts";
 import { generateReportFile } from "./files.ts";
 import { maxPdfRows } from "./long-report.ts";
@@ -24,178 +21,102 @@ import type { ReportTable } from "./table.ts";
 export { auditCommand } from "./cli/audit.ts";
 export { monthCommand } from "./cli/months.ts";
 
-export const reportCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli.command("report", say(language, "cli.help.reports"), (report) =>
-    mailCommands(showCommand(report, run, language), run, language),
-  );
+const formatOption = choice(reportFormats, "cli.option.as").bare();
+const mailId = text(() => "ID");
 
-const showCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli.command(
-    ["$0 <name>"],
-    say(language, "cli.help.report"),
-    (y) =>
-      y
-        .positional("name", { choices: reportNames, demandOption: true })
-        .option("from", { type: "string", requiresArg: true, describe: say(language, "cli.option.from-day") })
-        .option("to", { type: "string", requiresArg: true, describe: say(language, "cli.option.to-day") })
-        .option("by", { choices: reportKeys, describe: say(language, "cli.option.report-by") })
-        .option("user", {
-          type: "string",
-          requiresArg: true,
-          describe: say(language, "cli.option.report-user"),
-        })
-        .option("department", {
-          type: "string",
-          requiresArg: true,
-          describe: say(language, "cli.option.report-department"),
-        })
-        .option("printer", {
-          type: "string",
-          requiresArg: true,
-          describe: say(language, "cli.option.meter-printer"),
-        })
-        .option("below", {
-          type: "string",
-          requiresArg: true,
-          describe: say(language, "cli.option.report-below"),
-        })
-        .option("as", { choices: reportFormats, describe: say(language, "cli.option.as") })
-        .option("out", { type: "string", requiresArg: true, describe: say(language, "cli.option.out") }),
-    run(async (context, { name, as, out, ...filters }) => {
-      const query = Object.fromEntries(
-        (["from", "to", "by", "user", "department", "printer", "below"] as const).flatMap((key) =>
-          filters[key] === undefined ? [] : [[key, filters[key]]],
-        ),
-      );
-      const value = await context.client.call("GET /api/v1/reports/{report}", {
-        params: { report: name },
-        query,
-      });
-      const report = value as ReportTable;
-      if (as === undefined && out === undefined) return { value, lines: formatReport(context, report) };
-      const format = as ?? formatForFile(out ?? "");
-      const saved = (file: string): Output => ({
-        value: { file, rows: report.rows.length },
-        lines: [say(context.language, "cli.reported", { file })],
-      });
-      // Only the box has the logo, so let it render the PDF unless the report exceeds its limit of rows.
-      if (format === "pdf" && out !== undefined && report.rows.length <= maxPdfRows) {
-        const request = { params: { report: name }, query: { ...query, as: format } };
-        await context.client.save("GET /api/v1/reports/{report}/file", request, out);
-        return saved(out);
-      }
-      const body = await generateReportFile({
-        table: report,
-        as: format,
-        language: context.language,
-        site: value.site,
-      });
-      if (out === undefined)
+export const reportCommand = noun({ name: "report", help: "cli.help.reports" }, [
+  command("$0 <name>", {
+    options: {
+      name: choice(reportNames),
+      from: text("cli.option.from-day"),
+      to: text("cli.option.to-day"),
+      by: choice(reportKeys, "cli.option.report-by").bare(),
+      user: text("cli.option.report-user"),
+      department: text("cli.option.report-department"),
+      printer: text("cli.option.meter-printer"),
+      below: text("cli.option.report-below"),
+      as: formatOption,
+      out: text("cli.option.out"),
+    },
+    async run(context, { name, as, out: file, ...query }) {
+      const { client, say, language } = context;
+      const params = { report: name };
+      const value = await client.call("GET /api/v1/reports/{report}", { params, query });
+      const table = value as ReportTable;
+      const format = as ?? formatForFile(file ?? "");
+      const generate = () => generateReportFile({ table, as: format, language, site: value.site });
+      if (file === undefined)
         return {
           value,
-          lines: format === "csv" ? [Buffer.from(body).toString().trimEnd()] : formatReport(context, report),
+          lines:
+            as === "csv"
+              ? Buffer.from(await generate())
+                  .toString()
+                  .trimEnd()
+              : formatReport(context, table),
         };
-      await writeFile(out, body);
-      return saved(out);
-    }),
-  );
+      // Only the box has the logo, so let it render the PDF unless the report exceeds its limit of rows.
+      if (format === "pdf" && table.rows.length <= maxPdfRows)
+        await client.save(
+          "GET /api/v1/reports/{report}/file",
+          { params, query: { ...query, as: format } },
+          file,
+        );
+      else await writeFile(file, await generate());
+      return { value: { file, rows: table.rows.length }, lines: say("cli.reported", { file }) };
+    },
+  }),
+  command("mails", {
+    route: "GET /api/v1/report-mails",
+    json: ({ mails }) => ({ mails }),
+    show: (context, { mails }) => formatMails(context, mails),
+  }),
+  command("mail <name>", {
+    options: {
+      name: choice(mailedReports).as("report"),
+      to: text("cli.option.mail-to").default("").parse(splitList),
+      printer: text("cli.option.meter-printer"),
+      heads: flag("cli.option.mail-heads").default(false),
+      every: choice(mailSpans, "cli.option.mail-every").bare().default("month").as("span"),
+      as: formatOption.default("xlsx"),
+    },
+    route: "POST /api/v1/report-mails",
+    show: (context, mail) => formatMails(context, [mail]),
+  }),
+  command("send <mail>", {
+    options: { mail: mailId },
+    route: "POST /api/v1/report-mails/{mail}/send",
+    show: ({ say }, { mails }) => say("report.mail.sent", { n: mails }),
+  }),
+  command("stop <mail>", {
+    options: { mail: mailId },
+    route: "DELETE /api/v1/report-mails/{mail}",
+    done: "cli.report.stopped",
+  }),
+]);
 
-const mailCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli
-    .command(
-      "mails",
-      say(language, "cli.help.report.mails"),
-      (y) => y,
-      run(async (context) => {
-        const { mails } = await context.client.call("GET /api/v1/report-mails", {});
-        return { value: { mails }, lines: formatMailTable(context, mails) };
-      }),
-    )
-    .command(
-      "mail <name>",
-      say(language, "cli.help.report.mail"),
-      (y) =>
-        y
-          .positional("name", { choices: mailedReports, demandOption: true })
-          .option("to", {
-            type: "string",
-            requiresArg: true,
-            default: "",
-            describe: say(language, "cli.option.mail-to"),
-          })
-          .option("printer", {
-            type: "string",
-            requiresArg: true,
-            describe: say(language, "cli.option.meter-printer"),
-          })
-          .option("heads", {
-            type: "boolean",
-            default: false,
-            describe: say(language, "cli.option.mail-heads"),
-          })
-          .option("every", {
-            choices: mailSpans,
-            default: "month" as const,
-            describe: say(language, "cli.option.mail-every"),
-          })
-          .option("as", {
-            choices: reportFormats,
-            default: "xlsx" as const,
-            describe: say(language, "cli.option.as"),
-          }),
-      run(async (context, { name, to, heads, every, as, printer }) => {
-        const body = { report: name, to: splitList(to), heads, span: every, as, ...defined({ printer }) };
-        const mail = await context.client.call("POST /api/v1/report-mails", { body });
-        return { value: mail, lines: formatMailTable(context, [mail]) };
-      }),
-    )
-    .command("send <mail>", say(language, "cli.help.report.send"), withMailArgument, run(sendNow))
-    .command(
-      "stop <mail>",
-      say(language, "cli.help.report.stop"),
-      withMailArgument,
-      run(async (context, { mail }) => {
-        const value = await context.client.call("DELETE /api/v1/report-mails/{mail}", { params: { mail } });
-        return { value, lines: [say(context.language, "cli.report.stopped")] };
-      }),
-    );
-
-const withMailArgument = (y: Cli) =>
-  y.positional("mail", { type: "string", demandOption: true, describe: "ID" });
-
-async function sendNow({ client, language }: Context, { mail }: { readonly mail: string }): Promise<Output> {
-  const value = await client.call("POST /api/v1/report-mails/{mail}/send", { params: { mail } });
-  return { value, lines: [say(language, "report.mail.sent", { n: value.mails })] };
-}
-
-const formatMailTable = ({ language }: Context, mails: readonly ReportMailView[]): string[] =>
-  formatTable(
-    [
-      "ID",
-      say(language, "menu.reports"),
-      say(language, "report.mail.span"),
-      say(language, "report.mail.as"),
-      say(language, "report.mail.to"),
-    ],
-    mails.map(({ id, report, span, as, to, heads, printer }) => [
-      id,
-      [say(language, `report.${report}`), printer].filter(Boolean).join(" · "),
-      say(language, `report.mail.span.${span}`),
-      say(language, `report.file.${as}`),
-      [...to, ...(heads ? [say(language, "report.mail.heads")] : [])].join(", "),
-    ]),
-  );
+const formatMails = ({ say, table }: Context, mails: readonly ReportMailView[]): Lines =>
+  table(mails, [
+    ["ID", "id"],
+    ["menu.reports", ({ report, printer }) => [say(`report.${report}`), printer].filter(Boolean).join(" · ")],
+    ["report.mail.span", ({ span }) => say(`report.mail.span.${span}`)],
+    ["report.mail.as", ({ as }) => say(`report.file.${as}`)],
+    ["report.mail.to", ({ to, heads }) => (heads ? [...to, say("report.mail.heads")] : to)],
+  ]);
 
 /** Picks a report's format from the file extension, defaulting to CSV. */
 const formatForFile = (file: string): ReportFormat =>
   reportFormats.find((format) => extname(file).toLowerCase() === `.${format}`) ?? "csv";
 
-function formatReport(context: Context, report: ReportTable): string[] {
+function formatReport({ table, language }: Context, report: ReportTable): Lines {
   const { columns, rows, total, notes } = report;
-  const lines = formatTable(
-    columns.map(({ head }) => head),
-    [...rows, total].map((row) => formatReportRow(context.language, report, row)),
-    columns.map(({ kind }) => (kind === "text" ? "left" : "right")),
+  const lines = table(
+    [...rows, total].map((row) => formatReportRow(language, report, row)),
+    columns.map(({ head, kind }, i) => [
+      { text: head },
+      (cells) => cells[i],
+      kind === "text" ? "left" : "right",
+    ]),
   );
-  return [...lines, ...notes];
+  return [lines, notes];
 }

@@ -1,82 +1,108 @@
-// The `sign-in`, `sign-out`, `lock` and `second-factor` commands: manage external sign-in services, sign a user
-// out, list and lift locks, and remove a user's second factor.
+// Commands `sign-in` (external sign-in services), `sign-out`, `lock` and `second-factor`.
+import { readFile } from "node:fs/promises";
+import { choice, command, flag, noun, text } from "../../cli/declare.ts";
+import { promptLine, splitWords } from "../../cli/input.ts";
 import { isUserLock, lockKinds } from "../../domain/access/sign-in-lockout.ts";
-import { withLogin } from "../../cli/arguments.ts";
-import type { Cli, RunCommand } from "../../cli/context.ts";
-import { formatTable } from "../../cli/text-columns.ts";
-import { type Language, say } from "../../words/index.ts";
-import { addSignInSubcommands } from "./cli/sign-in-services.ts";
+import { defined } from "../../domain/defined.ts";
 
-export const signInCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli
-    .command("sign-in", say(language, "cli.help.sign-in"), (signIn) =>
-      addSignInSubcommands(signIn, run, language),
-    )
-    .command(
-      "sign-out <login>",
-      say(language, "cli.help.sign-out"),
-      withLogin,
-      run(async (context, { login }) => {
-        const value = await context.client.call("DELETE /api/v1/users/{login}/browsers", {
-          params: { login },
-        });
-        return { value, lines: [say(context.language, "sessions.ended", { login })] };
-      }),
-    )
-    .command("lock", say(language, "cli.help.lock"), (lock) => addLockSubcommands(lock, run, language))
-    .command("second-factor", say(language, "cli.help.second-factor"), (factor) =>
-      factor
-        .command(
-          "remove <login>",
-          say(language, "cli.help.second-factor.remove"),
-          withLogin,
-          run(async (context, { login }) => {
-            const value = await context.client.call("DELETE /api/v1/users/{login}/second-factor", {
-              params: { login },
-            });
-            return { value, lines: [say(context.language, "cli.second-factor-removed", { login })] };
-          }),
-        )
-        .demandCommand(1, say(language, "cli.usage.verb")),
-    );
+const signInServiceCommands = noun("sign-in", [
+  command("unlink <login>", {
+    route: "DELETE /api/v1/users/{login}/sign-in-services",
+    done: "services.unlinked",
+  }),
+  command("set <service>", {
+    options: {
+      kind: choice(["cas", "oidc", "saml"], "cli.option.kind").with({ type: "string" }),
+      address: text("cli.option.address"),
+      client: text("cli.option.client"),
+      "secret-stdin": flag("cli.option.secret-stdin"),
+      metadata: text("cli.option.metadata"),
+      title: text("cli.option.service-title"),
+      attribute: text("cli.option.attribute"),
+      finds: choice(["login", "email"], "cli.option.finds").with({ type: "string" }),
+      domain: text("cli.option.domain"),
+      adds: flag("cli.option.adds").as("addsPeople"),
+      operators: flag("cli.option.operators").as("forOperators"),
+      on: flag("cli.option.on").as("offered"),
+      "metadata-certificate": text("cli.option.metadata-certificate"),
+      issuer: text("cli.option.issuer"),
+      "sign-out": text("cli.option.sign-out"),
+      "sign-requests": flag("cli.option.sign-requests").as("signsRequests"),
+      fence: flag("cli.option.fence").as("fenced"),
+      "other-domains": text("cli.option.other-domains").parse(splitWords),
+      "groups-attribute": text("cli.option.groups-attribute"),
+      "department-attribute": text("cli.option.department-attribute"),
+    },
+    route: "PUT /api/v1/sign-in-services/{service}",
+    input: async ({ metadata, metadataCertificate, secretStdin, ...settings }, context) => ({
+      ...settings,
+      ...(await readMetadataOptions(metadata, metadataCertificate)),
+      secret: secretStdin ? await promptLine(context, context.say("services.secret")) : undefined,
+    }),
+    done: "cli.sign-in-set",
+    show: ({ say }, { register, kind }) => [
+      register && say("cli.sign-in.register", { address: register.answer }),
+      register && kind === "saml" && say("cli.sign-in.metadata", { address: register.entity }),
+    ],
+  }),
+  command("refresh <service>", {
+    route: "POST /api/v1/sign-in-services/{service}/refresh",
+    done: "cli.sign-in-refreshed",
+  }),
+  command("list", {
+    route: "GET /api/v1/sign-in-services",
+    show: ({ say, list }, { services }) =>
+      list(services, "cli.no-sign-in", [
+        ["admin.name", "name"],
+        ["services.kind", ({ kind }) => say(`services.kind.${kind}`)],
+        ["services.address", "address"],
+        ["services.state", ({ offered }) => say(offered ? "services.on" : "services.off")],
+      ]),
+  }),
+  command("remove <service>", {
+    route: "DELETE /api/v1/sign-in-services/{service}",
+    done: "cli.sign-in-removed",
+  }),
+]);
 
-const addLockSubcommands = (lock: Cli, run: RunCommand, language: Language): Cli =>
-  lock
-    .command(
-      "list",
-      say(language, "cli.help.lock.list"),
-      (y) => y,
-      run(async (context) => {
-        const value = await context.client.call("GET /api/v1/locks", {});
-        const head = (["admin.name", "services.kind", "locks.what", "locks.until"] as const).map((key) =>
-          say(context.language, key),
-        );
-        const rows = value.locks.map(({ name, kind, until }) => [
-          name,
-          kind,
-          say(context.language, `locks.kind.${kind}`),
-          context.date(until),
-        ]);
-        return {
-          value,
-          lines: rows.length === 0 ? [say(context.language, "locks.none")] : formatTable(head, rows),
-        };
-      }),
-    )
-    .command(
-      "lift <name>",
-      say(language, "cli.help.lock.lift"),
-      (y) =>
-        y.positional("name", { type: "string", demandOption: true }).option("kind", {
-          choices: lockKinds,
-          requiresArg: true,
-          describe: say(language, "cli.option.lock-kind"),
-        }),
-      run(async (context, { name, kind }) => {
+/** An address is read by the box, and a file here. An empty value removes the address or the certificate. */
+async function readMetadataOptions(metadata: string | undefined, certificate: string | undefined) {
+  const isAddress = metadata === undefined || /^(https?:\/\/|$)/i.test(metadata);
+  return defined({
+    metadataAddress: isAddress ? metadata : undefined,
+    metadata: isAddress ? undefined : await readFile(metadata, "utf8"),
+    metadataCertificate: certificate && (await readFile(certificate, "utf8")),
+  });
+}
+
+export const signInCommands = [
+  signInServiceCommands,
+  command("sign-out <login>", { route: "DELETE /api/v1/users/{login}/browsers", done: "sessions.ended" }),
+  noun("lock", [
+    command("list", {
+      route: "GET /api/v1/locks",
+      show: ({ say, list }, { locks }) =>
+        list(locks, "locks.none", [
+          ["admin.name", "name"],
+          ["services.kind", "kind"],
+          ["locks.what", ({ kind }) => say(`locks.kind.${kind}`)],
+          ["locks.until", { date: "until" }],
+        ]),
+    }),
+    command("lift <name>", {
+      options: { kind: choice(lockKinds, "cli.option.lock-kind") },
+      async run({ client, say }, { name, kind }) {
         const value = await (kind === undefined || isUserLock(kind)
-          ? context.client.call("DELETE /api/v1/users/{login}/locks", { params: { login: name } })
-          : context.client.call("DELETE /api/v1/locks/{kind}/{name}", { params: { kind, name } }));
-        return { value, lines: [say(context.language, "cli.lock-lifted", { name })] };
-      }),
-    )
-    .demandCommand(1, say(language, "cli.usage.verb"));
+          ? client.call("DELETE /api/v1/users/{login}/locks", { params: { login: name } })
+          : client.call("DELETE /api/v1/locks/{kind}/{name}", { params: { kind, name } }));
+        return { value, lines: say("cli.lock-lifted", { name }) };
+      },
+    }),
+  ]),
+  noun("second-factor", [
+    command("remove <login>", {
+      route: "DELETE /api/v1/users/{login}/second-factor",
+      done: "cli.second-factor-removed",
+    }),
+  ]),
+];

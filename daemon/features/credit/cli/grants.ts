@@ -1,107 +1,78 @@
-// Commands `grant`: free credit that expires, given once to a person or regularly to a group's members.
-
-import { parseAmountArgument } from "../../../cli/amounts.ts";
-import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
-import { formatTable } from "../../../cli/text-columns.ts";
+// Commands `grant`: free credit that expires, given once to a person or a unit, or regularly to a group.
+import {
+  amount,
+  choice,
+  command,
+  dryRunOption,
+  flag,
+  keyOption,
+  noun,
+  reasonOption,
+  text,
+  usageError,
+} from "../../../cli/declare.ts";
 import { spans } from "../../../domain/calendar.ts";
-import { defined } from "../../../domain/defined.ts";
-import { money } from "../../../domain/money/money.ts";
-import { type Language, say } from "../../../words/index.ts";
-import type { GrantPlanView } from "../routes/grants.ts";
-import { parseDay } from "./credit-options.ts";
-import { giftCommand } from "./gifts.ts";
-import { withMovementOptions } from "./top-ups.ts";
+import { type UnitKind, unitKinds } from "../../../domain/people/organisational-unit.ts";
+import { lastDayOption } from "./credit-options.ts";
+import { movementOptions } from "./top-ups.ts";
 
-export const grantCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli.command("grant", say(language, "cli.help.grant"), (grant) =>
-    grantVerbs(giftCommand(grant, run, language), run, language),
-  );
+export const grantCommands = noun("grant", [
+  command("each <who> <amount>", {
+    options: {
+      amount: amount(),
+      who: text("cli.option.gift-to").parse(parseUnit).as("to"),
+      reason: reasonOption.required(),
+      until: lastDayOption,
+      key: keyOption,
+      "dry-run": dryRunOption,
+    },
+    async run(context, { reason, dryRun, once = context.newKey(), ...gift }) {
+      const { client, say, money } = context;
+      const describe = (key: "gift.cost" | "gift.done", n: number, sums: { total: number; until: string }) =>
+        say(key, { n, amount: money(gift.amount), total: money(sums.total), day: sums.until });
+      if (dryRun) {
+        const cost = await client.call("POST /api/v1/gifts/preview", { body: gift });
+        return { value: cost, lines: describe("gift.cost", cost.people, cost) };
+      }
+      const value = await client.call("POST /api/v1/gifts", { body: { ...gift, reason }, once });
+      const failures = value.failed.map(({ name, sentence }) => `${name}: ${sentence}`);
+      return { value, lines: [describe("gift.done", value.done.length, value), failures] };
+    },
+  }),
+  command("add <login> <amount>", {
+    options: { ...movementOptions, until: lastDayOption },
+    route: "POST /api/v1/users/{login}/grants",
+    json: ({ until, balance }, { login, amount }) => ({ login, amount, until, balance }),
+    show: ({ say, money }, { until, balance }, { login, amount }) =>
+      say("cli.granted", { login, amount: money(amount), day: until, balance: money(balance) }),
+  }),
+  command("set <group> <amount>", {
+    options: {
+      amount: amount(),
+      period: choice(spans, "cli.option.period").bare().default("month").as("span"),
+      adds: flag("cli.option.grant-adds").default(false),
+    },
+    route: "PUT /api/v1/grants/{group}",
+    done: "cli.grant-set",
+  }),
+  command("list", {
+    route: "GET /api/v1/grants",
+    show: ({ say, list }, { plans }) =>
+      list(plans, "cli.no-grants", [
+        ["grant.head.group", "group"],
+        ["grant.head.amount", { money: "amount" }],
+        ["grant.head.span", ({ span }) => say(`quota.span.${span}`)],
+        ["grant.head.next", "next"],
+      ]),
+  }),
+  command("remove <group>", {
+    route: "DELETE /api/v1/grants/{group}",
+    done: "cli.grant-removed",
+  }),
+]);
 
-const grantVerbs = (grant: Cli, run: RunCommand, language: Language): Cli =>
-  grant
-    .command(
-      "add <login> <amount>",
-      say(language, "cli.help.grant.add"),
-      (y) =>
-        withMovementOptions(y, language).option("until", {
-          type: "string",
-          requiresArg: true,
-          describe: say(language, "cli.option.grant-until"),
-        }),
-      run(async (context, { login, amount, until: typedDay, reason, key }) => {
-        const granted = parseAmountArgument(context, amount);
-        const { balance, until } = await context.client.call("POST /api/v1/users/{login}/grants", {
-          params: { login },
-          body: { amount: granted, reason, ...defined({ until: parseDay(context, typedDay) }) },
-          once: key ?? context.newKey(),
-        });
-        const values = { login, amount: context.money(granted), day: until, balance: context.money(balance) };
-        return {
-          value: { login, amount: granted, until, balance },
-          lines: [say(context.language, "cli.granted", values)],
-        };
-      }),
-    )
-    .command(
-      "set <group> <amount>",
-      say(language, "cli.help.grant.set"),
-      (y) =>
-        withGroup(y)
-          .positional("amount", { type: "string", demandOption: true })
-          .option("period", {
-            choices: spans,
-            default: "month" as const,
-            describe: say(language, "cli.option.period"),
-          })
-          .option("adds", {
-            type: "boolean",
-            default: false,
-            describe: say(language, "cli.option.grant-adds"),
-          }),
-      run(async (context, args) => {
-        const amount = parseAmountArgument(context, args.amount);
-        const body = { amount, span: args.period, adds: args.adds };
-        const value = await context.client.call("PUT /api/v1/grants/{group}", {
-          params: { group: args.group },
-          body,
-        });
-        return {
-          value,
-          lines: [
-            say(context.language, "cli.grant-set", { name: args.group, amount: context.money(amount) }),
-          ],
-        };
-      }),
-    )
-    .command(
-      "list",
-      say(language, "cli.help.grant.list"),
-      (y) => y,
-      run(async (context) => formatGrantPlans(context, await context.client.call("GET /api/v1/grants", {}))),
-    )
-    .command(
-      "remove <group>",
-      say(language, "cli.help.grant.remove"),
-      withGroup,
-      run(async (context, { group: name }) => {
-        const value = await context.client.call("DELETE /api/v1/grants/{group}", { params: { group: name } });
-        return { value, lines: [say(context.language, "cli.grant-removed", { name })] };
-      }),
-    )
-    .demandCommand(1, say(language, "cli.usage.verb"));
-
-const withGroup = (y: Cli) => y.positional("group", { type: "string", demandOption: true });
-
-function formatGrantPlans(context: Context, value: { readonly plans: readonly GrantPlanView[] }): Output {
-  const { language } = context;
-  const head = (["group", "amount", "span", "next"] as const).map((column) =>
-    say(language, `grant.head.${column}`),
-  );
-  const rows = value.plans.map(({ group: name, amount, span, next }) => [
-    name,
-    context.money(money(amount)),
-    say(language, `quota.span.${span}`),
-    next,
-  ]);
-  return { value, lines: rows.length === 0 ? [say(language, "cli.no-grants")] : formatTable(head, rows) };
+function parseUnit(text: string): { kind: UnitKind; name: string } {
+  const kind = unitKinds.find((each) => text.startsWith(`${each}:`));
+  if (kind === undefined) throw usageError("cli.usage.gift-to", { text });
+  return { kind, name: text.slice(kind.length + 1) };
 }

@@ -2,90 +2,49 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { mentionOlder } from "../../../cli/all-pages.ts";
-import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
+import { choice, command, type Context, noun, type Output, text } from "../../../cli/declare.ts";
 import { translateKeyword } from "../../../cli/keywords.ts";
-import { formatTable } from "../../../cli/text-columns.ts";
 import { isFault } from "../../../runtime/faults.ts";
+import type { Language } from "../../../words/index.ts";
 import { movementLabelOf } from "../../../words/movement-label.ts";
-import { type Language, say } from "../../../words/index.ts";
-import type { StatementRow } from "../routes/ledger.ts";
-import { mistakeCommands } from "./book-mistakes.ts";
+import { mistakeVerbs } from "./book-mistakes.ts";
 
-export const ledgerCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli.command("ledger", say(language, "cli.help.ledger"), (ledger) =>
-    mistakeCommands(ledger, run, language)
-      .command(
-        "dump",
-        say(language, "cli.help.ledger.dump"),
-        (y) => y,
-        run((context) => dump(context)),
-      )
-      .command(
-        "verify",
-        say(language, "cli.help.ledger.verify"),
-        (y) => y,
-        run((context) => verify(context)),
-      )
-      .command(
-        "statement <login>",
-        say(language, "cli.help.ledger.statement"),
-        (y) =>
-          y.positional("login", { type: "string", demandOption: true }).option("limit", {
-            type: "string",
-            requiresArg: true,
-            describe: say(language, "cli.option.limit"),
-          }),
-        run(async (context, { login, limit }) => {
-          const found = await context.client.call("GET /api/v1/ledger/statements/{login}", {
-            params: { login },
-            query: limit === undefined ? {} : { limit },
-          });
-          return {
-            value: found,
-            lines: [...formatStatement(context, found.rows), ...mentionOlder(context.language, found)],
-          };
-        }),
-      )
-      .command(
-        "archive <year> <file>",
-        say(language, "cli.help.ledger.archive"),
-        (y) =>
-          y
-            .positional("year", { type: "string", demandOption: true })
-            .positional("file", { type: "string", demandOption: true }),
-        run(async (context, { year, file }) => {
-          await context.client.save("GET /api/v1/ledger/archive", { query: { year } }, file);
-          return {
-            value: { year: Number(year), file },
-            lines: [say(context.language, "cli.archived", { file })],
-          };
-        }),
-      )
-      .command(
-        "vat [due]",
-        say(language, "cli.help.ledger.vat"),
-        (y) =>
-          y.positional("due", { choices: ["print", "payment"] as const }).option("rate", {
-            type: "string",
-            requiresArg: true,
-            describe: say(language, "cli.option.vat-rate"),
-          }),
-        run(async (context, { due, rate }) => {
-          const { version: _seen, ...before } = await context.client.call("GET /api/v1/ledger/vat-rule", {});
-          const permille =
-            rate === undefined ? before.permille : Math.round(Number(rate.replace(",", ".")) * 10);
-          const rule =
-            due === undefined
-              ? before
-              : await context.client.call("PUT /api/v1/ledger/vat-rule", { body: { due, permille } });
-          return {
-            value: rule,
-            lines: [say(context.language, `vat.due.${rule.due}`, { percent: rule.permille / 10 })],
-          };
-        }),
-      )
-      .demandCommand(1, say(language, "cli.usage.verb")),
-  );
+export const ledgerCommands = noun("ledger", [
+  ...mistakeVerbs,
+  command("dump", { run: dump }),
+  command("verify", { run: verify }),
+  command("statement <login>", {
+    options: { limit: text("cli.option.limit") },
+    route: "GET /api/v1/ledger/statements/{login}",
+    show: ({ say, list }, { rows, next }) => [
+      list(rows, "cli.no-rows", [
+        ["cli.head.date", { date: "at" }],
+        ["cli.head.kind", (row) => say(movementLabelOf(row))],
+        ["cli.head.amount", { money: "amount" }, "right"],
+        ["thing.balance", { money: "balance" }, "right"],
+        ["cli.head.reason", "reason"],
+      ]),
+      mentionOlder(say, next),
+    ],
+  }),
+  command("archive <year> <file>", {
+    route: "GET /api/v1/ledger/archive",
+    download: true,
+    json: (_, { year, file }) => ({ year: Number(year), file }),
+    done: "cli.archived",
+  }),
+  command("vat [due]", {
+    options: { due: choice(["print", "payment"]), rate: text("cli.option.vat-rate") },
+    async run({ client, say }, { due, rate }) {
+      const { version: _seen, ...before } = await client.call("GET /api/v1/ledger/vat-rule");
+      const permille = rate === undefined ? before.permille : Math.round(Number(rate.replace(",", ".")) * 10);
+      const rule = due
+        ? await client.call("PUT /api/v1/ledger/vat-rule", { body: { due, permille } })
+        : before;
+      return { value: rule, lines: say(`vat.due.${rule.due}`, { percent: rule.permille / 10 }) };
+    },
+  }),
+]);
 
 /** Prints the ledger with one row per line. It is streamed, because the ledger may be larger than memory. */
 async function dump(context: Context): Promise<Output> {
@@ -113,10 +72,9 @@ async function* streamRows(context: Context): AsyncGenerator<string> {
 
 async function verify(context: Context): Promise<Output> {
   const verdict = await context.client
-    .call("GET /api/v1/ledger/verification", {})
+    .call("GET /api/v1/ledger/verification")
     .catch((error: unknown) => openStoppedBooks(context, error).then(verifyAndClose, toDamagedVerdict));
-  if (verdict.ok)
-    return { value: verdict, lines: [say(context.language, "ledger.right", { n: verdict.rows ?? 0 })] };
+  if (verdict.ok) return { value: verdict, lines: context.say("ledger.right", { n: verdict.rows ?? 0 }) };
   return { value: verdict, lines: [verdict.sentence ?? ""], code: 1 };
 }
 
@@ -175,18 +133,18 @@ interface DumpedRow {
 const kindColumnWidth = 14;
 
 function formatRow(context: Context, row: DumpedRow): string {
-  const { language } = context;
+  const { say, money, date, language } = context;
   const moved = row.legs?.find((leg) => leg.n !== undefined)?.amount;
   const detail =
     row.kind === "job"
-      ? say(language, "cli.row-job", { n: row.impressions ?? 0, charged: context.money(row.charged ?? 0) })
+      ? say("cli.row-job", { n: row.impressions ?? 0, charged: money(row.charged ?? 0) })
       : row.kind === "audit"
         ? `${row.act ?? ""} ${row.subject ?? ""}`
         : row.reading
           ? `${row.reading.printer} ${row.reading.total}`
-          : context.money(moved ?? 0);
+          : money(moved ?? 0);
   return [
-    context.date(row.at),
+    date(row.at),
     rowLabel(language, row.kind).padEnd(kindColumnWidth),
     (row.login ?? row.named ?? row.by.name).padEnd(12),
     detail,
@@ -194,26 +152,6 @@ function formatRow(context: Context, row: DumpedRow): string {
   ]
     .join("  ")
     .trimEnd();
-}
-
-function formatStatement(context: Context, found: readonly StatementRow[]): string[] {
-  const { language } = context;
-  if (found.length === 0) return [say(language, "cli.no-rows")];
-  const head = [
-    say(language, "cli.head.date"),
-    say(language, "cli.head.kind"),
-    say(language, "cli.head.amount"),
-    say(language, "thing.balance"),
-    say(language, "cli.head.reason"),
-  ];
-  const rows = found.map((row) => [
-    context.date(row.at),
-    say(language, movementLabelOf(row)),
-    context.money(row.amount),
-    context.money(row.balance),
-    row.reason ?? "",
-  ]);
-  return formatTable(head, rows, ["left", "left", "right", "right"]);
 }
 
 /** Names the kind of a ledger row; an unknown keyword is shown as it is. */

@@ -1,18 +1,9 @@
 // Command `transfer`: lets users give credit to each other, or stops it.
-import type { Cli, RunCommand } from "../../../cli/context.ts";
-import { type Language, say } from "../../../words/index.ts";
+import { command, onOrOff } from "../../../cli/declare.ts";
 
-export const transferCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli.command(
-    "transfer <state>",
-    say(language, "cli.help.transfer"),
-    (y) => y.positional("state", { type: "string", choices: ["on", "off"], demandOption: true }),
-    run(async (context, { state }) => {
-      const open = state === "on";
-      await context.client.call("PUT /api/v1/transfers", { body: { open } });
-      return {
-        value: { open },
-        lines: [say(context.language, open ? "cli.transfers-on" : "cli.transfers-off")],
-      };
-    }),
-  );
+export const transferCommand = command("transfer <state>", {
+  options: { state: onOrOff.as("open") },
+  route: "PUT /api/v1/transfers",
+  json: (_, { open }) => ({ open }),
+  show: ({ say }, _, { open }) => say(open ? "cli.transfers-on" : "cli.transfers-off"),
+});

@@ -5,7 +5,7 @@ import { access, lstat, readdir, statfs } from "node:fs/promises";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import type { Context, Settings } from "../../../cli/context.ts";
+import type { Context, Settings } from "../../../cli/declare.ts";
 import { findProgram, findSandbox, rateSandbox } from "../../../runtime/sandbox.ts";
 import type { Key } from "../../../words/en.ts";
 import { formatDate } from "../../../words/format.ts";

@@ -1,22 +1,16 @@
 // The `doctor` command, which lists problems and their remedies. It checks the local machine, and asks the
 // running box for its own findings.
-
-import type { Cli, Context, Output, RunCommand, Settings } from "../../../cli/context.ts";
+import { command, type Context, type Lines, type Output, type Settings, text } from "../../../cli/declare.ts";
 import { isFault } from "../../../runtime/faults.ts";
 import type { Key } from "../../../words/en.ts";
-import { type Language, say } from "../../../words/index.ts";
 import { fill } from "../../../words/say.ts";
 import type { FindingView, StatusView } from "../routes/status.ts";
 import { checkMachine } from "./doctor-machine-checks.ts";
 
-export const doctorCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli.command(
-    "doctor",
-    say(language, "cli.help.doctor"),
-    (y) =>
-      y.option("config", { type: "string", requiresArg: true, describe: say(language, "cli.option.config") }),
-    run((context, { config }) => runDoctor(context, config)),
-  );
+export const doctorCommand = command("doctor", {
+  options: { config: text("cli.option.config") },
+  run: (context, { config }) => runDoctor(context, config),
+});
 
 type Device = StatusView["devices"][number];
 
@@ -36,16 +30,16 @@ async function runDoctor(context: Context, config: string | undefined): Promise<
   const drivers = settings?.drivers ?? [];
   const needs = findings.filter((finding) => finding.level === "needs");
   const advice = findings.filter((finding) => finding.level === "advice");
-  const { language } = context;
+  const { say } = context;
   const lines = [
-    ...formatEquipment(language, devices, drivers),
+    formatEquipment(context, devices, drivers),
     ...needs.flatMap((finding) => [`✗ ${finding.sentence}`, `  → ${finding.remedy}`]),
     ...advice.flatMap((finding) => [`· ${finding.sentence}`, `  → ${finding.remedy}`]),
     findings.length === 0
-      ? say(language, "cli.doctor-well")
+      ? say("cli.doctor-well")
       : needs.length === 0
-        ? say(language, "cli.doctor-advice", { n: advice.length })
-        : say(language, "cli.doctor-needs", { n: needs.length }),
+        ? say("cli.doctor-advice", { n: advice.length })
+        : say("cli.doctor-needs", { n: needs.length }),
   ];
   return {
     value: { ok: needs.length === 0, running: typeof box !== "string", findings, devices, drivers },
@@ -56,16 +50,14 @@ async function runDoctor(context: Context, config: string | undefined): Promise<
 
 /** Formats the lines that list the attached devices and the available device drivers. */
 function formatEquipment(
-  language: Language,
+  { say, language }: Context,
   devices: readonly Device[],
   drivers: readonly string[],
-): string[] {
-  const deviceList = devices
-    .map(({ name, state }) => fill(language, `cli.device-${state}` as Key, { name }))
-    .join(", ");
+): Lines {
+  const states = devices.map(({ name, state }) => fill(language, `cli.device-${state}` as Key, { name }));
   return [
-    ...(devices.length === 0 ? [] : [say(language, "cli.doctor-devices", { devices: deviceList })]),
-    ...(drivers.length === 0 ? [] : [say(language, "cli.doctor-drivers", { drivers: drivers.join(", ") })]),
+    devices.length > 0 && say("cli.doctor-devices", { devices: states.join(", ") }),
+    drivers.length > 0 && say("cli.doctor-drivers", { drivers: drivers.join(", ") }),
   ];
 }
 
@@ -85,8 +77,8 @@ const answerTimeoutMs = 4_000;
 async function fetchBoxReport(context: Context): Promise<BoxReport | "absent" | "silent"> {
   const client = context.clientWithin(answerTimeoutMs);
   try {
-    const { findings } = await client.call("GET /api/v1/findings", {});
-    const { devices } = await client.call("GET /api/v1/status", {});
+    const { findings } = await client.call("GET /api/v1/findings");
+    const { devices } = await client.call("GET /api/v1/status");
     return { findings, devices };
   } catch (error) {
     if (!context.local) throw error;

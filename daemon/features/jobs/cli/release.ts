@@ -1,9 +1,8 @@
 // Releases a job from the command line, and waits for its end.
+import { type Arguments, type Context, flag, type Output, text } from "../../../cli/declare.ts";
 import { BoxUnreachable, ProblemAnswer } from "../../../cli/client.ts";
-import type { Cli, Context, Output } from "../../../cli/context.ts";
-import { parsePurseArgument } from "../../../cli/purses.ts";
-import { defined } from "../../../domain/defined.ts";
-import { type Language, say } from "../../../words/index.ts";
+import { parsePurse } from "../../../cli/purses.ts";
+import type { Language } from "../../../words/index.ts";
 import { purseLabel } from "../../../words/purses.ts";
 import { reviewSentence } from "../../../words/reasons.ts";
 import type { JobView } from "../routes/jobs.ts";
@@ -16,46 +15,25 @@ const pollIntervalMs = 500;
  */
 const releaseWaitMs = 15 * 60_000;
 
-export const withReleaseOptions = (y: Cli, language: Language) =>
-  y
-    .positional("id", { type: "string", demandOption: true })
-    .option("printer", {
-      type: "string",
-      demandOption: true,
-      requiresArg: true,
-      describe: say(language, "cli.option.printer"),
-    })
-    .option("activity", {
-      type: "string",
-      requiresArg: true,
-      describe: say(language, "cli.option.job-activity"),
-    })
-    .option("purse", {
-      type: "string",
-      requiresArg: true,
-      describe: say(language, "cli.option.purse"),
-    })
-    .option("pay", { type: "boolean", default: false, describe: say(language, "cli.option.pay") })
-    .option("wait", { type: "boolean", default: true, describe: say(language, "cli.option.wait") });
-
-interface ReleaseOrder {
-  readonly printer: string;
-  readonly activity?: string | undefined;
-  readonly purse?: string | undefined;
-  readonly pay: boolean;
-}
+export const releaseOptions = {
+  printer: text("cli.option.printer").required(),
+  activity: text("cli.option.job-activity"),
+  purse: text("cli.option.purse").parse(parsePurse),
+  pay: flag("cli.option.pay").default(false),
+  wait: flag("cli.option.wait").default(true),
+};
+type ReleaseOrder = Arguments<typeof releaseOptions>;
 
 /**
  * Releases a job at the price that it has now. A price that a cut has raised is accepted only with `pay`. Offered
  * pages depend on the activity and the purse, so the price is not known before they are set.
  */
 async function requestRelease(context: Context, { id, price, offer }: JobView, order: ReleaseOrder) {
-  const { printer, activity, pay } = order;
-  const purse = order.purse === undefined ? undefined : parsePurseArgument(context, order.purse);
+  const { printer, activity, purse, pay } = order;
   const request = (shown: number | undefined) =>
     context.client.call("POST /api/v1/jobs/{job}/release", {
       params: { job: id },
-      body: { printer, ...defined({ shown, activity, purse }) },
+      body: { printer, shown, activity, purse },
       once: context.newKey(),
     });
   try {
@@ -68,36 +46,28 @@ async function requestRelease(context: Context, { id, price, offer }: JobView, o
 }
 
 /** Releases a job and, with `wait`, polls until it ends, because its cost is known only then. */
-export async function release(
-  context: Context,
-  before: JobView,
-  order: ReleaseOrder,
-  wait: boolean,
-): Promise<Output> {
-  const { language, client, io } = context;
+export async function release(context: Context, before: JobView, order: ReleaseOrder): Promise<Output> {
+  const { client, io, say, money } = context;
   const job = before.id;
-  const { printer } = order;
+  const { printer, wait } = order;
   const reserved = await requestRelease(context, before, order);
   const value = { ...before, ...reserved };
   if (!wait)
-    return {
-      value,
-      lines: [say(language, "cli.job-released", { printer, reserved: context.money(reserved.reserved) })],
-    };
+    return { value, lines: say("cli.job-released", { printer, reserved: money(reserved.reserved) }) };
   const deadline = io.clock.monotonic() + releaseWaitMs;
   let lastStop: string | undefined;
   while (io.clock.monotonic() < deadline) {
     const current = await client.call("GET /api/v1/jobs/{job}", { params: { job }, query: {} });
     if (current.endedAt !== undefined) return formatEndedJob(context, current);
-    if (current.held) return { value: current, lines: [say(language, "cli.job-held-again")], code: 1 };
+    if (current.held) return { value: current, lines: say("cli.job-held-again"), code: 1 };
     // A stopped printer keeps the job for minutes, so say why nothing happens.
     const stop = current.state === "processing-stopped" ? current.sentence : undefined;
     if (stop !== undefined && stop !== lastStop)
-      io.stderr.write(`${stop} ${say(language, "cli.rest.waiting", { number: formatJobNumber(before) })}\n`);
+      io.stderr.write(`${stop} ${say("cli.rest.waiting", { number: formatJobNumber(before) })}\n`);
     lastStop = stop;
     await io.clock.sleep(pollIntervalMs);
   }
-  return { value, lines: [say(language, "cli.job-still-printing", { number: formatJobNumber(before) })] };
+  return { value, lines: say("cli.job-still-printing", { number: formatJobNumber(before) }) };
 }
 
 /**
@@ -109,16 +79,12 @@ export function rethrowAsUnknownOutcome(error: unknown): never {
   throw gone ? new BoxUnreachable("meanwhile", { where: error.where, cause: error }) : error;
 }
 
-function formatEndedJob(context: Context, job: JobView): Output {
+function formatEndedJob({ say, money, language }: Context, job: JobView): Output {
   const lines = [
-    say(context.language, "cli.job-printed", {
-      n: job.impressions ?? 0,
-      charged: context.money(job.charged ?? 0),
-    }),
+    say("cli.job-printed", { n: job.impressions ?? 0, charged: money(job.charged ?? 0) }),
+    job.purse && say("purse.paid-by", { payer: purseLabel(language, job.purse) }),
+    job.review && describeReview(language, job.review),
   ];
-  if (job.purse !== undefined)
-    lines.push(say(context.language, "purse.paid-by", { payer: purseLabel(context.language, job.purse) }));
-  if (job.review !== undefined) lines.push(describeReview(context.language, job.review));
   return { value: job, lines, code: job.state === "completed" ? 0 : 1 };
 }
 

@@ -1,30 +1,25 @@
 // Declares and parses the options that the `lease` commands share.
-import { type Cli, type Context, UsageError } from "../../../cli/context.ts";
+import { type Context, type Help, type Option, text, usageError } from "../../../cli/declare.ts";
 import { parseDateCell } from "../../../runtime/sheets/cells.ts";
-import { fill, type Key, type Language, say } from "../../../words/index.ts";
+import { readClickPrice } from "../../../words/clicks.ts";
 
-export const withPrinter = (y: Cli) => y.positional("printer", { type: "string", demandOption: true });
-
-export const textOption = (language: Language, key: Key) =>
-  ({ type: "string", requiresArg: true, describe: fill(language, key, {}) }) as const;
-
-/** Parses an option, if it was given. Throws a usage error that shows the expected form. */
-export function parseOption<Value>(
-  { language }: Context,
-  text: string | undefined,
-  read: (text: string) => Value | undefined,
+/** An option whose usage error shows the expected form. */
+export const figure = <Value>(
+  help: Help,
+  read: (typed: string, context: Context) => Value | undefined,
   example: string,
-): Value | undefined {
-  if (text === undefined) return undefined;
-  const value = read(text);
-  if (value === undefined) throw new UsageError(say(language, "cli.usage.lease", { text, example }));
-  return value;
+): Option<Value> =>
+  text(help).parse<Value>((typed, context) => {
+    const value = read(typed, context);
+    if (value === undefined) throw usageError("cli.usage.lease", { text: typed, example });
+    return value;
+  });
+
+function readDay(typed: string, { language }: Context): string | undefined {
+  const read = parseDateCell(typed, language === "fr" ? "day-first" : undefined);
+  return read === "either" ? undefined : read;
 }
 
-export function parseDayOption(context: Context, text: string | undefined): string | undefined {
-  const readDay = (typed: string): string | undefined => {
-    const day = parseDateCell(typed, context.language === "fr" ? "day-first" : undefined);
-    return day === "either" ? undefined : day;
-  };
-  return parseOption(context, text, readDay, "2027-03-31");
-}
+export const day = (help: Help): Option<string> => figure(help, readDay, "2027-03-31");
+export const blackPrice = figure("lease.price.black", readClickPrice, "0.00385").as("blackPerThousand");
+export const colorPrice = figure("lease.price.color", readClickPrice, "0.0385").as("colorPerThousand");

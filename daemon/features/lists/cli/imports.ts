@@ -1,186 +1,116 @@
 // Command `import`: imports users from a spreadsheet file, lists recent imports, or undoes one.
-
-import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
-import { formatSkippedInput, readFileArgument } from "../../../cli/list-files.ts";
-import { formatTable } from "../../../cli/text-columns.ts";
-import { type Span, spans } from "../../../domain/calendar.ts";
-import { defined } from "../../../domain/defined.ts";
-import { type Language, say } from "../../../words/index.ts";
-import { parseCreditOptions, withCreditOptions } from "../../credit/cli.ts";
-import { importWithSlips, refuseSlipOptions, withSlipOptions } from "./slips.ts";
-import { type AccountUnit, accountUnits } from "../shared-accounts.ts";
 import {
-  formatReading,
-  parseReadingOptions,
-  sendList,
-  withReadingOptions,
-  writeModelList,
-} from "./list-reading.ts";
+  choice,
+  command,
+  type Context,
+  dryRunOption,
+  type Fields,
+  type Output,
+  text,
+  usageError,
+} from "../../../cli/declare.ts";
+import { formatSkippedInput, readFileArgument } from "../../../cli/list-files.ts";
+import { spans } from "../../../domain/calendar.ts";
+import { creditOptions } from "../../credit/cli.ts";
+import { accountUnits } from "../shared-accounts.ts";
+import { formatReading, readingOptions, sendList, writeModelList } from "./list-reading.ts";
+import { importWithSlips, slipOptions } from "./slips.ts";
 
-/** Adds the command `import` to the parser. */
-export const importCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli.command(
-    "import [file]",
-    say(language, "cli.help.import"),
-    (y) =>
-      withSlipOptions(withReadingOptions(withCreditOptions(y, language), language), language)
-        .positional("file", { type: "string", describe: say(language, "cli.option.list") })
-        .option("group", {
-          type: "string",
-          requiresArg: true,
-          describe: say(language, "cli.option.list-group"),
-        })
-        .option("model", {
-          type: "string",
-          requiresArg: true,
-          describe: say(language, "cli.option.list-model"),
-        })
-        .option("from", {
-          choices: ["list", "gespage", "papercut"] as const,
-          requiresArg: true,
-          describe: say(language, "cli.option.credit-from"),
-        })
-        .option("accounts", {
-          choices: accountUnits,
-          requiresArg: true,
-          describe: say(language, "cli.option.accounts"),
-        })
-        .option("period", {
-          choices: spans,
-          describe: say(language, "cli.option.accounts-period"),
-        })
-        .option("dry-run", { type: "boolean", describe: say(language, "cli.option.dry-run") })
-        .option("undo", { type: "string", requiresArg: true, describe: say(language, "cli.option.undo") })
-        .option("login", {
-          type: "string",
-          requiresArg: true,
-          describe: say(language, "cli.option.undo-login"),
-        }),
-    run(
-      (
-        context,
-        {
-          file,
-          model,
-          group,
-          from,
-          accounts: kind,
-          period: span,
-          "dry-run": dryRun = false,
-          undo,
-          login,
-          ...args
-        },
-      ) => {
-        if (file !== undefined && undo !== undefined) throw new UsageError(say(language, "cli.usage.import"));
-        if (file === undefined || kind !== undefined) refuseSlipOptions(language, args);
-        if (model !== undefined) return writeModelList(context, model);
-        if (undo !== undefined) return undoImport(context, undo, login);
-        if (file !== undefined && kind !== undefined)
-          return importAccounts(context, file, { dryRun, kind, ...defined({ columns: args.columns, span }) });
-        if (file === undefined) return listPastImports(context);
-        const options = {
-          ...defined({ from, group }),
-          ...parseReadingOptions(args),
-          ...parseCreditOptions(context, args),
-        };
-        return importWithSlips(context, { ...args, dryRun }, () =>
-          importList(context, file, { dryRun, ...options }),
-        );
-      },
-    ),
-  );
-
-interface ImportOptions
-  extends ReturnType<typeof parseCreditOptions>,
-    ReturnType<typeof parseReadingOptions> {
-  readonly group?: string;
-  readonly from?: "list" | "gespage" | "papercut";
-  readonly dryRun: boolean;
-}
+export const importCommand = command("import [file]", {
+  options: {
+    file: text("cli.option.list"),
+    ...creditOptions,
+    ...readingOptions,
+    ...slipOptions,
+    group: text("cli.option.list-group"),
+    model: text("cli.option.list-model"),
+    from: choice(["list", "gespage", "papercut"], "cli.option.credit-from"),
+    accounts: choice(accountUnits, "cli.option.accounts").as("kind"),
+    period: choice(spans, "cli.option.accounts-period").bare().as("span"),
+    "dry-run": dryRunOption,
+    undo: text("cli.option.undo"),
+    login: text("cli.option.undo-login"),
+  },
+  run(context, { file, model, kind, span, dryRun = false, undo, login, slips, mailLinks, ...query }) {
+    if (file !== undefined && undo !== undefined) throw usageError("cli.usage.import");
+    const importsPeople = file !== undefined && kind === undefined;
+    if (!importsPeople && (slips !== undefined || mailLinks)) throw usageError("cli.usage.import-slips");
+    if (model !== undefined) return writeModelList(context, model);
+    if (undo !== undefined) return undoImport(context, undo, login);
+    if (file === undefined) return listPastImports(context);
+    if (kind) return importAccounts(context, file, dryRun, { kind, span, columns: query.columns });
+    return importWithSlips(context, { slips, mailLinks, dryRun }, () =>
+      importList(context, file, dryRun, query),
+    );
+  },
+});
 
 async function importList(
   context: Context,
   file: string,
-  { dryRun, ...query }: ImportOptions,
+  dryRun: boolean,
+  query: Fields<"POST /api/v1/imports">,
 ): Promise<Output> {
-  const { client, language } = context;
-  const request = { document: await readFileArgument(context, file), query };
+  const { client, say, money } = context;
+  const request = { document: await readFileArgument(file), query };
   const preview = () => client.call("POST /api/v1/imports/preview", request);
-  const answer = dryRun
+  const value = dryRun
     ? await sendList(context, preview, preview)
     : await sendList(context, () => client.call("POST /api/v1/imports", request), preview);
-  const { added, changed, unchanged, refused, credit } = answer;
-  return {
-    value: answer,
-    lines: [
-      ...formatReading(language, answer),
-      say(language, dryRun ? "cli.import.would" : "cli.import.done", { added, changed, unchanged }),
-      ...(credit
-        ? (["listed", "before", "after"] as const).map(
-            (sum) => `${say(language, `import.credit.${sum}`)}: ${context.money(credit[sum])}`,
-          )
-        : []),
-      ...("pins" in answer && answer.pins > 0 ? [say(language, "import.pins", { n: answer.pins })] : []),
-      ...formatSkippedInput(language, answer.ignored, refused),
-    ],
-  };
-}
-
-interface AccountOptions extends Pick<ImportOptions, "columns" | "dryRun"> {
-  readonly kind: AccountUnit;
-  readonly span?: Span;
+  const { credit } = value;
+  const lines = [
+    formatReading(context, value),
+    say(dryRun ? "cli.import.would" : "cli.import.done", value),
+    credit &&
+      (["listed", "before", "after"] as const).map(
+        (sum) => `${say(`import.credit.${sum}`)}: ${money(credit[sum])}`,
+      ),
+    "pins" in value && value.pins > 0 && say("import.pins", { n: value.pins }),
+    formatSkippedInput(say, value.refused, value.ignored),
+  ];
+  return { value, lines };
 }
 
 async function importAccounts(
-  context: Context,
+  { client, say, money }: Context,
   file: string,
-  { dryRun, ...query }: AccountOptions,
+  dryRun: boolean,
+  query: Fields<"POST /api/v1/imports/accounts">,
 ): Promise<Output> {
-  const { client, language } = context;
-  const request = { document: await readFileArgument(context, file), query };
-  const answer = dryRun
-    ? await client.call("POST /api/v1/imports/accounts/preview", request)
-    : await client.call("POST /api/v1/imports/accounts", request);
-  const { added, changed, unchanged, members, unlimited, refused, credit } = answer;
-  return {
-    value: answer,
-    lines: [
-      say(language, dryRun ? "cli.import.would" : "cli.import.done", { added, changed, unchanged }),
-      say(language, "import.accounts.members", { n: members }),
-      ...(unlimited > 0 ? [say(language, "import.accounts.unlimited", { n: unlimited })] : []),
-      `${say(language, "import.credit.listed")}: ${context.money(credit.listed)}`,
-      ...(["before", "after"] as const).map(
-        (sum) => `${say(language, `import.accounts.credit.${sum}`)}: ${context.money(credit[sum])}`,
-      ),
-      ...formatSkippedInput(language, answer.ignored, refused),
+  const request = { document: await readFileArgument(file), query };
+  const value = await client.call(`POST /api/v1/imports/accounts${dryRun ? "/preview" : ""}`, request);
+  const { members, unlimited, credit } = value;
+  const lines = [
+    say(dryRun ? "cli.import.would" : "cli.import.done", value),
+    say("import.accounts.members", { n: members }),
+    unlimited > 0 && say("import.accounts.unlimited", { n: unlimited }),
+    `${say("import.credit.listed")}: ${money(credit.listed)}`,
+    `${say("import.accounts.credit.before")}: ${money(credit.before)}`,
+    `${say("import.accounts.credit.after")}: ${money(credit.after)}`,
+    formatSkippedInput(say, value.refused, value.ignored),
+  ];
+  return { value, lines };
+}
+
+async function listPastImports({ client, say, list }: Context): Promise<Output> {
+  const { imports, pins } = await client.call("GET /api/v1/imports");
+  const table = list(imports, "cli.import.none", [
+    [{ text: "id" }, "id"],
+    ["cli.head.date", { date: "at" }],
+    [
+      "",
+      ({ units, ...counts }) =>
+        units === undefined ? say("import.past.counts", counts) : say("import.accounts.past", { n: units }),
     ],
-  };
-}
-
-async function listPastImports(context: Context): Promise<Output> {
-  const { client, language } = context;
-  const { imports, pins } = await client.call("GET /api/v1/imports", {});
-  const rows = imports.map(({ id, at, added, changed, units, partial }) => [
-    id,
-    context.date(at),
-    units === undefined
-      ? say(language, "import.past.counts", { added, changed })
-      : say(language, "import.accounts.past", { n: units }),
-    partial ? say(language, "import.past.partial") : "",
+    ["", ({ partial }) => partial && say("import.past.partial")],
   ]);
-  const head = ["id", say(language, "cli.head.date"), "", ""];
-  const lines = rows.length === 0 ? [say(language, "cli.import.none")] : formatTable(head, rows);
-  return {
-    value: imports,
-    lines: pins === 0 ? lines : [...lines, say(language, "import.pins", { n: pins })],
-  };
+  return { value: imports, lines: [table, pins > 0 && say("import.pins", { n: pins })] };
 }
 
-async function undoImport({ client, language }: Context, id: string, login?: string): Promise<Output> {
+async function undoImport({ client, say }: Context, id: string, login?: string): Promise<Output> {
   const answer = await client.call("DELETE /api/v1/imports/{import}", {
     params: { import: id },
-    query: login === undefined ? {} : { login },
+    query: { login },
   });
-  return { value: answer, lines: [say(language, "cli.import.undone", answer)] };
+  return { value: answer, lines: say("cli.import.undone", answer) };
 }

@@ -1,109 +1,48 @@
 // Commands `card`, `code`, `pin` and `password`, which set users' credentials. The box stores only hashes and
 // never shows them.
-
-import { withLogin } from "../../../cli/arguments.ts";
-import type { Cli, RunCommand } from "../../../cli/context.ts";
+import { command, noun } from "../../../cli/declare.ts";
 import { promptLine } from "../../../cli/input.ts";
-import { parseUntil } from "../../../cli/until.ts";
-import { type Language, say } from "../../../words/index.ts";
-import { toUserOutput } from "./users.ts";
+import { untilOption } from "../../../cli/until.ts";
+import { reportChange } from "./users.ts";
 
-export const credentialCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli
-    .command("card", say(language, "cli.help.card"), (card) => cardVerbs(card, run, language))
-    .command("code", say(language, "cli.help.code"), (code) =>
-      code
-        .command(
-          "set <login> <code>",
-          say(language, "cli.help.code"),
-          (y) => withLogin(y).positional("code", { type: "string", demandOption: true }),
-          run(async (context, { login, code: typed }) => {
-            const user = await context.client.call("PUT /api/v1/users/{login}/code", {
-              params: { login },
-              body: { code: typed },
-            });
-            return toUserOutput(context, "cli.code-set", user);
-          }),
-        )
-        .demandCommand(1, say(language, "cli.usage.verb")),
-    )
-    .command("pin", say(language, "cli.help.pin"), (pin) =>
-      pin
-        .command(
-          "set <login> <pin>",
-          say(language, "cli.help.pin"),
-          (y) => withLogin(y).positional("pin", { type: "string", demandOption: true }),
-          run(async (context, { login, pin: typed }) => {
-            const user = await context.client.call("PUT /api/v1/users/{login}/pin", {
-              params: { login },
-              body: { pin: typed },
-            });
-            return toUserOutput(context, "cli.pin-set", user);
-          }),
-        )
-        .demandCommand(1, say(language, "cli.usage.verb")),
-    )
-    .command("password", say(language, "cli.help.password"), (password) =>
-      password
-        .command(
-          "set <login>",
-          say(language, "cli.help.password"),
-          withLogin,
-          run(async (context, { login }) => {
-            const typed = await promptLine(context, say(context.language, "cli.password-ask", { login }));
-            const user = await context.client.call("PUT /api/v1/users/{login}/password", {
-              params: { login },
-              body: { password: typed },
-            });
-            return toUserOutput(context, "cli.password-set", user);
-          }),
-        )
-        .demandCommand(1, say(language, "cli.usage.verb")),
-    );
-
-const cardVerbs = (card: Cli, run: RunCommand, language: Language): Cli =>
-  card
-    .command(
-      "add <login> <number>",
-      say(language, "cli.help.card.add"),
-      (y) =>
-        withNumber(y).option("until", {
-          type: "string",
-          requiresArg: true,
-          describe: say(language, "cli.option.until"),
-        }),
-      run(async (context, { login, number, until }) => {
-        const end = until === undefined ? {} : { endsAt: parseUntil(context, until) };
-        const user = await context.client.call("POST /api/v1/users/{login}/cards", {
-          params: { login },
-          body: { number, ...end },
-        });
-        return toUserOutput(context, "cli.card-added", user);
+export const credentialCommands = [
+  noun("card", [
+    command("add <login> <number>", {
+      options: { until: untilOption },
+      route: "POST /api/v1/users/{login}/cards",
+      show: reportChange("cli.card-added"),
+    }),
+    command("remove <login> <number>", {
+      route: "POST /api/v1/users/{login}/cards/remove",
+      show: reportChange("cli.card-removed"),
+    }),
+    command("confirm <login>", {
+      route: "POST /api/v1/users/{login}/confirmation",
+      show: reportChange("cli.cards-confirmed"),
+    }),
+  ]),
+  noun("code", [
+    command("set <login> <code>", {
+      help: "cli.help.code",
+      route: "PUT /api/v1/users/{login}/code",
+      show: reportChange("cli.code-set"),
+    }),
+  ]),
+  noun("pin", [
+    command("set <login> <pin>", {
+      help: "cli.help.pin",
+      route: "PUT /api/v1/users/{login}/pin",
+      show: reportChange("cli.pin-set"),
+    }),
+  ]),
+  noun("password", [
+    command("set <login>", {
+      help: "cli.help.password",
+      route: "PUT /api/v1/users/{login}/password",
+      input: async ({ login }, context) => ({
+        password: await promptLine(context, context.say("cli.password-ask", { login })),
       }),
-    )
-    .command(
-      "remove <login> <number>",
-      say(language, "cli.help.card.remove"),
-      withNumber,
-      run(async (context, { login, number }) => {
-        const user = await context.client.call("POST /api/v1/users/{login}/cards/remove", {
-          params: { login },
-          body: { number },
-        });
-        return toUserOutput(context, "cli.card-removed", user);
-      }),
-    )
-    .command(
-      "confirm <login>",
-      say(language, "cli.help.card.confirm"),
-      withLogin,
-      run(async (context, { login }) => {
-        const user = await context.client.call("POST /api/v1/users/{login}/confirmation", {
-          params: { login },
-        });
-        return toUserOutput(context, "cli.cards-confirmed", user);
-      }),
-    )
-    .demandCommand(1, say(language, "cli.usage.verb"));
-
-const withNumber = (y: Cli) => withLogin(y).positional("number", { type: "string", demandOption: true });
+      show: reportChange("cli.password-set"),
+    }),
+  ]),
+];

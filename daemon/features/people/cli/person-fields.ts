@@ -1,33 +1,31 @@
 // Command-line options for a person's profile fields, generated from the table that defines those fields.
-import type { Argv } from "yargs";
+import { type Fields, flag, type Option, text } from "../../../cli/declare.ts";
 import { splitList } from "../../../cli/input.ts";
-import { defined } from "../../../domain/defined.ts";
 import {
-  mapFields,
-  type PersonProfile,
+  type PersonFieldName,
   personFieldNames,
   personFields,
 } from "../../../domain/people/person-fields.ts";
-import { type Language, say } from "../../../words/index.ts";
 
-/** Adds one command-line option for each profile field to a command. */
-export function addFieldOptions<T>(command: Argv<T>, language: Language): Argv<T> {
-  for (const { kind, flag } of Object.values(personFields)) {
-    const describe = say(language, `cli.option.${flag}`);
-    command.option(
-      flag,
-      kind === "switch" ? { type: "boolean", describe } : { type: "string", requiresArg: true, describe },
-    );
-  }
-  return command;
-}
+type FieldOptions = {
+  readonly [Name in PersonFieldName as (typeof personFields)[Name]["flag"]]: Option<
+    Fields<"POST /api/v1/users">[Name],
+    undefined,
+    Name
+  >;
+};
 
-/** Collects the profile fields that were given as command-line options. */
-export function readFieldOptions(args: object): PersonProfile {
-  const values = mapFields(personFieldNames, (name) => {
-    const { kind, flag } = personFields[name];
-    const value: unknown = Reflect.get(args, flag);
-    return kind === "units" && value !== undefined ? splitList(value as string) : value;
-  });
-  return defined(values) as PersonProfile;
-}
+export const fieldOptions = Object.fromEntries(
+  personFieldNames.map((name) => {
+    const field = personFields[name];
+    const help = `cli.option.${field.flag}` as const;
+
+    const option: Option<unknown> =
+      field.kind === "switch"
+        ? flag(help)
+        : field.kind === "units"
+          ? text(help).parse(splitList)
+          : text(help);
+    return [field.flag, option.as(name)];
+  }),
+) as FieldOptions;

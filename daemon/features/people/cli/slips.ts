@@ -1,66 +1,44 @@
 // Command `slips`, and the options by which `import` gives slips to the people of its list.
 import { open, rm } from "node:fs/promises";
-import { readAllPages } from "../../../cli/all-pages.ts";
-import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
+import {
+  command,
+  type Context,
+  dryRunOption,
+  flag,
+  type Output,
+  type Say,
+  text,
+  usageError,
+} from "../../../cli/declare.ts";
 import { defined } from "../../../domain/defined.ts";
-import { type Language, say } from "../../../words/index.ts";
 import type { SlipOrder, SlipResult } from "../routes/slips.ts";
+import { readUsers } from "./users.ts";
 
 const maxShownLogins = 10;
 
-export const slipCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli.command(
-    "slips [logins..]",
-    say(language, "cli.help.slips"),
-    (y) =>
-      y
-        .positional("logins", { type: "string", array: true })
-        .option("department", {
-          type: "string",
-          requiresArg: true,
-          describe: say(language, "cli.option.slips-department"),
-        })
-        .option("group", {
-          type: "string",
-          requiresArg: true,
-          describe: say(language, "cli.option.slips-group"),
-        })
-        .option("pdf", { type: "string", requiresArg: true, describe: say(language, "cli.option.slips-pdf") })
-        .option("mail", { type: "boolean", describe: say(language, "cli.option.slips-mail") })
-        .option("reset", { type: "boolean", describe: say(language, "cli.option.slips-reset") })
-        .option("again", { type: "boolean", describe: say(language, "cli.option.slips-again") })
-        .option("codes", { type: "boolean", describe: say(language, "cli.option.slips-codes") })
-        .option("dry-run", { type: "boolean", describe: say(language, "cli.option.dry-run") }),
-    run(
-      async (
-        context,
-        { logins = [], department, group, pdf, mail = false, reset, again, codes, ...args },
-      ) => {
-        const named = [logins.length > 0, department !== undefined, group !== undefined].filter(Boolean);
-        if (named.length !== 1 || mail === (pdf !== undefined))
-          throw new UsageError(say(language, "cli.usage.slips"));
-        if (reset && logins.length === 0) throw new UsageError(say(language, "cli.usage.slips-reset"));
-        const people =
-          logins.length > 0 ? logins : await listMembers(context, defined({ department, group }));
-        await using delivery = await openSlipDelivery(context, pdf, args["dry-run"] ?? false);
-        return await delivery.give({
-          logins: people,
-          reset: reset ? logins : [],
-          ...defined({ again, codes }),
-        });
-      },
-    ),
-  );
-
-async function listMembers(
-  { client }: Context,
-  unit: { department?: string; group?: string },
-): Promise<string[]> {
-  const pages = await readAllPages((paging) =>
-    client.call("GET /api/v1/users", { query: { ...unit, ...paging } }),
-  );
-  return pages.flatMap(({ users }) => users.map(({ login }) => login));
-}
+export const slipCommand = command("slips [logins..]", {
+  options: {
+    department: text("cli.option.slips-department"),
+    group: text("cli.option.slips-group"),
+    pdf: text("cli.option.slips-pdf"),
+    mail: flag("cli.option.slips-mail"),
+    reset: flag("cli.option.slips-reset"),
+    again: flag("cli.option.slips-again"),
+    codes: flag("cli.option.slips-codes"),
+    "dry-run": dryRunOption,
+  },
+  async run(context, { logins, department, group, pdf, mail = false, reset, dryRun = false, ...order }) {
+    const named = [logins.length > 0, department !== undefined, group !== undefined].filter(Boolean);
+    if (named.length !== 1 || mail === (pdf !== undefined)) throw usageError("cli.usage.slips");
+    if (reset && logins.length === 0) throw usageError("cli.usage.slips-reset");
+    const people =
+      logins.length > 0
+        ? logins
+        : (await readUsers(context, { department, group })).users.map(({ login }) => login);
+    await using delivery = await openSlipDelivery(context, pdf, dryRun);
+    return await delivery.give({ logins: people, reset: reset ? logins : [], ...defined(order) });
+  },
+});
 
 interface SlipDelivery extends AsyncDisposable {
   give(order: Pick<SlipOrder, "logins"> & Partial<SlipOrder>): Promise<Output>;
@@ -71,13 +49,13 @@ interface SlipDelivery extends AsyncDisposable {
  * cannot be written are lost. For the same reason an existing file is never replaced.
  */
 export async function openSlipDelivery(
-  { client, language }: Context,
+  { client, say }: Context,
   file: string | undefined,
   isDryRun: boolean,
 ): Promise<SlipDelivery> {
   const refuseFile = ({ code }: NodeJS.ErrnoException): never => {
     const key = code === "EEXIST" ? "cli.slips.file-exists" : "cli.slips.file-unwritable";
-    throw new UsageError(say(language, key, { file: file ?? "" }));
+    throw usageError(key, { file: file ?? "" });
   };
   const handle = file === undefined || isDryRun ? undefined : await open(file, "wx", 0o600).catch(refuseFile);
   let isWritten = false;
@@ -93,7 +71,7 @@ export async function openSlipDelivery(
       const key = given === 0 ? "slips.none" : isDryRun ? "slips.would" : done;
       return {
         value: { given, skipped, ...(isWritten ? { file } : {}) },
-        lines: [say(language, key, { n: given, file: file ?? "" }), ...formatSkipped(language, skipped)],
+        lines: [say(key, { n: given, file: file ?? "" }), formatSkipped(say, skipped)],
       };
     },
     async [Symbol.asyncDispose]() {
@@ -103,11 +81,11 @@ export async function openSlipDelivery(
   };
 }
 
-function formatSkipped(language: Language, skipped: SlipResult["skipped"]): string[] {
+function formatSkipped(say: Say, skipped: SlipResult["skipped"]): string[] {
   return [...Map.groupBy(skipped, ({ sentence }) => sentence)].map(([sentence, people]) => {
     const logins = people.slice(0, maxShownLogins).map(({ login }) => login);
     const shown = [...logins, ...(people.length > logins.length ? ["…"] : [])].join(", ");
-    const hint = people[0]?.why === "has-slip" ? ` ${say(language, "cli.slips.again")}` : "";
-    return `${say(language, "slips.skipped", { n: people.length })} (${shown}). ${sentence}${hint}`;
+    const hint = people[0]?.why === "has-slip" ? ` ${say("cli.slips.again")}` : "";
+    return `${say("slips.skipped", { n: people.length })} (${shown}). ${sentence}${hint}`;
   });
 }

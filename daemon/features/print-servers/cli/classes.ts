@@ -1,13 +1,11 @@
 // Support for CUPS classes in the `print-server` commands: creates a pool on the box for each class, and
 // formats classes for the tables.
-
-import type { Context } from "../../../cli/context.ts";
-import { type Language, say } from "../../../words/index.ts";
+import type { Context, Say } from "../../../cli/declare.ts";
 import type { QueueView } from "../../printers/routes.ts";
 import type { CupsClass } from "../cups-classes.ts";
-import type { BoxQueues } from "../redirect.ts";
 import { type BoxPools, type ClassOutcome, isPooled, originalMembersOf } from "../redirect-classes.ts";
 import type { RedirectRecord } from "../redirect-record.ts";
+import type { BoxQueues } from "../redirect.ts";
 
 /**
  * Adds `addPool` to the operations on the box's queues. A printer pool is first created in the same way as
@@ -15,7 +13,7 @@ import type { RedirectRecord } from "../redirect-record.ts";
  * computer.
  */
 export function withPools({ client }: Context, box: BoxQueues): BoxPools {
-  const fetchQueues = async () => (await client.call("GET /api/v1/queues", {})).queues;
+  const fetchQueues = async () => (await client.call("GET /api/v1/queues")).queues;
   return {
     ...box,
     async addPool(queue, { members, driverOf, title }) {
@@ -59,13 +57,13 @@ export const toClassListEntry = (record: RedirectRecord, cupsClass: CupsClass) =
 });
 
 /** Formats the member queues of a CUPS class for the device column of the command's output table. */
-export const describeMembers = (language: Language, members: readonly string[]): string =>
-  say(language, "print-server.class", { members: members.join(", ") });
+export const describeMembers = (say: Say, members: readonly string[]): string =>
+  say("print-server.class", { members: members.join(", ") });
 
-export function describeClassOutcome(language: Language, outcome: ClassOutcome): string {
-  if ("refused" in outcome) return say(language, "print-server.refused", { why: outcome.refused });
-  if ("why" in outcome) return say(language, `print-server.why.${outcome.why}`);
+export function describeClassOutcome(say: Say, outcome: ClassOutcome): string {
+  if ("refused" in outcome) return say("print-server.refused", { why: outcome.refused });
+  if ("why" in outcome) return say(`print-server.why.${outcome.why}`);
   return outcome.driverOf === undefined
-    ? say(language, "print-server.pooled")
-    : say(language, "print-server.pooled.driver", { member: outcome.driverOf });
+    ? say("print-server.pooled")
+    : say("print-server.pooled.driver", { member: outcome.driverOf });
 }

@@ -1,29 +1,22 @@
 // Print options on the command line: lists of `name=value`, for a queue's defaults and for prices.
-
-import { parseAmountArgument } from "../../../cli/amounts.ts";
-import { type Context, UsageError } from "../../../cli/context.ts";
+import { type Context, parseAmount, usageError } from "../../../cli/declare.ts";
 import { splitList } from "../../../cli/input.ts";
 import { defined } from "../../../domain/defined.ts";
-import { say } from "../../../words/index.ts";
 import type { QueueDefaultsView } from "../routes/print-options.ts";
 import type { QueueView } from "../routes/queues.ts";
 
-function parsePairs(
-  { language }: Context,
-  text: string,
-  example: string,
-): readonly (readonly [name: string, value: string])[] {
+function parsePairs(text: string, example: string): readonly (readonly [name: string, value: string])[] {
   return splitList(text).map((pair) => {
     const [name = "", value = "", ...extra] = pair.split("=").map((part) => part.trim());
     if (name === "" || value === "" || extra.length > 0)
-      throw new UsageError(say(language, "cli.usage.pair", { text: pair, example }));
+      throw usageError("cli.usage.pair", { text: pair, example });
     return [name, value];
   });
 }
 
 /** Parses "color=monochrome, tray=tray-2". The box checks names and values, and lists the valid ones. */
-export function parseQueueDefaults(context: Context, text: string): QueueDefaultsView {
-  const { color, sides, ...options } = Object.fromEntries(parsePairs(context, text, "tray=tray-2"));
+export function parseQueueDefaults(text: string): QueueDefaultsView {
+  const { color, sides, ...options } = Object.fromEntries(parsePairs(text, "tray=tray-2"));
   return {
     ...defined({ color, sides }),
     ...(Object.keys(options).length === 0 ? {} : { options }),
@@ -31,22 +24,12 @@ export function parseQueueDefaults(context: Context, text: string): QueueDefault
 }
 
 /** Returns one line for each queue that has default options, listing them in command-line syntax. */
-export const formatQueueDefaults = ({ language }: Context, queues: readonly QueueView[]): string[] =>
+export const formatQueueDefaults = ({ say }: Context, queues: readonly QueueView[]): string[] =>
   queues.flatMap(({ name, defaults: { options, ...basic } = {} }) => {
     const pairs = Object.entries({ ...basic, ...options }).map(([option, value]) => `${option}=${value}`);
-    return pairs.length === 0
-      ? []
-      : [say(language, "cli.queue-defaults", { name, defaults: pairs.join(", ") })];
+    return pairs.length === 0 ? [] : [say("cli.queue-defaults", { name, defaults: pairs.join(", ") })];
   });
 
 /** Parses "staple=0.02, fold=0.01". */
-export const parseOptionPrices = (context: Context, text: string, example: string): Record<string, number> =>
-  Object.fromEntries(
-    parsePairs(context, text, example).map(([name, price]) => [name, parseAmountArgument(context, price)]),
-  );
-
-/** Formats named prices as a comma-separated list, which is empty if there are no prices. */
-export const formatOptionPrices = (context: Context, prices: Readonly<Record<string, number>> = {}): string =>
-  Object.entries(prices)
-    .map(([name, price]) => `${name} ${context.money(price)}`)
-    .join(", ");
+export const parseOptionPrices = (text: string, example: string): Record<string, number> =>
+  Object.fromEntries(parsePairs(text, example).map(([name, price]) => [name, parseAmount(price)]));

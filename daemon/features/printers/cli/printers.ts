@@ -1,161 +1,91 @@
 // The `printer` commands: add, list, show, calibrate and remove printers.
-
-import type { Cli, Context, RunCommand } from "../../../cli/context.ts";
-import { promptLines } from "../../../cli/input.ts";
-import { splitNames } from "../../../cli/parsing.ts";
-import { formatPairs, formatTable } from "../../../cli/text-columns.ts";
-import { type CodeMake, codeMakes } from "../../../domain/printers/accounting-code.ts";
+import {
+  type Arguments,
+  choice,
+  command,
+  type Context,
+  flag,
+  type Lines,
+  noun,
+  type Pair,
+  text,
+} from "../../../cli/declare.ts";
+import { promptLines, splitNames } from "../../../cli/input.ts";
+import { translateKeyword } from "../../../cli/keywords.ts";
 import { defined } from "../../../domain/defined.ts";
-import type { SnmpAuthentication } from "../../../domain/printers/printing.ts";
-import { type Language, say } from "../../../words/index.ts";
+import { codeMakes } from "../../../domain/printers/accounting-code.ts";
 import { paperLevelText, trayName } from "../../../words/paper-levels.ts";
+import { reasonsSentence } from "../../../words/reasons.ts";
+import type { Language } from "../../../words/say.ts";
 import { supplyLevelText, supplyName } from "../../../words/supplies.ts";
 import type { PrinterView } from "../routes/printers.ts";
-import { printerLabel } from "./labels.ts";
 
-export const printerCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli.command("printer", say(language, "cli.help.printer"), (printer) =>
-    addPrinterSubcommands(printer, run, language),
-  );
+const secretOptions = {
+  accounting: choice([...codeMakes, "none"], "cli.option.accounting")
+    .bare()
+    .as("make"),
+  "payers-codes": flag("printer.accounting.payers").with({ implies: "accounting" }).as("payers"),
+  "snmp-user": text("cli.option.snmp-user").as("user"),
+  "snmp-authentication": choice(["sha256", "sha1", "md5"], "cli.option.snmp-authentication")
+    .bare()
+    .default("sha256")
+    .as("authentication"),
+};
 
-interface SecretOptions {
-  readonly "snmp-user": string | undefined;
-  readonly "snmp-authentication": SnmpAuthentication;
-  readonly accounting: CodeMake | "none" | undefined;
-  readonly "payers-codes": boolean | undefined;
-}
+export const printerCommands = noun("printer", [
+  command("add <name>", {
+    options: {
+      uri: text("cli.option.uri").required(),
+      title: text("cli.option.title"),
+      price: text("cli.option.price"),
+      site: text("cli.option.site"),
+      groups: text("cli.option.printer-groups").parse(splitNames),
+      pin: flag("printer.pin-needed.hint").as("pinNeeded"),
+      ...secretOptions,
+    },
+    route: "PUT /api/v1/printers/{printer}",
+    input: async ({ make, payers, user, authentication, ...printer }, context) => ({
+      ...printer,
+      ...(await askSecrets(context, { make, payers, user, authentication })),
+    }),
+    show: ({ say }, { printer, reached, sentence }, { name }) => [
+      reached
+        ? say("cli.printer-added", { name, model: printer.makeModel ?? "" })
+        : say("cli.printer-added-silent", { name }),
+      sentence,
+    ],
+  }),
+  command("list", {
+    route: "GET /api/v1/printers",
+    show: ({ list, language }, { printers }) =>
+      list(printers, "cli.no-printers", [
+        ["thing.printer", "name"],
+        ["cli.head.title", "title"],
+        ["cli.head.state", (printer) => printerLabel(language, printer)],
+        ["thing.price", "price"],
+        ["cli.head.model", "makeModel"],
+        ["cli.head.address", "uri"],
+      ]),
+  }),
+  command("show <name>", { route: "GET /api/v1/printers/{printer}", show: formatPrinterDetails }),
+  command("calibrate <name>", {
+    route: "POST /api/v1/printers/{printer}/calibration",
+    done: "cli.printer-calibrated",
+    show: formatPrinterDetails,
+  }),
+  command("remove <name>", {
+    route: "DELETE /api/v1/printers/{printer}",
+    json: ({ kept: _, ...removed }) => removed,
+    done: "cli.removed",
+  }),
+]);
 
-const withNameArgument = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
-
-const addPrinterSubcommands = (printer: Cli, run: RunCommand, language: Language): Cli =>
-  printer
-    .command(
-      "add <name>",
-      say(language, "cli.help.printer.add"),
-      (y) =>
-        withNameArgument(y)
-          .option("uri", {
-            type: "string",
-            demandOption: true,
-            requiresArg: true,
-            describe: say(language, "cli.option.uri"),
-          })
-          .option("title", { type: "string", requiresArg: true, describe: say(language, "cli.option.title") })
-          .option("price", { type: "string", requiresArg: true, describe: say(language, "cli.option.price") })
-          .option("site", { type: "string", requiresArg: true, describe: say(language, "cli.option.site") })
-          .option("groups", {
-            type: "string",
-            requiresArg: true,
-            describe: say(language, "cli.option.printer-groups"),
-          })
-          .option("pin", { type: "boolean", describe: say(language, "printer.pin-needed.hint") })
-          .option("accounting", {
-            choices: [...codeMakes, "none" as const],
-            describe: say(language, "cli.option.accounting"),
-          })
-          .option("payers-codes", {
-            type: "boolean",
-            implies: "accounting",
-            describe: say(language, "printer.accounting.payers"),
-          })
-          .option("snmp-user", {
-            type: "string",
-            requiresArg: true,
-            describe: say(language, "cli.option.snmp-user"),
-          })
-          .option("snmp-authentication", {
-            choices: ["sha256", "sha1", "md5"] as const,
-            default: "sha256" as const,
-            describe: say(language, "cli.option.snmp-authentication"),
-          }),
-      run(async (context, args) => {
-        const { name, uri, price, title, site, groups, pin } = args;
-        const secrets = await askSecrets(context, args);
-        const response = await context.client.call("PUT /api/v1/printers/{printer}", {
-          params: { printer: name },
-          body: {
-            uri,
-            ...defined({ price, title, site, groups: splitNames(groups), pinNeeded: pin }),
-            ...secrets,
-          },
-        });
-        const model = response.printer.makeModel ?? "";
-        return {
-          value: response,
-          lines: [
-            response.reached
-              ? say(context.language, "cli.printer-added", { name, model })
-              : say(context.language, "cli.printer-added-silent", { name }),
-            ...(response.sentence === undefined ? [] : [response.sentence]),
-          ],
-        };
-      }),
-    )
-    .command(
-      "list",
-      say(language, "cli.help.printer.list"),
-      (y) => y,
-      run(async (context) => {
-        const { printers } = await context.client.call("GET /api/v1/printers", {});
-        return { value: { printers }, lines: formatPrinterTable(context, printers) };
-      }),
-    )
-    .command(
-      "show <name>",
-      say(language, "cli.help.printer.show"),
-      withNameArgument,
-      run(async (context, { name }) => {
-        const view = await context.client.call("GET /api/v1/printers/{printer}", {
-          params: { printer: name },
-        });
-        return { value: view, lines: formatPrinterDetails(context, view) };
-      }),
-    )
-    .command(
-      "calibrate <name>",
-      say(language, "cli.help.printer.calibrate"),
-      withNameArgument,
-      run(async (context, { name }) => {
-        const view = await context.client.call("POST /api/v1/printers/{printer}/calibration", {
-          params: { printer: name },
-        });
-        return {
-          value: view,
-          lines: [
-            say(context.language, "cli.printer-calibrated", { name }),
-            ...formatPrinterDetails(context, view),
-          ],
-        };
-      }),
-    )
-    .command(
-      "remove <name>",
-      say(language, "cli.help.printer.remove"),
-      withNameArgument,
-      run(async (context, { name }) => {
-        const { kept: _, ...value } = await context.client.call("DELETE /api/v1/printers/{printer}", {
-          params: { printer: name },
-        });
-        return { value, lines: [say(context.language, "cli.removed", { name })] };
-      }),
-    )
-    .demandCommand(1, say(language, "cli.usage.verb"));
-
-async function askSecrets(context: Context, options: SecretOptions) {
-  const { language } = context;
-  const {
-    "snmp-user": user,
-    "snmp-authentication": authentication,
-    accounting: make,
-    "payers-codes": payers,
-  } = options;
-  const snmpQuestions = user
-    ? [say(language, "cli.snmp-ask", { user }), say(language, "cli.snmp-ask.encryption", { user })]
-    : [];
+async function askSecrets(context: Context, options: Arguments<typeof secretOptions>) {
+  const { say } = context;
+  const { user, authentication, make, payers } = options;
+  const snmpQuestions = user ? [say("cli.snmp-ask", { user }), say("cli.snmp-ask.encryption", { user })] : [];
   const codeQuestions =
-    make && make !== "none"
-      ? [say(language, "printer.accounting.code"), say(language, "printer.accounting.account")]
-      : [];
+    make && make !== "none" ? [say("printer.accounting.code"), say("printer.accounting.account")] : [];
   const questions = [...snmpQuestions, ...codeQuestions];
   const lines = questions.length === 0 ? [] : await promptLines(context, questions);
   const [password = "", encryption = ""] = lines.slice(0, snmpQuestions.length);
@@ -167,81 +97,50 @@ async function askSecrets(context: Context, options: SecretOptions) {
   });
 }
 
-const formatPrinterTable = ({ language }: Context, printers: readonly PrinterView[]): string[] =>
-  printers.length === 0
-    ? [say(language, "cli.no-printers")]
-    : formatTable(
-        [
-          say(language, "thing.printer"),
-          say(language, "cli.head.title"),
-          say(language, "cli.head.state"),
-          say(language, "thing.price"),
-          say(language, "cli.head.model"),
-          say(language, "cli.head.address"),
-        ],
-        printers.map((printer) => [
-          printer.name,
-          printer.title ?? "",
-          printerLabel(language, printer),
-          printer.price,
-          printer.makeModel ?? "",
-          printer.uri,
-        ]),
-      );
-
-function formatPrinterDetails(context: Context, printer: PrinterView): string[] {
-  const { language } = context;
-  const formatYesNo = (value: boolean | undefined): string => say(language, value ? "cli.yes" : "cli.no");
-  const counts = printer.evidence
-    ? say(language, printer.evidence.perCopy ? "cli.counts.copy" : "cli.counts.all") +
-      (printer.evidence.countsBlankBacks ? `, ${say(language, "cli.counts.blank")}` : "")
-    : say(language, printer.countsNothing ? "admin.printer.counts-nothing" : "cli.counts.unknown");
-  return formatPairs([
-    [say(language, "thing.printer"), printer.name],
-    printer.title === undefined ? undefined : [say(language, "cli.head.title"), printer.title],
-    [say(language, "cli.head.address"), printer.uri],
-    [say(language, "cli.head.state"), printerLabel(language, printer)],
-    [say(language, "thing.price"), printer.price],
-    printer.site === undefined ? undefined : [say(language, "admin.account.site"), printer.site],
-    printer.groups === undefined
-      ? undefined
-      : [say(language, "right.printer.groups"), printer.groups.join(", ")],
-    printer.makeModel === undefined ? undefined : [say(language, "cli.head.model"), printer.makeModel],
-    printer.snmp === undefined ? undefined : [say(language, "admin.printer.snmp"), printer.snmp.user],
-    printer.formats === undefined
-      ? undefined
-      : [say(language, "cli.head.formats"), printer.formats.join(" ")],
-    printer.askedAt === undefined ? undefined : [say(language, "cli.head.color"), formatYesNo(printer.color)],
-    printer.askedAt === undefined
-      ? undefined
-      : [say(language, "cli.head.duplex"), formatYesNo(printer.duplex)],
-    ...Object.entries(printer.options ?? {}).map(([name, values]): [string, string] => [
-      name,
-      values.join(", "),
-    ]),
-    printer.askedAt === undefined
-      ? undefined
-      : [say(language, "cli.head.asked"), context.date(printer.askedAt)],
-    [say(language, "cli.head.counts"), counts],
-    printer.singleCopies && [
-      say(language, "admin.printer.copies"),
-      say(language, "admin.printer.copies.by-box"),
-    ],
-    ...formatSupplyAndPaperLevels(language, printer),
+function formatPrinterDetails({ say, date, yesOrNo, pairs, language }: Context, printer: PrinterView): Lines {
+  const { evidence, options = {}, supplies, paperLevels = [] } = printer;
+  const wasAsked = printer.askedAt !== undefined;
+  const counts = evidence
+    ? say(evidence.perCopy ? "cli.counts.copy" : "cli.counts.all") +
+      (evidence.countsBlankBacks ? `, ${say("cli.counts.blank")}` : "")
+    : say(printer.countsNothing ? "admin.printer.counts-nothing" : "cli.counts.unknown");
+  return pairs([
+    ["thing.printer", printer.name],
+    ["cli.head.title", printer.title],
+    ["cli.head.address", printer.uri],
+    ["cli.head.state", printerLabel(language, printer)],
+    ["thing.price", printer.price],
+    ["admin.account.site", printer.site],
+    ["right.printer.groups", printer.groups],
+    ["cli.head.model", printer.makeModel],
+    ["admin.printer.snmp", printer.snmp?.user],
+    ["cli.head.formats", printer.formats?.join(" ")],
+    ["cli.head.color", wasAsked && yesOrNo(printer.color)],
+    ["cli.head.duplex", wasAsked && yesOrNo(printer.duplex)],
+    ...Object.entries(options).map(([name, values]): Pair => [{ text: name }, values]),
+    ["cli.head.asked", date(printer.askedAt)],
+    ["cli.head.counts", counts],
+    ["admin.printer.copies", printer.singleCopies && say("admin.printer.copies.by-box")],
+    ...supplies.map(
+      (supply, i): Pair => [
+        i === 0 ? "supplies.head" : "",
+        `${supplyName(language, supply.name)} · ${supplyLevelText(language, supply)}`,
+      ],
+    ),
+    ...paperLevels.map(
+      (tray, i): Pair => [
+        i === 0 ? "paper-level.head" : "",
+        `${trayName(language, tray.name, i)} · ${paperLevelText(language, tray)}`,
+      ],
+    ),
   ]);
 }
 
-/** Formats one line of output for each of a printer's supplies (such as toner) and each paper tray. */
-const formatSupplyAndPaperLevels = (
+/** Says a printer's state in words, followed by its reasons. */
+export const printerLabel = (
   language: Language,
-  { supplies, paperLevels = [] }: PrinterView,
-): (readonly [string, string])[] => [
-  ...supplies.map((supply, i): [string, string] => [
-    i === 0 ? say(language, "supplies.head") : "",
-    `${supplyName(language, supply.name)} · ${supplyLevelText(language, supply)}`,
-  ]),
-  ...paperLevels.map((tray, i): [string, string] => [
-    i === 0 ? say(language, "paper-level.head") : "",
-    `${trayName(language, tray.name, i)} · ${paperLevelText(language, tray)}`,
-  ]),
-];
+  { state, reasons }: Pick<PrinterView, "reasons"> & { readonly state: string },
+): string =>
+  [translateKeyword(language, `printer.${state}`, state), reasonsSentence(language, reasons)]
+    .filter((part) => part !== "")
+    .join(", ");

@@ -1,35 +1,23 @@
 // The `display` command, which shows a terminal's screen as text on the box's monitor. On a new box that has
 // no terminal yet, it shows the box's address and setup code instead. Input comes from the terminal's own
 // devices, such as its card reader and keypad.
-
 import { Client } from "../../../cli/client.ts";
-import type { Cli, Context, RunCommand } from "../../../cli/context.ts";
+import { command, type Context } from "../../../cli/declare.ts";
 import { defined } from "../../../domain/defined.ts";
 import { errorMessage } from "../../../domain/error-message.ts";
-import { type Language, languageOf, say } from "../../../words/index.ts";
+import { languageOf, say } from "../../../words/index.ts";
 import { type MonitorPage, renderMonitorPage } from "./monitor-page.ts";
 
-/** Adds `quoin display [terminal]`. */
-export const displayCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli.command(
-    "display [terminal]",
-    say(language, "cli.help.display"),
-    (y) => y.positional("terminal", { type: "string" }),
-    run(async (context, { terminal, language: chosenLanguage }) =>
-      runDisplay(context, terminal, chosenLanguage !== undefined),
-    ),
-  );
+export const displayCommand = command("display [terminal]", {
+  run: (context, { terminal }) => runDisplay(context, terminal),
+});
 
 /** Delay before polling again when the box has no terminal or is restarting. */
 const retryDelayMs = 3_000;
 const hideCursor = "\u001b[?25l";
 
 /** Keeps the monitor up to date forever. Uses the box's language unless the command line chose one. */
-async function runDisplay(
-  context: Context,
-  terminalName: string | undefined,
-  hasLanguage: boolean,
-): Promise<never> {
+async function runDisplay(context: Context, terminalName: string | undefined): Promise<never> {
   const { io, target } = context;
   let { language } = context;
   io.stdout.write(hideCursor);
@@ -41,9 +29,10 @@ async function runDisplay(
   };
   for (; ; await io.clock.sleep(retryDelayMs)) {
     try {
-      if (!hasLanguage) language = languageOf((await context.client.call("GET /api/v1/setup", {})).language);
+      if (!context.isLanguageChosen)
+        language = languageOf((await context.client.call("GET /api/v1/setup")).language);
       const client = new Client(target, language, io.clock);
-      const { pages, text, link } = await client.call("GET /api/v1/setup/notice", {});
+      const { pages, text, link } = await client.call("GET /api/v1/setup/notice");
       const foot = pages.join("   ");
       const terminal = terminalName ?? (await findFirstTerminal(client));
       if (terminal !== undefined)
@@ -67,6 +56,6 @@ async function runDisplay(
 }
 
 async function findFirstTerminal(client: Client): Promise<string | undefined> {
-  const { terminals } = await client.call("GET /api/v1/terminals", {});
+  const { terminals } = await client.call("GET /api/v1/terminals");
   return (terminals.find(({ devices }) => devices.length > 0) ?? terminals[0])?.name;
 }

@@ -5,29 +5,24 @@ import { createReadStream } from "node:fs";
 import { chown, readdir, readFile, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { text as readText } from "node:stream/consumers";
-import { type Cli, type Context, type RunCommand, UsageError } from "../../../cli/context.ts";
+import { command, type Context, usageError } from "../../../cli/declare.ts";
 import { defined } from "../../../domain/defined.ts";
 import { replaceFile } from "../../../runtime/files.ts";
 import { parseUnverifiedHeader, type Release } from "../../../update-format/bundle.ts";
-import { type Language, say } from "../../../words/index.ts";
 import { isWorthTrying } from "../updater-requests.ts";
-import { maxStickFileBytes, parseStickFile, type StickPlan, stickFile } from "./stick-plan.ts";
+import { maxStickFileBytes, parseStickFile, stickFile, type StickPlan } from "./stick-plan.ts";
 
-export const stickCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli.command(
-    "stick <folder>",
-    say(language, "cli.help.stick"),
-    (y) => y.positional("folder", { type: "string", demandOption: true }),
-    run(async (context, { folder }) => {
-      if (!context.local) throw new UsageError(say(context.language, "cli.usage.backup"));
-      await waitForBox(context);
-      const names = await readdir(folder);
-      const lines = names.includes(stickFile) ? [await setUpFromFile(context, join(folder, stickFile))] : [];
-      for (const name of names.filter((each) => each.endsWith(".update")))
-        lines.push(await installUpdate(context, join(folder, name)));
-      return { value: { folder }, lines };
-    }),
-  );
+export const stickCommand = command("stick <folder>", {
+  async run(context, { folder }) {
+    if (!context.local) throw usageError("cli.usage.backup");
+    await waitForBox(context);
+    const names = await readdir(folder);
+    const lines = names.includes(stickFile) ? [await setUpFromFile(context, join(folder, stickFile))] : [];
+    for (const name of names.filter((each) => each.endsWith(".update")))
+      lines.push(await installUpdate(context, join(folder, name)));
+    return { value: { folder }, lines };
+  },
+});
 
 /** How long to wait for the box to start. The first start is slow because it generates keys. */
 const startTimeoutMs = 180_000;
@@ -36,7 +31,7 @@ async function waitForBox({ client, io: { clock } }: Context): Promise<void> {
   const until = clock.monotonic() + startTimeoutMs;
   for (;;) {
     try {
-      await client.call("GET /api/v1/setup", {});
+      await client.call("GET /api/v1/setup");
       return;
     } catch (error) {
       if (clock.monotonic() > until) throw error;
@@ -46,14 +41,14 @@ async function waitForBox({ client, io: { clock } }: Context): Promise<void> {
 }
 
 async function setUpFromFile(context: Context, file: string): Promise<string> {
-  const { language } = context;
-  const { open } = await context.client.call("GET /api/v1/setup", {});
-  if (!open) return say(language, "stick.claimed");
+  const { say } = context;
+  const { open } = await context.client.call("GET /api/v1/setup");
+  if (!open) return say("stick.claimed");
   // One byte more than the limit is enough to refuse the file.
   const plan = parseStickFile(await readText(createReadStream(file, { end: maxStickFileBytes })));
-  if (typeof plan === "string") throw new UsageError(say(language, "stick.wrong", { why: plan }));
+  if (typeof plan === "string") throw usageError("stick.wrong", { why: plan });
   await applyStickPlan(context, plan);
-  return say(language, "stick.done");
+  return say("stick.done");
 }
 
 async function applyStickPlan(
@@ -69,7 +64,7 @@ async function applyStickPlan(
     : { waits: false };
   // Joining a cluster restarts the box by itself, so a separate restart is needed only without a join token.
   if (token !== undefined) await client.call("POST /api/v1/cluster/membership", { body: { token } });
-  else if (waits || hasNewCode) await client.call("POST /api/v1/box/restart", {});
+  else if (waits || hasNewCode) await client.call("POST /api/v1/box/restart");
 }
 
 /**
@@ -93,9 +88,7 @@ async function applyNetwork(
   const [host = "", prefix] = (address ?? "").split("/");
   const fixed =
     address === undefined ? undefined : { address: host, prefix: Number(prefix), ...defined({ gateway }) };
-  const { confirm } = await client.call("PUT /api/v1/network", {
-    body: { ...defined({ fixed, vlan }), ...servers },
-  });
+  const { confirm } = await client.call("PUT /api/v1/network", { body: { fixed, vlan, ...servers } });
   if (confirm)
     await client.call("POST /api/v1/network/confirmation", {
       body: { token: new URL(confirm.page).hash.slice(1) },
@@ -106,9 +99,9 @@ async function applyNetwork(
  * Installs an update file from the USB stick. Skips a release that is already running or whose installation
  * has failed before. A stick can stay plugged in across restarts, so the same file can be found again.
  */
-async function installUpdate({ client, language }: Context, file: string): Promise<string> {
-  const { running, last } = await client.call("GET /api/v1/update", {});
-  if (running === undefined) return say(language, "update.by-system");
+async function installUpdate({ client, say }: Context, file: string): Promise<string> {
+  const { running, last } = await client.call("GET /api/v1/update");
+  if (running === undefined) return say("update.by-system");
   const document = await readFile(file);
   const release = parseUnverifiedHeader(document);
   const lastAttempt = last && {
@@ -117,9 +110,9 @@ async function installUpdate({ client, language }: Context, file: string): Promi
     ...(last.release && withBuildTimeInSeconds(last.release)),
   };
   if (release !== undefined && !isWorthTrying(release, withBuildTimeInSeconds(running), lastAttempt))
-    return say(language, "stick.not-newer", { version: release.version });
+    return say("stick.not-newer", { version: release.version });
   const { version } = await client.call("POST /api/v1/update", { document });
-  return say(language, "update.taken", { version });
+  return say("update.taken", { version });
 }
 
 /** Converts a release's build time from the API's milliseconds to seconds. */

@@ -1,0 +1,24 @@
+// What a feature needs to declare its commands. `command.ts` explains a declaration.
+export type { Arguments, Fields } from "./argument-types.ts";
+export { type Answer, type Command, command, noun } from "./command.ts";
+export { type Context, flattenLines, type Lines, type Output, type Say, type Settings } from "./context.ts";
+export {
+  amount,
+  choice,
+  dryRunOption,
+  flag,
+  type Help,
+  keyOption,
+  numeric,
+  onlyIfSet,
+  onOrOff,
+  type Option,
+  parseAmount,
+  reasonOption,
+  text,
+  textFile,
+  texts,
+  upload,
+} from "./options.ts";
+export type { Column, Pair } from "./text-columns.ts";
+export { usageError, UsageError } from "./usage-error.ts";
