@@ -1,5 +1,5 @@
-// Runs `npm test`, its parts (check, unit, e2e, seeds) and `npm run sweeps`. The last line says what ran, or
-// what failed first.
+// Runs `npm test`, `test:all`, `test:rest`, their steps (check, unit, e2e, seeds) and `npm run sweeps`. The last
+// line says what ran, or what failed first.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { systemClock } from "../daemon/runtime/clock.ts";
@@ -9,11 +9,14 @@ import { runChecks } from "./runner/check.ts";
 import { runProgram } from "./runner/child.ts";
 import { closingLines, type Step } from "./runner/closing.ts";
 import { runTests, type TestOptions, testFiles } from "./runner/node-tests.ts";
+import { quickEnv } from "./runner/quick.ts";
 import { type FileResult, totals } from "./runner/results.ts";
 import { repeatAfterDeadlines } from "./runner/second-run.ts";
+import { slowFiles } from "./runner/slow-files.ts";
+import { isInRest, loadQuickRun, saveQuickRun, withoutCounted } from "./runner/split.ts";
 import { sweepEnv } from "./runner/sweeps.ts";
-import { installDebianPackages } from "./setup/debian.ts";
-import { installEtcd } from "./setup/etcd.ts";
+import { checkDebianPackages, installEnv } from "./setup/debian.ts";
+import { etcdBinary, installEtcd } from "./setup/etcd.ts";
 
 /**
  * Number of simulator runs, each with its own random seed: `whole` in `npm test`, and `alone` in `npm run
@@ -29,18 +32,21 @@ const e2eFilesPerProcess = 40;
  */
 const concurrency = { unit: 4, e2e: 5 };
 /**
- * Number of concurrent processes for the unit and end-to-end tests in `npm test`, which runs both suites at
+ * Number of concurrent processes for the unit and end-to-end tests of a whole run, which runs both suites at
  * once.
  */
 const sideBySide = { unit: 2, e2e: 4 };
+/** Quick tests seldom wait, and each further process loads and compiles the product again. */
+const sideBySideWhenQuick = { unit: 2, e2e: 2 };
 
 /** Maximum length of a check's problem text when it is repeated at the end. */
 const maxProblemLength = 2_000;
 
 const root = join(import.meta.dirname, "..");
 const start = systemClock.monotonic();
-/** Deadline for the whole of `npm test`; anything still running then has failed. */
+/** Deadline for a whole run; anything still running then has failed. */
 const totalTimeoutMs = 75 * 60_000;
+const endAt = start + totalTimeoutMs;
 /** Time limit for one sweep file, long because sweeps are exhaustive. */
 const longestSweepMs = 3 * 3_600_000;
 
@@ -50,50 +56,83 @@ let joined: ReturnType<typeof prepareBundledBoxes> | undefined;
 
 const show = (text: string | Buffer): void => void process.stdout.write(text);
 const steps = { check: checkStep, unit: unitStep, e2e: e2eStep, seeds: seedsStep, sweeps: sweepsStep };
-type StepName = keyof typeof steps;
-const isStep = (name: string): name is StepName => Object.hasOwn(steps, name);
+const wholeRuns = { quick: runQuick, rest: runRest, all: runAll };
+const isIn = <Table extends object>(table: Table, name: PropertyKey): name is keyof Table =>
+  Object.hasOwn(table, name);
 
-process.exitCode = await main(process.argv.slice(2));
+const args = process.argv.slice(2);
+const [command = "quick", ...paths] = args.filter((arg) => arg !== "--install" && arg !== "--quick");
+const isQuick = command === "quick" || args.includes("--quick");
+const install = args.includes("--install");
+/** Environment of every test process. */
+const runEnv = { ...(isQuick ? { ...quickEnv, ...withoutPictures } : {}), ...(install ? installEnv : {}) };
+const quickRun = command === "rest" ? loadQuickRun(root) : [];
+const belongsToRun = (file: string): boolean => (isQuick ? !slowFiles.has(file) : isInRest(file, quickRun));
 
-async function main([stepName, ...filters]: readonly string[]): Promise<number> {
-  if (stepName !== undefined && !isStep(stepName)) {
+process.exitCode = await main();
+
+async function main(): Promise<number> {
+  if (!isIn(steps, command) && !(isIn(wholeRuns, command) && paths.length === 0)) {
     console.error(
-      `There is no step "${stepName}". Steps: ${Object.keys(steps).join(", ")}; none: \`npm test\`. \`npm run unit -- PATH…\` runs the files that contain PATH.`,
+      `There is no step "${args.join(" ")}". Steps: ${Object.keys(steps).join(", ")}; none: \`npm test\`. \`npm run unit -- PATH…\` runs the files that contain PATH.`,
     );
     return 2;
   }
-  if (stepName !== "check" && stepName !== "seeds") installPeers();
-  const done = stepName === undefined ? await runAllSteps() : [await steps[stepName](filters)];
+  if (!isQuick && command !== "check" && command !== "seeds") checkPeers();
+  const done = isIn(steps, command) ? [await steps[command](paths)] : await wholeRuns[command]();
   for (const line of closingLines(done, systemClock.monotonic() - start)) console.log(line);
   return done.some((step) => step.failed > 0) ? 1 : 0;
 }
 
+/** Runs all steps even after a failure, so that one run shows every problem. */
+async function runAll(): Promise<Step[]> {
+  return [await checkStep(), ...(await runBothSuites(seedsStep([], { endAt })))];
+}
+
+/** What the quick run skips is left for the rest, which counts it. */
+async function runQuick(): Promise<Step[]> {
+  const done = await runAll();
+  saveQuickRun(
+    root,
+    done.flatMap(({ results }) => results ?? []),
+  );
+  console.log("left for npm run test:all: slow tests, and those that need system programs, etcd or root");
+  return done.map((step) => ({ ...step, skipped: 0 }));
+}
+
+async function runRest(): Promise<Step[]> {
+  return (await runBothSuites()).map(({ name, results = [], secondTries }) =>
+    toStep(
+      name,
+      results.map((result) => withoutCounted(result, quickRun)),
+      secondTries,
+    ),
+  );
+}
+
 /**
- * Runs all steps even after a failure, so that one run shows every problem. Then retries the tests that ran
- * into a deadline.
+ * Runs the suites concurrently, so that each uses the CPU while the other waits. Then retries the tests that
+ * ran into a deadline.
  */
-async function runAllSteps(): Promise<Step[]> {
-  const endAt = start + totalTimeoutMs;
-  const checked = await checkStep();
-  // Run the steps concurrently, so that each uses the CPU while the others wait.
-  const unit = unitStep([], { endAt, concurrency: sideBySide.unit });
-  const e2e = e2eStep([], { endAt, concurrency: sideBySide.e2e, oneMoreAfter: unit });
-  const done = [checked, ...(await Promise.all([unit, e2e, seedsStep([], { endAt })]))];
+async function runBothSuites(...beside: readonly Promise<Step>[]): Promise<Step[]> {
+  const processes = isQuick ? sideBySideWhenQuick : sideBySide;
+  const unit = unitStep([], { endAt, concurrency: processes.unit });
+  const e2e = e2eStep([], { endAt, concurrency: processes.e2e, ...(isQuick ? {} : { oneMoreAfter: unit }) });
   const again: Step[] = [];
-  for (const step of done)
-    again.push(systemClock.monotonic() < endAt ? await repeatLateTests(step, endAt) : step);
+  for (const step of await Promise.all([unit, e2e, ...beside]))
+    again.push(systemClock.monotonic() < endAt ? await repeatLateTests(step) : step);
   return again;
 }
 
 /**
- * Installs the third-party programs that tests run against. Missing ones are listed, and their tests count as
- * skipped.
+ * Names the missing third-party programs that tests run against, whose tests count as skipped. `--install`
+ * installs them first.
  */
-function installPeers(): void {
-  installDebianPackages();
-  const lacking = installEtcd((line) => console.log(line));
-  if (lacking !== undefined)
-    console.log(`left out and counted as skipped: the tests that need etcd (${lacking})`);
+function checkPeers(): void {
+  checkDebianPackages({ install });
+  const reason = install ? installEtcd((line) => console.log(line)) : "this brings it: npm run etcd";
+  if (etcdBinary() === undefined)
+    console.log(`left out and counted as skipped: the tests that need etcd (${reason})`);
 }
 
 async function checkStep(): Promise<Step> {
@@ -115,21 +154,26 @@ async function checkStep(): Promise<Step> {
 }
 
 async function unitStep(filters: readonly string[], options: TestOptions = {}): Promise<Step> {
-  const files = testFiles(root, "test/**/*.test.ts", "test/e2e/", filters);
+  const files = testFiles(root, "test/**/*.test.ts", "test/e2e/", filters).filter(belongsToRun);
   const isWhole = filters.length === 0;
-  const whole = isWhole ? { concurrency: concurrency.unit, env: await getBundledBoxes() } : {};
+  const whole = isWhole ? { concurrency: concurrency.unit } : {};
+  const env = { ...runEnv, ...(isWhole ? await getBundledBoxes() : {}) };
   return toStep(
     "unit",
-    await runTests(root, files, { filesTogether: unitFilesPerProcess, ...whole, ...options, show }),
+    await runTests(root, files, { filesTogether: unitFilesPerProcess, ...whole, ...options, env, show }),
   );
 }
 
 async function e2eStep(filters: readonly string[], options: TestOptions = {}): Promise<Step> {
-  const files = testFiles(root, "test/e2e/**/*.test.ts", "test/e2e/sweeps/", filters);
-  await using browser = await shareBrowser();
+  const files = testFiles(root, "test/e2e/**/*.test.ts", "test/e2e/sweeps/", filters).filter(belongsToRun);
+  await using browser = isQuick ? undefined : await shareBrowser();
   const isWhole = filters.length === 0;
   const together = isWhole ? { filesTogether: e2eFilesPerProcess, concurrency: concurrency.e2e } : {};
-  const env = { ...browser.env, ...(isWhole ? { ...withoutPictures, ...(await getBundledBoxes()) } : {}) };
+  const env = {
+    ...runEnv,
+    ...browser?.env,
+    ...(isWhole ? { ...withoutPictures, ...(await getBundledBoxes()) } : {}),
+  };
   return toStep("e2e", await runTests(root, files, { ...together, ...options, env, show }));
 }
 
@@ -139,7 +183,7 @@ async function sweepsStep(filters: readonly string[]): Promise<Step> {
     /runner\/(sweeps|properties)\.ts/.test(readFileSync(join(root, file), "utf8"));
   const files = testFiles(root, "test/**/*.test.ts", "test/runner/", filters).filter(isSwept);
   await using browser = await shareBrowser();
-  const env = { ...sweepEnv, ...browser.env, ...withoutPictures, ...(await getBundledBoxes()) };
+  const env = { ...runEnv, ...sweepEnv, ...browser.env, ...withoutPictures, ...(await getBundledBoxes()) };
   return toStep("sweeps", await runTests(root, files, { env, show, longestMs: longestSweepMs }));
 }
 
@@ -151,11 +195,11 @@ function toStep(
   return { name, ...totals(results), results, secondTries };
 }
 
-async function repeatLateTests(step: Step, endAt: number): Promise<Step> {
+async function repeatLateTests(step: Step): Promise<Step> {
   if (step.results === undefined || step.failed === 0) return step;
   const { results, secondTries } = await repeatAfterDeadlines(step.results, (file) => {
     console.log(`once more after a deadline, alone: ${file}`);
-    return runTests(root, [file], { endAt, show });
+    return runTests(root, [file], { endAt, env: runEnv, show });
   });
   return toStep(step.name, results, secondTries);
 }
@@ -168,8 +212,8 @@ async function seedsStep(_filters: readonly string[], { endAt }: TestOptions = {
   const isWhole = endAt !== undefined;
   const timeoutMs = isWhole ? endAt - systemClock.monotonic() : totalTimeoutMs;
   const lives = String(isWhole ? seeds.whole : seeds.alone);
-  const args = [process.execPath, "test/sim/run.ts", "--seeds", lives];
-  const { code, output } = await runProgram("nice", args, { cwd: root, timeoutMs, show });
+  const simulator = [process.execPath, "test/sim/run.ts", "--seeds", lives];
+  const { code, output } = await runProgram("nice", simulator, { cwd: root, timeoutMs, show });
   const lines = output.trim().split("\n");
   const last = /^\{"seeds":(\d+)\}$/.exec(lines.at(-1) ?? "");
   if (code === 0 && last !== null && Number(last[1]) > 0)

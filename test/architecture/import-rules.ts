@@ -344,6 +344,7 @@ export const importRules: readonly IForbiddenRuleType[] = [
 
 export const importOptions: ICruiseOptions = {
   tsPreCompilationDeps: true, // Imports of types count too.
+  skipAnalysisNotInRules: true,
   doNotFollow: { path: "node_modules/" },
   exclude: { path: ["^webui/dist/"] },
   enhancedResolveOptions: {

@@ -130,7 +130,7 @@ function countOwnLines(node: ts.Node, source: ts.SourceFile): number {
  */
 function readsProperty(node: ts.Node, object: string, property: string): boolean {
   if (ts.isPropertyAccessExpression(node))
-    return node.expression.getText() === object && node.name.text === property;
+    return node.name.text === property && node.expression.getText() === object;
   if (ts.isElementAccessExpression(node)) {
     return (
       node.expression.getText() === object &&
@@ -212,6 +212,28 @@ const environmentFromConfig = createNodeRule(
       : undefined,
 );
 
+const clockReadings = [
+  ["Date", "now"],
+  ["performance", "now"],
+  ["process", "hrtime"],
+  ["systemClock", "now"],
+  ["systemClock", "monotonic"],
+] as const;
+
+const isUnitTestCode = (path: string): boolean =>
+  /^test\/((daemon|cluster|devices|config|webui|image)\/|(?!e2e\/).*\.test\.ts$)/.test(path);
+
+const noRealClockInUnitTests = createNodeRule(
+  "no-real-clock-in-unit-tests",
+  "Take a clock of test/fakes/clock.ts, so that neither the day nor the machine's load decides a test. Wait for real I/O with `until` or a time-out signal.",
+  isUnitTestCode,
+  (node) => {
+    if (ts.isNewExpression(node) && node.getText() === "new Date()") return "calls new Date()";
+    const reading = clockReadings.find(([object, property]) => readsProperty(node, object, property));
+    return reading && `reads ${reading.join(".")}`;
+  },
+);
+
 export const codeRules: readonly TidyRule[] = [
   headerLine,
   fileLength,
@@ -222,4 +244,5 @@ export const codeRules: readonly TidyRule[] = [
   timersFromRuntime,
   deadlinesFromRuntime,
   environmentFromConfig,
+  noRealClockInUnitTests,
 ];

@@ -71,6 +71,13 @@ const planted: Readonly<Record<string, { breaks: Files; keeps: Files; at?: strin
       "docs/api.md": "`2026-12-01`\n",
     },
   },
+  "no-real-clock-in-unit-tests": {
+    breaks: { "test/daemon/a.test.ts": `${header}const start = performance.now();\n` },
+    keeps: {
+      "test/daemon/a.test.ts": `${header}const deadline = systemClock.timeout(1000);\nnew Date(clock.now());\n`,
+      "test/e2e/a.test.ts": `${header}const start = performance.now();\n`,
+    },
+  },
   "header-line": {
     breaks: { "daemon/a.ts": "export {};\n" },
     keeps: { "daemon/a.ts": `#!/usr/bin/env node\n${header}export {};\n` },

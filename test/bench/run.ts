@@ -4,7 +4,7 @@
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { prepareBundledBoxes } from "../e2e/bundled-boxes.ts";
-import { installDebianPackages } from "../setup/debian.ts";
+import { checkDebianPackages } from "../setup/debian.ts";
 import { installEtcd } from "../setup/etcd.ts";
 import { runBenchmarks } from "./cluster.ts";
 import { runBenchmarks as convert } from "./convert.ts";
@@ -81,7 +81,7 @@ if (unknown.length > 0) {
   process.exit(2);
 }
 
-installDebianPackages();
+checkDebianPackages({ install: false });
 installEtcd((line) => console.error(line));
 // Run the boxes from the bundled program, as the Debian package does.
 Object.assign(process.env, await prepareBundledBoxes(join(import.meta.dirname, "../..")));

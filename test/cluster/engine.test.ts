@@ -11,6 +11,7 @@ import { after, describe, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { openEmbeddedStore, StoreInUse, StoreUnavailable } from "../../cluster/index.ts";
 import { walkPages } from "../../cluster/lmdb-pages.ts";
+import { needs } from "../setup/tools.ts";
 import { collectWatch, commitWrites } from "./conformance/engine.ts";
 
 const writerScript = fileURLToPath(new URL("./writer-child.ts", import.meta.url));
@@ -81,10 +82,8 @@ describe("a store killed with SIGKILL while it writes", () => {
   });
 });
 
-const strace = spawnSync("strace", ["-V"]).status === 0;
-
 describe("a disk that fails", {
-  skip: strace ? false : "needs strace to make calls fail: apt-get install strace",
+  skip: needs("strace"),
 }, () => {
   for (const call of ["fdatasync", "pwrite64", "writev"]) {
     test(`after a disk error in ${call} the store refuses writes and keeps all acknowledged commits`, {
@@ -161,7 +160,7 @@ describe("the store's exclusive lock", () => {
 });
 
 describe("a full disk", {
-  skip: process.getuid?.() === 0 ? false : "needs root to mount a small disk",
+  skip: needs("root"),
 }, () => {
   test("a full disk fails writes as Unavailable, and they resume when space is freed", {
     timeout: 60_000,

@@ -14,6 +14,7 @@ import { type RevisionChanges, type StateStore, StoreUnavailable } from "../../c
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { type Etcd, startEtcds } from "../fakes/etcd.ts";
 import { startNodes } from "../fakes/nodes.ts";
+import { DeadlineError } from "../runner/deadline.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 
@@ -39,9 +40,9 @@ after(async () => {
 });
 
 async function until(holds: () => boolean | Promise<boolean>, what: string): Promise<void> {
-  const end = systemClock.monotonic() + 30_000;
+  const deadline = systemClock.timeout(30_000);
   while (!(await holds())) {
-    if (systemClock.monotonic() > end) throw new Error(`never: ${what}`);
+    if (deadline.aborted) throw new DeadlineError(`never: ${what}`);
     await systemClock.sleep(10);
   }
 }

@@ -9,11 +9,12 @@ import { readJson } from "../../cluster/peer-server.ts";
 import { AmbiguousOutcome, StoreUnavailable } from "../../cluster/store.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { identityOf, startNodes, tools } from "../fakes/nodes.ts";
+import { DeadlineError } from "../runner/deadline.ts";
 
 const until = async (holds: () => boolean, what: string): Promise<void> => {
-  const end = systemClock.monotonic() + 20_000;
+  const deadline = systemClock.timeout(20_000);
   while (!holds()) {
-    if (systemClock.monotonic() > end) throw new Error(`never: ${what}`);
+    if (deadline.aborted) throw new DeadlineError(`never: ${what}`);
     await systemClock.sleep(10);
   }
 };

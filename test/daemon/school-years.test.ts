@@ -11,6 +11,7 @@ import { dayMs } from "../../daemon/domain/time-units.ts";
 import { type Clock, systemClock } from "../../daemon/runtime/clock.ts";
 import type { PlannedRun } from "../../daemon/runtime/periodic-tasks.ts";
 import { connectToBox, newDirectory, removeDirectory } from "../e2e/box-process.ts";
+import { createFastClock } from "../fakes/clock.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import { School, startOfDay } from "../rig/years/school.ts";
 import { doDailyActs, doYearlyActs } from "../rig/years/school-day.ts";
@@ -20,11 +21,12 @@ const plan = { days: 4, people: 2 };
 const firstYear = 2030;
 
 test("nothing in the store grows from the second school year to the third", async (t) => {
-  let aheadMs = startOfDay(firstYear, 1, 0, plan) - systemClock.now();
+  const running = createFastClock(1);
+  let aheadMs = startOfDay(firstYear, 1, 0, plan) - running.now();
   const clock: Clock = {
     ...systemClock,
-    now: () => systemClock.now() + aheadMs,
-    monotonic: () => systemClock.monotonic() + aheadMs,
+    now: () => running.now() + aheadMs,
+    monotonic: () => running.monotonic() + aheadMs,
   };
   const machine = {
     up: () => clock.monotonic(),

@@ -7,7 +7,8 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
-import { noCupsd, startCupsd } from "../fakes/cupsd.ts";
+import { startCupsd } from "../fakes/cupsd.ts";
+import { needsCupsd } from "../setup/cupsd.ts";
 import { needs } from "../setup/tools.ts";
 import type { TestBox } from "./box-process.ts";
 import { readDownloadText, sizes, browserTestMs as timeout } from "./browser.ts";
@@ -29,7 +30,7 @@ const waitForJobsFromCups = (
   });
 
 test("the pasted Linux command adds a printer that authenticates the user's jobs until it is revoked", {
-  skip: needs("chromium-headless-shell", "lp") || noCupsd(),
+  skip: needs("chromium-headless-shell", "lp") || needsCupsd(),
   timeout,
 }, async (t) => {
   const { box } = await startHallInOwnProcess(t, { box: { args: ["--ipps", "127.0.0.1:0"] } });
@@ -63,7 +64,7 @@ test("the pasted Linux command adds a printer that authenticates the user's jobs
 });
 
 test("the install scripts add and remove a personal printer, or a public one on a shared computer", {
-  skip: needs("chromium-headless-shell", "lp") || noCupsd(),
+  skip: needs("chromium-headless-shell", "lp") || needsCupsd(),
   timeout,
 }, async (t) => {
   const { box } = await startHallInOwnProcess(t, { box: { args: ["--ipps", "127.0.0.1:0"] } });

@@ -11,7 +11,7 @@ import { fetchHeldJobs, fetchUser, shareHall, waitForPricedJobs } from "./hall.t
 import { moveTo, shareConsole, withPreparation } from "./shared-console.ts";
 import { editFact } from "./records.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 const shared = withPreparation(shareHall(), ({ box }) =>
   addPerson(box, { login: "karim", name: "Karim Benali", card: "04A1B2" }),
 );

@@ -9,7 +9,7 @@ import { openConsolePage } from "./console.ts";
 import { shareHall } from "./hall.ts";
 import { shareConsole } from "./shared-console.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 
 /** Two time zones that never share a date. */
 const siteZone = "Pacific/Kiritimati";
@@ -18,7 +18,7 @@ const shared = shareHall({ box: { config: `${hallConfig}timeZone: ${siteZone}\n`
 const consoleOn = shareConsole(shared, { zone: browserZone });
 
 test("ledger verification shows progress, continues after its page closes and keeps its result", {
-  skip,
+  skip: needs("chromium-headless-shell"),
   timeout,
 }, async () => {
   const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/ledger");
@@ -58,7 +58,7 @@ test("the ledger page uses the site's dates, even in a browser that is a day beh
 });
 
 test("a user's timeline uses the site's dates, even in a browser that is a day behind", {
-  skip,
+  skip: needs("chromium-headless-shell"),
   timeout,
 }, async () => {
   const day = "2026-03-10";

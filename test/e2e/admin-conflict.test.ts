@@ -9,7 +9,7 @@ import { browserTestMs as timeout } from "./browser.ts";
 import { openConsole } from "./console.ts";
 import { startHall } from "./hall.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 
 /**
  * Saves a form that another administrator has changed meanwhile, and resolves the conflict by keeping the

@@ -12,7 +12,7 @@ import { fetchUser, shareHall } from "./hall.ts";
 import { moveTo, shareConsole } from "./shared-console.ts";
 
 const words = (key: Key): string => fill("fr", key, {});
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 const shared = shareHall();
 const consoleOn = shareConsole(shared);
 

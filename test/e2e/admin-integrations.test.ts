@@ -23,7 +23,7 @@ import { openPortalAsAmelie } from "./portal-person.ts";
 import { takesPictures } from "./shared-browser.ts";
 import { moveTo, shareConsole } from "./shared-console.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 const shared = shareHall();
 const consoleOn = shareConsole(shared);
 const phone = { width: 390, height: 844 };

@@ -10,7 +10,7 @@ import { startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 import { openPortalAsAmelie, tab } from "./portal-person.ts";
 import { editFact } from "./records.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 
 test("a quota, a right and a print rule set in the console apply to the next print", {
   skip,

@@ -10,7 +10,7 @@ import { browserTestMs as timeout } from "./browser.ts";
 import { fetchUser, shareHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 import { shareConsole } from "./shared-console.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 const shared = shareHall();
 const consoleOn = shareConsole(shared);
 

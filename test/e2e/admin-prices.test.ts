@@ -7,7 +7,7 @@ import { browserTestMs as timeout } from "./browser.ts";
 import { openConsole } from "./console.ts";
 import { startHall } from "./hall.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 
 test("two price changes for one day are merged, and one for another day replaces them with a warning", {
   skip,

@@ -14,7 +14,7 @@ import { openConsole } from "./console.ts";
 import { shareHall, startHall, startHallInOwnProcess } from "./hall.ts";
 import { moveTo, shareConsole } from "./shared-console.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 
 const names = [
   "Toner noir TN-321K",
@@ -102,7 +102,7 @@ test("a printer's page says that the box makes the copies after calibration foun
 });
 
 test("the console prints a free, logged test page or explains why not, and finds a moved printer again", {
-  skip,
+  skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
   const { box, printer } = await startHall(t);
@@ -281,7 +281,7 @@ test("an administrator gives a printer its accounting code, and the test page ca
 });
 
 test("the console shows copyable DNS records that advertise the queues to other networks", {
-  skip,
+  skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
   const { box } = await startHallInOwnProcess(t, { box: { args: ["--ipp", "0.0.0.0:0"] } });

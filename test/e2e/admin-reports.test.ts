@@ -12,7 +12,7 @@ import { releaseWithCard, shareHall, waitForEndedJobs, waitForPricedJobs } from 
 import { readPrintedText } from "./on-paper.ts";
 import { moveTo, shareConsole, withPreparation } from "./shared-console.ts";
 
-const skip = needs("chromium-headless-shell", "pdftoppm");
+const skip = needs("window");
 /** Shared box on which Amélie, of the Physique department, has printed one document. */
 const shared = withPreparation(shareHall(), async ({ box }) => {
   await box.client.call("PATCH /api/v1/users/{login}", {
@@ -53,10 +53,12 @@ test("a department's print appears in the report for its own period only", {
     page.getByRole("menuitem", { name: "CSV" }).click(),
   ]);
   assert.match(await readDownloadText(file), /\r\nPhysique;2;1;3;0;0,3333;/);
-  const paper = await readPrintedText(page, "report-on-paper");
-  assert.match(paper, /Volume par département\s+.* · Du .* au .*/);
-  assert.match(paper, /Physique\s+2\s+1\s+3\s+0\s+33,33\s%.*\s100,00\s%/, "the whole width of the table");
-  assert.doesNotMatch(paper, /Imprimantes|Excel|Envoyer/, "nothing to press");
+  if (!needs("pdftoppm")) {
+    const paper = await readPrintedText(page, "report-on-paper");
+    assert.match(paper, /Volume par département\s+.* · Du .* au .*/);
+    assert.match(paper, /Physique\s+2\s+1\s+3\s+0\s+33,33\s%.*\s100,00\s%/, "the whole width of the table");
+    assert.doesNotMatch(paper, /Imprimantes|Excel|Envoyer/, "nothing to press");
+  }
   await page.getByRole("button", { name: /20\d\d$/ }).click();
   await page.getByLabel("Du", { exact: true }).fill("2020-01-01");
   await page.getByLabel("Au", { exact: true }).fill("2020-01-31");

@@ -10,7 +10,7 @@ import { openConsole } from "./console.ts";
 import { shareHall, startHall } from "./hall.ts";
 import { moveTo, shareConsole } from "./shared-console.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 const shared = shareHall();
 const consoleOn = shareConsole(shared);
 

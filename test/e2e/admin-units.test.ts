@@ -11,7 +11,7 @@ import { fetchUser, releaseWithCard, shareHall, waitForEndedJobs, waitForPricedJ
 import { moveTo, shareConsole } from "./shared-console.ts";
 import { countInputs, editFact, openRecordTab, saveFact } from "./records.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 const shared = shareHall();
 const consoleOn = shareConsole(shared);
 

@@ -13,7 +13,7 @@ import { startHostedBox } from "./hosted-box.ts";
 import { moveTo, shareConsole } from "./shared-console.ts";
 import { chooseRareAct, editFact, openRecordTab, saveFact } from "./records.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 const shared = shareHall();
 const consoleOn = shareConsole(shared);
 
@@ -170,7 +170,7 @@ test("the console adds a user, gives credit, a card and a code, and closes the a
 });
 
 test("the console retries a top-up whose response was lost, and it is booked once", {
-  skip,
+  skip: needs("chromium-headless-shell"),
   timeout,
 }, async () => {
   const { box } = await shared();
@@ -266,7 +266,7 @@ test("held jobs are listed, assigned, released and deleted in the console", {
 });
 
 test("the console's eight menu sections stay flat, and their tabs fit one line on a small laptop", {
-  skip,
+  skip: needs("chromium-headless-shell"),
   timeout,
 }, async () => {
   const { page } = await consoleOn("/admin", { width: 1280, height: 739 });
@@ -290,7 +290,7 @@ test("the console's eight menu sections stay flat, and their tabs fit one line o
 });
 
 test("the undo notice hides no content, and closes after ten seconds or at the next action", {
-  skip,
+  skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
   const { box } = await startHall(t);

@@ -25,7 +25,7 @@ import { type Attribute, tags } from "../../daemon/ipp-protocol/message.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { boxProgram } from "../runner/box-program.ts";
 import { freePort } from "../fakes/free-port.ts";
-import { DeadlineError, watchForDeath } from "../runner/deadline.ts";
+import { DeadlineError, watchForDeath, until } from "../runner/deadline.ts";
 
 /**
  * Start-up timeout. One box starts in a few seconds on a busy machine, but three at once with their etcds may
@@ -308,26 +308,7 @@ export async function printJob(
   return number;
 }
 
-/**
- * Returns the pause before the next poll: a twentieth of the time waited so far, between 50 and 250 ms. The
- * pause grows because each poll costs the box and the test about 6 ms of CPU.
- */
-export const pauseAfter = (waitedMs: number): number => Math.min(250, Math.max(50, waitedMs / 20));
-
-/** Polls until `poll` returns a value. Tests use this instead of sleeping. */
-export async function until<T>(
-  description: string,
-  poll: () => Promise<T | undefined>,
-  withinMs = startMs,
-): Promise<T> {
-  const start = systemClock.monotonic();
-  for (let waited = 0; waited < withinMs; waited = systemClock.monotonic() - start) {
-    const found = await poll();
-    if (found !== undefined) return found;
-    await systemClock.sleep(pauseAfter(waited));
-  }
-  throw new DeadlineError(`waited ${withinMs / 1000} s for ${description}`);
-}
+export { until };
 
 export const waitForPricedJob = (box: TestBox): Promise<number> =>
   until("a priced job", async () => {

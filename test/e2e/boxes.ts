@@ -6,8 +6,8 @@ import { join } from "node:path";
 import type { ClusterView } from "../../daemon/domain/boxes/cluster-view.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { freePort } from "../fakes/free-port.ts";
-import { DeadlineError } from "../runner/deadline.ts";
-import { type BoxProcess, hallConfig, pauseAfter, removeDirectory, startBoxProcess } from "./box-process.ts";
+import { DeadlineError, pauseAfter } from "../runner/deadline.ts";
+import { type BoxProcess, hallConfig, removeDirectory, startBoxProcess } from "./box-process.ts";
 import { startHostedBox } from "./hosted-box.ts";
 
 /** Timeout that allows for three boxes, three etcds and other tests sharing two cores. */

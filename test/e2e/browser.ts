@@ -1,4 +1,5 @@
-// Runs Debian's Chromium against a real box, with screenshots and axe accessibility checks.
+// Runs Debian's Chromium against a real box, with screenshots and axe accessibility checks. In `npm test`,
+// `test/dom/` stands in for it.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
@@ -9,6 +10,7 @@ import type { TestContext } from "node:test";
 import type { AxeResults, RunOptions } from "axe-core";
 import { type Browser, chromium, type Download, type Page } from "playwright-core";
 import { defined } from "../../daemon/domain/defined.ts";
+import { isQuickRun, leaveForRest } from "../runner/quick.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import type { TestBox } from "./box-process.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
@@ -72,11 +74,16 @@ export type CleanupContext = Pick<TestContext, "after">;
 export async function openBrowser(t: CleanupContext, home?: string): Promise<Browser> {
   const env = home === undefined ? {} : { env: { ...process.env, HOME: home } as Record<string, string> };
   const browser =
+    (isQuickRun ? await launchDom() : undefined) ??
     (home === undefined ? await connectToSharedBrowser() : undefined) ??
     (await chromium.launch({ ...launchOptions(), ...env }));
   t.after(() => browser.close());
   return browser;
 }
+
+/** Loads jsdom's stand-in by its address, because it is compiled with the pages, which have the DOM's types. */
+const launchDom = async (): Promise<Browser> =>
+  (await import(import.meta.resolve("../dom/browser.ts"))).launch();
 
 /**
  * Opens a window with its own cookies. A script error or a content-security-policy violation in it fails the
@@ -135,6 +142,7 @@ export async function openWindow(
         });
     },
     assertAccessible: async (...rules) => {
+      if (leaveForRest()) return;
       await page.waitForFunction(isAtRest);
       const options: RunOptions = {
         resultTypes: ["violations"],

@@ -20,7 +20,7 @@ import { openKioskScreen } from "./kiosk-screen.ts";
 import { openPortalAsAmelie } from "./portal-person.ts";
 import { countInputs, editFact, saveFact } from "./records.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 const letters = "department:Lettres";
 
 /** Sends a document that costs 0.30. */

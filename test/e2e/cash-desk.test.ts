@@ -12,7 +12,7 @@ import { addAdministrator, openConsole, password } from "./console.ts";
 import { shareHall } from "./hall.ts";
 import { readPrintedText } from "./on-paper.ts";
 
-const skip = needs("chromium-headless-shell", "pdftoppm");
+const skip = needs("window");
 const words = (key: Key, values = {}): string => fill("fr", key, values);
 const customerCount = isSweep ? 15 : 3;
 const shared = shareHall();
@@ -89,9 +89,11 @@ test("a cashier serves a queue of people by card, amount and Enter, undoes one, 
     .getByRole("heading", { name: words("till.receipt.number", { number: `cdi-${customerCount - 1}` }) })
     .waitFor();
   await picture("cash-desk-receipt");
-  const paper = await readPrintedText(page, "receipt-on-paper");
-  assert.match(paper, new RegExp(`cdi-${customerCount - 1}.*Élève ${customerCount - 1}.*5,00`, "s"));
-  assert.doesNotMatch(paper, new RegExp(`cdi-${customerCount - 2}|Déconnexion`), "the receipt alone");
+  if (!needs("pdftoppm")) {
+    const paper = await readPrintedText(page, "receipt-on-paper");
+    assert.match(paper, new RegExp(`cdi-${customerCount - 1}.*Élève ${customerCount - 1}.*5,00`, "s"));
+    assert.doesNotMatch(paper, new RegExp(`cdi-${customerCount - 2}|Déconnexion`), "the receipt alone");
+  }
   await page.keyboard.press("Escape");
   await page.setViewportSize({ width: 800, height: 480 });
   await page.getByLabel(words("till.person")).fill("Élève 2");

@@ -11,7 +11,7 @@ import { openConsole } from "./console.ts";
 import { fetchUser, startHall } from "./hall.ts";
 import { openKioskScreen } from "./kiosk-screen.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 const words = (key: Key, values = {}): string => fill("fr", key, values);
 const terminal = "hall" as never;
 

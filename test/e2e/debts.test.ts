@@ -8,7 +8,7 @@ import { openConsole } from "./console.ts";
 import { fetchUser, startHall } from "./hall.ts";
 
 test("an administrator sees a user's debt, finds it listed after they leave, and writes it off", {
-  skip: needs("chromium-headless-shell"),
+  skip: needs("window"),
   timeout,
 }, async (t) => {
   const { box } = await startHall(t);

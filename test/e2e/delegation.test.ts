@@ -164,7 +164,7 @@ test("an operator prints somebody's document at the terminal after their PIN, an
 });
 
 test("the touch screen and the portal list delegated jobs under their owner's name", {
-  skip: needs("chromium-headless-shell"),
+  skip: needs("window"),
   timeout,
 }, async (t) => {
   const { box } = await startHall(t);

@@ -11,7 +11,7 @@ import { money } from "../../daemon/domain/money/money.ts";
 import { buildLinuxCountingScript } from "../../daemon/features/print-servers/linux-script.ts";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { readSavedQueues, startPrintServer } from "../fakes/cups-server.ts";
-import { noCupsd } from "../fakes/cupsd.ts";
+import { needsCupsd } from "../setup/cupsd.ts";
 import { until } from "./box-process.ts";
 import {
   fetchHeldJobs,
@@ -24,7 +24,7 @@ import {
 const run = promisify(execFile);
 
 test("a desk printer's pages are counted, and a cheaper printer is offered for a long document", {
-  skip: noCupsd(),
+  skip: needsCupsd(),
 }, async (t) => {
   const inkjet: Buffer[] = [];
   const sink = createServer(
@@ -155,7 +155,7 @@ test("a desk printer's pages are counted, and a cheaper printer is offered for a
 });
 
 test("the desk printer script detects duplex from the driver's option, `sides` or the driver's default", {
-  skip: noCupsd(),
+  skip: needsCupsd(),
 }, async (t) => {
   const sink = createServer((socket) => void socket.resume().on("error", () => undefined));
   await once(sink.listen(0, "127.0.0.1"), "listening");

@@ -9,7 +9,8 @@ import { textsOf } from "../../daemon/ipp-protocol/build.ts";
 import { operations } from "../../daemon/ipp-protocol/codes.ts";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { sendIpp } from "../daemon/ipp/ipp-client.ts";
-import { noCupsd, startCupsd } from "../fakes/cupsd.ts";
+import { startCupsd } from "../fakes/cupsd.ts";
+import { needsCupsd } from "../setup/cupsd.ts";
 import { needs } from "../setup/tools.ts";
 import { hallConfig, type TestBox } from "./box-process.ts";
 import { sizes, browserTestMs as timeout } from "./browser.ts";
@@ -56,7 +57,7 @@ test("the Chromebook policy uses IPP over TLS, and its jobs are matched to users
 });
 
 test("a CUPS queue set up with ipp:// keeps printing over TLS after plain IPP is disabled", {
-  skip: needs("lp") || noCupsd(),
+  skip: needs("lp") || needsCupsd(),
 }, async (t) => {
   const { box } = await startHall(t, shipped);
   const cups = await startCupsd(`${box.ready.ipp}/school`);

@@ -7,6 +7,7 @@ import type { Page } from "playwright-core";
 import { startSeeAs } from "../../daemon/demo/see-as.ts";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { mustRequest } from "../daemon/http/lesser-roles/school.ts";
+import { leaveForRest } from "../runner/quick.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { loadConsolePages } from "../webui/console-pages.ts";
@@ -26,7 +27,7 @@ import {
 } from "./in-page.mjs";
 import { findForeignTexts } from "./one-language.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 const timeout = (isSweep ? 6 : 2) * browserTestMs;
 
 const script = `<img src=x onerror="document.title='ran'">`;
@@ -117,6 +118,7 @@ async function checkPage(
   // Look for unfilled placeholders, except in CUPS's format syntax: `%{media}`.
   assert.doesNotMatch(text, /(?<!%)\{\w+\}|undefined|NaN|\[object/, `a hole in a sentence on ${page.url()}`);
   assert.notEqual(await page.title(), "ran", `a name ran on ${page.url()}`);
+  if (leaveForRest()) return; // what follows needs layout
   // The portal has a filled button for each waiting document.
   const maxFilled = page.url().includes("/admin") ? 1 : bad.titles.length;
   assert.deepEqual(await page.evaluate(listLookFaults, maxFilled), [], page.url());
@@ -150,7 +152,8 @@ for (const language of isSweep ? (["fr", "en"] as const) : (["fr"] as const)) {
       await window.page.goto(new URL(start, seeAs.address).href);
       await submitSignIn(window.page, login, language);
       await waitUntilLoaded(window.page);
-      await window.page.locator("nav button[aria-expanded=true]").waitFor();
+      // The demonstration's bar runs only in Chromium.
+      if (!leaveForRest()) await window.page.locator("nav button[aria-expanded=true]").waitFor();
       const seen = new Set<string>();
       const toSee: string[] = [start, ...listed];
       for (let path = toSee.shift(); path !== undefined; path = toSee.shift()) {

@@ -12,7 +12,7 @@ import { startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 import { openKioskScreen } from "./kiosk-screen.ts";
 import { openPortalAsAmelie, tab } from "./portal-person.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 
 test("the touch screen asks before printing jobs that are cheaper elsewhere, and a second tap confirms", {
   skip,

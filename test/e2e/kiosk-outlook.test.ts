@@ -12,7 +12,7 @@ import { browserTestMs as timeout } from "./browser.ts";
 import { fetchUser, startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 import { openKioskScreen } from "./kiosk-screen.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 const small = { width: 480, height: 320 };
 const medium = { width: 800, height: 480 };
 const large = { width: 1280, height: 800 };
@@ -201,7 +201,7 @@ test("login and password can be typed on screen or by keyboard, and a wrong one 
 });
 
 test("the touch screen reloads itself if part of the page fails to load", {
-  skip,
+  skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
   const { box } = await startHall(t);

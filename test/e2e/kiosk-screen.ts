@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
 import type { Locator, Page } from "playwright-core";
+import { leaveForRest } from "../runner/quick.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import type { TestBox } from "./box-process.ts";
 import { openBrowser, openWindow, type WindowOptions } from "./browser.ts";
@@ -113,5 +114,6 @@ export async function readQrCodeUrl(box: TestBox): Promise<string> {
  * scrolling.
  */
 async function assertLegible(page: Page, minSizes: Least): Promise<void> {
+  if (leaveForRest()) return;
   assert.deepEqual(await page.evaluate(illegible, minSizes), [], "what cannot be read or pressed");
 }

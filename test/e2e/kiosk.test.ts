@@ -19,7 +19,7 @@ import {
 import { createJumpingClock } from "./jumping-clock.ts";
 import { openKioskScreen } from "./kiosk-screen.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 const small = { width: 480, height: 320 };
 const medium = { width: 800, height: 480 };
 const large = { width: 1280, height: 800 };
@@ -239,7 +239,7 @@ async function tabTo(page: Page, name: RegExp): Promise<void> {
 }
 
 test("the touch screen explains a jam, offers to wait or cancel, and shows the refund", {
-  skip,
+  skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
   const clock = await createJumpingClock(t);
@@ -275,7 +275,7 @@ test("the touch screen explains a jam, offers to wait or cancel, and shows the r
 });
 
 test("the touch screen pages a long job list, handles partial credit and signs out an idle user", {
-  skip,
+  skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
   const clock = await createJumpingClock(t);
@@ -336,7 +336,7 @@ test("the touch screen pages a long job list, handles partial credit and signs o
 });
 
 test("an unpaired screen shows instructions, and one that loses its box reconnects by itself", {
-  skip,
+  skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
   const { box } = await startHallInOwnProcess(t);

@@ -13,7 +13,7 @@ import { startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 import { openKioskScreen } from "./kiosk-screen.ts";
 import { openPortalAsAmelie } from "./portal-person.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 
 const change = (box: TestBox, body: object) =>
   box.client.call("PATCH /api/v1/users/{login}", { params: { login: "amelie" }, body });

@@ -7,16 +7,16 @@ import { test } from "node:test";
 import { promisify } from "node:util";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { readSavedQueues, startPrintServer } from "../fakes/cups-server.ts";
-import { noCupsd } from "../fakes/cupsd.ts";
 import { startPjlPrinter } from "../fakes/pjl-printer.ts";
 import { startSocketSink } from "../fakes/socket-sink.ts";
+import { needsCupsd } from "../setup/cupsd.ts";
 import { unpackMakerDrivers } from "../setup/maker-drivers.ts";
 import { needs } from "../setup/tools.ts";
 import { hallConfig, until } from "./box-process.ts";
 import { fetchUser, releaseWithCard, startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 
 const run = promisify(execFile);
-const skip = noCupsd() || needs("openprinting-ppds", "python3", "gs");
+const skip = needsCupsd() || needs("openprinting-ppds", "python3", "gs");
 
 test("a Ricoh driver's job keeps its stapling and user code, and raw label jobs pass unchanged", {
   skip,

@@ -13,7 +13,7 @@ import { openKioskScreen } from "./kiosk-screen.ts";
 import { openPortalAsAmelie, tab } from "./portal-person.ts";
 import { editFact } from "./records.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 
 /** Sends a document of black pages as Amélie, and returns its number once `held` jobs wait with a price. */
 async function send(box: TestBox, title: string, pages: number, held = 1): Promise<string> {

@@ -13,7 +13,7 @@ import { fetchUser, startHall, waitForEndedJobs } from "./hall.ts";
 import { openPortalAsAmelie } from "./portal-person.ts";
 
 test("a print-room order is placed on a phone, quoted, accepted, printed and charged as quoted", {
-  skip: needs("chromium-headless-shell"),
+  skip: needs("window"),
   timeout,
 }, async (t) => {
   const { box, printer } = await startHall(t);

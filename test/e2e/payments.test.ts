@@ -22,7 +22,7 @@ import { fetchUser, startHall, waitForEndedJobs } from "./hall.ts";
 import { signInAtBox } from "./observer.ts";
 import { openPortalAsAmelie, tab } from "./portal-person.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 
 async function stripeOf(t: TestContext, notify?: Parameters<typeof startStripe>[0]): Promise<StripeServer> {
   const stripe = await startStripe(notify);

@@ -9,11 +9,11 @@ import { browserTestMs as timeout } from "./browser.ts";
 import { fetchUser, startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 import { openPortalAsAmelie, sharePortal, tab } from "./portal-person.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 const shared = sharePortal({ size: "phone" }, { printer: { finishings: [3, 4, 5] } });
 
 test("the portal prints page ranges and several jobs at once, and shows the credit missing for another", {
-  skip,
+  skip: needs("chromium-headless-shell"),
   timeout,
 }, async () => {
   const { box, printer, page, picture, assertAccessible: accessible } = await shared();

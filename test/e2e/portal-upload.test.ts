@@ -12,7 +12,7 @@ import { startHall, waitForPricedJobs } from "./hall.ts";
 import { hasFirstPages } from "./in-page.mjs";
 import { chooseFiles, openPortalAsAmelie, sharePortal } from "./portal-person.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 const shared = sharePortal(
   { size: "phone" },
   { box: { config: `${hallConfig}\nspool: { maxDocumentBytes: 1 MiB }\n` } },
@@ -29,7 +29,7 @@ const png = Buffer.from(
 );
 
 test("several uploaded files, including a PNG, are each priced and printed from the portal", {
-  skip,
+  skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
   const { box } = await startHall(t);
@@ -103,7 +103,7 @@ test("each kind of bad upload gets its own error message, while a valid file is 
 });
 
 test("an interrupted upload is reported and can be retried without choosing the file again", {
-  skip,
+  skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
   const { page, picture } = await shared();

@@ -20,7 +20,7 @@ import {
 import { hasWorker } from "./in-page.mjs";
 import { expandSections, openPortalAsAmelie, password, sharePortal, signIn, tab } from "./portal-person.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 const shared = sharePortal({ size: "phone" });
 
 test("on a phone a user sees a priced job, changes its copies, prints it and finds it in the history", {
@@ -149,7 +149,7 @@ test("the account page shows usage, sets code and language, and notices a remote
 });
 
 test("over TLS the portal uses secure cookies that fail on plain HTTP, and live updates work", {
-  skip,
+  skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
   const { box } = await startHallInOwnProcess(t, { box: { args: ["--https", "127.0.0.1:0"] } });
@@ -190,7 +190,7 @@ test("over TLS the portal uses secure cookies that fail on plain HTTP, and live 
 });
 
 test("the portal reports a box restart, keeps its content and catches up afterwards", {
-  skip,
+  skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
   const { box } = await startHallInOwnProcess(t);

@@ -10,7 +10,7 @@ import { openConsole } from "./console.ts";
 import { fetchHeldJobs, pressKeys, startHall, tapCard, waitForEndedJobs, waitForScreen } from "./hall.ts";
 import { chooseFiles, openPortalAsAmelie } from "./portal-person.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 
 /** Puts Amélie into the class of Mme Martin. */
 async function addTeacher(box: TestBox): Promise<void> {

@@ -10,13 +10,13 @@ import { promisify } from "node:util";
 import { money } from "../../daemon/domain/money/money.ts";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { retryUntilSuccess, startCupsServer } from "../fakes/cups-server.ts";
-import { noCupsd } from "../fakes/cupsd.ts";
 import {
   finisherAttributes,
   type Ippeveprinter,
   noIppeveprinter,
   startIppeveprinter,
 } from "../fakes/ippeveprinter.ts";
+import { needsCupsd } from "../setup/cupsd.ts";
 import { needs } from "../setup/tools.ts";
 import { furnishBox, printJob, removeDirectory, type TestBox } from "./box-process.ts";
 import { sizes, browserTestMs as timeout } from "./browser.ts";
@@ -144,7 +144,7 @@ test("tray, paper, staples and folding requested by ipptool reach the printer an
 });
 
 test("a CUPS queue installed by the box's script uses the queue's defaults and passes on `lp` options", {
-  skip: noCupsd() || noIppeveprinter(),
+  skip: needsCupsd() || noIppeveprinter(),
   timeout,
 }, async (t) => {
   const { box, printer } = await hallWithFinisher(t);

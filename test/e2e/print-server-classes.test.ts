@@ -9,12 +9,12 @@ import { keyword } from "../../daemon/ipp-protocol/build.ts";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { runQuoinInProcess } from "../daemon/cli/quoin.ts";
 import { readSavedQueues, startPrintServer, withoutPrints, withoutTimes } from "../fakes/cups-server.ts";
-import { noCupsd } from "../fakes/cupsd.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
+import { needsCupsd } from "../setup/cupsd.ts";
 import { type TestBox, until } from "./box-process.ts";
 import { type Hall, startHall, startHallInOwnProcess, waitForEndedJobs } from "./hall.ts";
 
-const skip = noCupsd();
+const skip = needsCupsd();
 const model = "lsb/usr/cupsfilters/Generic-PDF_Printer-PDF.ppd";
 
 /**

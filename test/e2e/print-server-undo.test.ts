@@ -7,15 +7,15 @@ import { test } from "node:test";
 import { promisify } from "node:util";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { readSavedQueues, startPrintServer } from "../fakes/cups-server.ts";
-import { noCupsd } from "../fakes/cupsd.ts";
 import { boxProgram } from "../runner/box-program.ts";
+import { needsCupsd } from "../setup/cupsd.ts";
 import { until } from "./box-process.ts";
 import { startHallInOwnProcess } from "./hall.ts";
 
 const run = promisify(execFile);
 
 test("undoing a redirection while the box is off restores the CUPS queues, and their jobs print", {
-  skip: noCupsd(),
+  skip: needsCupsd(),
 }, async (t) => {
   const { box, printer } = await startHallInOwnProcess(t);
   const server = await startPrintServer(

@@ -14,9 +14,9 @@ import {
   startPrintServer,
   withoutPrints,
 } from "../fakes/cups-server.ts";
-import { noCupsd } from "../fakes/cupsd.ts";
 import { boxProgram } from "../runner/box-program.ts";
 import { isSweep } from "../runner/sweeps.ts";
+import { needsCupsd } from "../setup/cupsd.ts";
 import { hallConfig, type TestBox, until } from "./box-process.ts";
 import {
   fetchHeldJobs,
@@ -28,7 +28,7 @@ import {
 } from "./hall.ts";
 
 const run = promisify(execFile);
-const skip = noCupsd();
+const skip = needsCupsd();
 
 interface Outcome {
   readonly name: string;

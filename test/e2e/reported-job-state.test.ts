@@ -9,7 +9,8 @@ import { tags } from "../../daemon/ipp-protocol/message.ts";
 import { writeSimplePdf } from "../../daemon/printing/documents/plain-pdf.ts";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { sendIpp } from "../daemon/ipp/ipp-client.ts";
-import { noCupsd, startCupsd } from "../fakes/cupsd.ts";
+import { startCupsd } from "../fakes/cupsd.ts";
+import { needsCupsd } from "../setup/cupsd.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob, until } from "./box-process.ts";
 import { releaseWithCard, startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
@@ -23,7 +24,7 @@ const bothOnOne = [
 ];
 
 test("two selected pages sent 2-up by a print server print on one side and cost one side", {
-  skip: noCupsd(),
+  skip: needsCupsd(),
   timeout: 120_000,
 }, async (t) => {
   const { box, printer } = await startHall(t, { printer: { pages: 8 } });
@@ -44,7 +45,7 @@ test("two selected pages sent 2-up by a print server print on one side and cost 
 });
 
 test("two selected pages sent 2-up to a print server's printer also print on one side", {
-  skip: noCupsd() || needs("gs"),
+  skip: needsCupsd() || needs("gs"),
   timeout: 120_000,
 }, async (t) => {
   const { box } = await startHall(t);
@@ -72,7 +73,7 @@ const completed = 9;
 
 for (const tell of ["held", "completed"] as const) {
   test(`cupsd sends two jobs in a row to a queue that reports held jobs as ${tell}`, {
-    skip: noCupsd(),
+    skip: needsCupsd(),
     timeout: 120_000,
   }, async (t) => {
     const { box, printer } = await startHall(t);

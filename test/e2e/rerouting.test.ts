@@ -11,7 +11,7 @@ import { fetchUser, waitForEndedJobs } from "./hall.ts";
 import { startTwoPrinters } from "./rerouting-fixture.ts";
 
 test("a jammed printer's page reroutes two jobs to another printer, and lists the confidential one", {
-  skip: needs("chromium-headless-shell"),
+  skip: needs("window"),
   timeout,
 }, async (t) => {
   const { box, hall, library, call, jam, signIn } = await startTwoPrinters(t);

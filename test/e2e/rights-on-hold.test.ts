@@ -9,7 +9,7 @@ import { startHall } from "./hall.ts";
 import { openPortalAsAmelie } from "./portal-person.ts";
 
 test("a card added by an API key suspends a role granted later until the card is confirmed", {
-  skip: needs("chromium-headless-shell"),
+  skip: needs("window"),
   timeout,
 }, async (t) => {
   const { box } = await startHall(t);

@@ -10,7 +10,7 @@ import { shareHall } from "./hall.ts";
 import { moveTo } from "./shared-console.ts";
 import { editFact, saveFact } from "./records.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 const shared = shareHall();
 const words = (key: Key): string => fill("fr", key, {});
 

@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { promisify } from "node:util";
 import { writeSimplePdf } from "../../daemon/printing/documents/plain-pdf.ts";
 import { readSavedQueues, startPrintServer } from "../fakes/cups-server.ts";
-import { noCupsd } from "../fakes/cupsd.ts";
+import { needsCupsd } from "../setup/cupsd.ts";
 import { startHall, waitForEndedJobs } from "./hall.ts";
 
 const run = promisify(execFile);
@@ -15,7 +15,7 @@ const pdfOf = (pages: number): Uint8Array =>
   writeSimplePdf(Array.from({ length: pages }, (_, i) => `BT /F 12 Tf 72 720 Td (Page ${i}) Tj ET`));
 
 test("every file of a job prints in its order, and a banner page costs nothing", {
-  skip: noCupsd(),
+  skip: needsCupsd(),
 }, async (t) => {
   const { box, printer } = await startHall(t);
   const server = await startPrintServer([

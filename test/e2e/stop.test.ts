@@ -12,7 +12,7 @@ import { openConsole, openConsolePage } from "./console.ts";
 import { fetchUser, startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 import { openPortalAsAmelie } from "./portal-person.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 
 test("commands stop, delete and refund jobs, and the ledger reflects each immediately", {
   timeout: 120_000,

@@ -8,10 +8,10 @@ import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.
 import { cookieOf, requestApi } from "../daemon/http/api-fixture.ts";
 import { mustRequest } from "../daemon/http/lesser-roles/school.ts";
 import { readSavedQueues, startPrintServer } from "../fakes/cups-server.ts";
-import { noCupsd } from "../fakes/cupsd.ts";
 import { startPjlPrinter } from "../fakes/pjl-printer.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import { isSweep } from "../runner/sweeps.ts";
+import { needsCupsd } from "../setup/cupsd.ts";
 import { unpackMakerDrivers } from "../setup/maker-drivers.ts";
 import { needs, toolPath } from "../setup/tools.ts";
 import { furnishBox, hallConfig, printJob, type TestBox, until } from "./box-process.ts";
@@ -176,7 +176,7 @@ if (isSweep) {
   });
 
   test("a vendor driver's job gets its watermark, and a raw label job that cannot is held", {
-    skip: skip || noCupsd() || needs("openprinting-ppds", "python3"),
+    skip: skip || needsCupsd() || needs("openprinting-ppds", "python3"),
   }, async (t) => {
     const copier = await startPjlPrinter({ pages: 3 });
     t.after(() => copier.close());

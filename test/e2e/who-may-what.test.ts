@@ -8,7 +8,7 @@ import { openBrowser, openWindow, password, signInDirectly, browserTestMs as tim
 import { openConsole, openConsolePage } from "./console.ts";
 import { startHall } from "./hall.ts";
 
-const skip = needs("chromium-headless-shell");
+const skip = needs("window");
 const address = "/admin/who-may-what";
 const size = { width: 1366, height: 768 };
 
@@ -52,7 +52,7 @@ async function save(page: Page): Promise<void> {
 }
 
 test("a class's ban on colour overrides a club's permission, as a dry run for a pupil shows", {
-  skip,
+  skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
   const { box } = await startHall(t);

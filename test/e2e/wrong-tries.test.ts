@@ -9,7 +9,7 @@ import { startHall, waitForScreen } from "./hall.ts";
 import { openKioskScreen } from "./kiosk-screen.ts";
 
 test("a locked-out reader requires a password with each card, until an administrator unlocks it", {
-  skip: needs("chromium-headless-shell"),
+  skip: needs("window"),
   timeout,
 }, async (t) => {
   const { box } = await startHall(t);

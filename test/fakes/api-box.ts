@@ -39,7 +39,7 @@ import { Stops } from "../../daemon/printing/jobs/stop-printing.ts";
 import { PendingJobDeletions } from "../../daemon/printing/jobs/undoable-deletion.ts";
 import type { PrinterCondition } from "../../daemon/printing/printers/printer-monitor.ts";
 import { sendGuarded } from "../../daemon/state/request-safeguards.ts";
-import { type Clock, systemClock } from "../../daemon/runtime/clock.ts";
+import type { Clock } from "../../daemon/runtime/clock.ts";
 import { Fault } from "../../daemon/runtime/faults.ts";
 import { createLog } from "../../daemon/runtime/log.ts";
 import { Guard } from "../../daemon/runtime/outgoing/address-guard.ts";
@@ -64,6 +64,7 @@ import { noScans } from "./api-scans.ts";
 import { settingsWithoutFile } from "./api-settings.ts";
 import { createFakeTerminals } from "./api-terminals.ts";
 import { noCertificates } from "./certificates.ts";
+import { createSteppingClock } from "./clock.ts";
 import { testHttpClient } from "./http-client.ts";
 import { stubSiteServices } from "./site.ts";
 
@@ -104,7 +105,7 @@ export const macOf = (text: string): string => createHmac("sha256", "site").upda
 
 const hashOf = (text: string): string => `hashed:${createHash("sha256").update(text).digest("hex")}`;
 
-export function fakeBox(clock: Clock = systemClock): FakeBox {
+export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
   const world = new World();
   world.now = clock.now();
   world.must({

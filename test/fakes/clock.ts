@@ -1,17 +1,30 @@
-// A clock that stands still until a test moves it.
-import type { Clock } from "../../daemon/runtime/clock.ts";
+// The clocks of unit tests, which show the same times on every day and under every load.
+import { type Clock, systemClock } from "../../daemon/runtime/clock.ts";
 
 interface Timer {
   readonly at: number;
   readonly act: () => void;
 }
 
+/** The moment at which the clocks of tests start. */
+export const testStart: number = Date.UTC(2026, 10, 22, 9);
+
+/** Returns the machine's date, only for a peer that judges dates by it: TLS, CUPS, a sign-in library. */
+export const readDateOfPeers = (): number => Date.now();
+
+/** Returns the processor time that this thread has used, which other programs do not lengthen. */
+export function readProcessorMs(): number {
+  const { user, system } = process.threadCpuUsage();
+  return (user + system) / 1000;
+}
+
+/** A clock that stands still until a test moves it. */
 export class ManualClock implements Clock {
   #now: number;
   readonly #start: number;
   readonly #timers = new Set<Timer>();
 
-  constructor(start = Date.UTC(2026, 10, 22, 9)) {
+  constructor(start = testStart) {
     this.#now = start;
     this.#start = start;
   }
@@ -68,4 +81,29 @@ export class ManualClock implements Clock {
     }
     this.#now = until;
   }
+}
+
+/** A clock whose date moves one millisecond at each reading. Its timers are real, as deadlines for real I/O. */
+export function createSteppingClock(): Clock {
+  let now = testStart;
+  return { ...systemClock, now: () => now++ };
+}
+
+const tickMs = 5;
+let ticking: ManualClock | undefined;
+
+/**
+ * A clock for code that talks to real sockets, about `times` as fast as real time. It moves by one tick at a
+ * turn of the event loop, so no time-out passes while a busy machine keeps the process waiting.
+ */
+export function createFastClock(times: number): Clock {
+  if (ticking === undefined) setInterval(() => ticking?.advance(tickMs), tickMs).unref();
+  const clock = (ticking ??= new ManualClock());
+  return {
+    now: () => clock.now(),
+    monotonic: () => clock.monotonic() * times,
+    sleep: (ms, signal) => clock.sleep(ms / times, signal),
+    after: (ms, act) => clock.after(ms / times, act),
+    timeout: (ms) => clock.timeout(ms / times),
+  };
 }

@@ -8,10 +8,12 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { DeadlineError } from "../runner/deadline.ts";
+import { isQuickRun, leaveForRest } from "../runner/quick.ts";
 import { freePort } from "./free-port.ts";
 
 /** Returns why ippeveprinter cannot run on this machine, for a test's `skip` option, or false if it can. */
 export function noIppeveprinter(): string | false {
+  if (isQuickRun) return leaveForRest();
   const missing = ["ippeveprinter", "dbus-daemon", "avahi-daemon", "unshare"].filter(
     (program) => spawnSync("sh", ["-c", `command -v ${program}`]).status !== 0,
   );

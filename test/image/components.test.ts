@@ -8,6 +8,7 @@ import { formatCycloneDx } from "../../image/components/cyclonedx.ts";
 import { listServerPackages, listSystemPackages } from "../../image/components/debian.ts";
 import { listEtcd, listNode, listNpmPackages, listPagePackages } from "../../image/components/product.ts";
 import { isMissing } from "../../image/host-packages.ts";
+import { leaveForRest } from "../runner/quick.ts";
 import { parseComponentList } from "./cyclonedx-schema.ts";
 
 const root = join(import.meta.dirname, "../..");
@@ -43,7 +44,7 @@ test("the SBOM is valid and lists each installed or bundled npm package once", a
 });
 
 test("the SBOM lists Debian packages with source and licences, and etcd with its libraries", {
-  skip: isMissing("dpkg") && "needs dpkg",
+  skip: leaveForRest() || (isMissing("dpkg") && "needs dpkg"),
 }, async () => {
   await using tree = await mkdtempDisposable(join(tmpdir(), "quoin-components-"));
   const files = {

@@ -64,6 +64,8 @@ async function checkTypes(
       "tsc",
       "-p",
       project,
+      // The other checks fill the cores, and each further thread would work out the same types again.
+      "--singleThreaded",
       "--incremental",
       "--tsBuildInfoFile",
       `node_modules/.cache/tsc/${project === "." ? "box" : project}.json`,

@@ -1,11 +1,36 @@
-// Distinguishes a test that timed out, which a busy machine can explain, from one that failed for any other
-// reason.
+// Waits with a deadline, and distinguishes a test that timed out, which a busy machine can explain, from one
+// that failed for any other reason.
 import { AssertionError } from "node:assert";
 import type { ChildProcess } from "node:child_process";
+import { systemClock } from "../../daemon/runtime/clock.ts";
 
 /** A test waited for something that did not happen in time. */
 export class DeadlineError extends Error {
   override readonly name = "DeadlineError";
+}
+
+/** Long enough for three boxes and their etcds to start at once on a busy machine. */
+const defaultDeadlineMs = 90_000;
+
+/**
+ * Returns the pause before the next poll: a twentieth of the time waited so far, between 50 and 250 ms. The
+ * pause grows because each poll costs the box and the test about 6 ms of CPU.
+ */
+export const pauseAfter = (waitedMs: number): number => Math.min(250, Math.max(50, waitedMs / 20));
+
+/** Polls until `poll` returns a value. Tests use this instead of sleeping. */
+export async function until<T>(
+  description: string,
+  poll: () => Promise<T | undefined> | T | undefined,
+  withinMs = defaultDeadlineMs,
+): Promise<T> {
+  const start = systemClock.monotonic();
+  for (let waited = 0; waited < withinMs; waited = systemClock.monotonic() - start) {
+    const found = await poll();
+    if (found !== undefined) return found;
+    await systemClock.sleep(pauseAfter(waited));
+  }
+  throw new DeadlineError(`waited ${withinMs / 1000} s for ${description}`);
 }
 
 /**

@@ -5,6 +5,7 @@ import type { TestEvent } from "node:test/reporters";
 import { inspect } from "node:util";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { isDeadline, takeDeaths } from "./deadline.ts";
+import { takeLeftForRest } from "./quick.ts";
 
 export type TestRecord =
   | {
@@ -34,6 +35,8 @@ export type TestRecord =
       readonly code: number;
       /** Watched processes that died while the file ran. */
       readonly deaths: readonly string[];
+      /** The quick run left something of the file for the rest. */
+      readonly hasLeftSomething?: boolean;
     };
 
 /** Linux's clock ticks per second, the same on every architecture that Quoin supports. */
@@ -70,6 +73,7 @@ export default async function* record(events: AsyncIterable<TestEvent>): AsyncGe
         processorMs: now.processorMs - last.processorMs,
         code,
         deaths: takeDeaths(),
+        hasLeftSomething: takeLeftForRest(),
       });
       last = now;
     }

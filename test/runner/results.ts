@@ -11,6 +11,8 @@ export interface FileResult {
   readonly failures: readonly string[];
   /** A test ran into a deadline, and nothing else went wrong: no other failure, and no process died. */
   readonly failedOnlyByDeadline: boolean;
+  /** The file ran to its end, skipped nothing and left nothing for the rest. */
+  readonly ranInFull: boolean;
 }
 
 export interface Totals {
@@ -54,5 +56,13 @@ export function fileResult(
     deaths.length === 0 &&
     failed.some(({ reason }) => reason === "deadline") &&
     failed.every(({ reason }) => reason !== "other");
-  return { file, passed: count("passed"), skipped: count("skipped"), failures, failedOnlyByDeadline };
+  const ranInFull = fileRecord !== undefined && !fileRecord.hasLeftSomething && count("skipped") === 0;
+  return {
+    file,
+    passed: count("passed"),
+    skipped: count("skipped"),
+    failures,
+    failedOnlyByDeadline,
+    ranInFull,
+  };
 }

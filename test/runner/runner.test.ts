@@ -73,7 +73,7 @@ test("a test file that leaves a handle open neither hangs nor fails the run", as
 
 test("the runner starts no file after its deadline, and reports that", async (t) => {
   const { passed, failures } = await runAndTotal(createScratchTree(t, files), ["test/passes.test.ts"], {
-    endAt: systemClock.monotonic() - 1,
+    endAt: 0,
   });
   assert.deepEqual([passed, failures], [0, ["test/passes.test.ts: the time was over before its tests were"]]);
 });
@@ -209,8 +209,8 @@ test("a program that times out is killed along with its children", async (t) => 
       return false;
     }
   };
-  const deadline = systemClock.monotonic() + 5000;
-  while (alive() && systemClock.monotonic() < deadline) await systemClock.sleep(10);
+  const deadline = systemClock.timeout(5000);
+  while (alive() && !deadline.aborted) await systemClock.sleep(10);
   assert.equal(alive(), false);
 });
 

@@ -41,6 +41,7 @@ export class TestProcess {
     const args = [
       ...roomyHeap,
       `--test-timeout=${testTimeoutMs}`,
+      `--import=${import.meta.resolve("./thread-cache.ts")}`,
       ...reporter,
       join(import.meta.dirname, "files-child.ts"),
     ];

@@ -1,8 +1,9 @@
-// Tests that the tests' Debian packages are installed when running as root, and otherwise listed as missing.
+// Tests that the tests' Debian packages are installed only on request and as root, and otherwise listed as missing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Machine, requirePackages } from "../../image/host-packages.ts";
-import { installDebianPackages, missingPackages } from "./debian.ts";
+import { leaveForRest } from "../runner/quick.ts";
+import { checkDebianPackages, missingPackages } from "./debian.ts";
 import { debianPackages, needs, toolPath } from "./tools.ts";
 
 function machine(options: { root: boolean; hasApt?: boolean; missing: string[]; brings?: string[] }) {
@@ -26,20 +27,20 @@ function machine(options: { root: boolean; hasApt?: boolean; missing: string[]; 
 
 test("if no Debian package is missing, nothing is run or printed", () => {
   const { made, said: printed, ran } = machine({ root: true, missing: [] });
-  assert.deepEqual(installDebianPackages(made), []);
+  assert.deepEqual(checkDebianPackages({ install: true }, made), []);
   assert.deepEqual([printed, ran], [[], []]);
 });
 
 test("as root, missing Debian packages are installed and listed", () => {
   const { made, said: printed, ran } = machine({ root: true, missing: ["socat", "strace"] });
-  assert.deepEqual(installDebianPackages(made), []);
+  assert.deepEqual(checkDebianPackages({ install: true }, made), []);
   assert.deepEqual(ran, ["update", "install -y --no-install-recommends socat strace"]);
   assert.match(printed.join("\n"), /socat strace/);
 });
 
 test("as root without a network, missing packages are listed with the install command", () => {
   const { made, said: printed } = machine({ root: true, missing: ["socat", "strace"], brings: ["socat"] });
-  assert.deepEqual(installDebianPackages(made), ["strace"]);
+  assert.deepEqual(checkDebianPackages({ install: true }, made), ["strace"]);
   assert.match(
     printed.join("\n"),
     /counted as skipped: the tests that need strace\n.*apt-get install -y --no-install-recommends strace$/,
@@ -48,7 +49,7 @@ test("as root without a network, missing packages are listed with the install co
 
 test("without root, nothing is installed and the install command is printed", () => {
   const { made, said: printed, ran } = machine({ root: false, missing: ["socat"] });
-  assert.deepEqual(installDebianPackages(made), ["socat"]);
+  assert.deepEqual(checkDebianPackages({ install: true }, made), ["socat"]);
   assert.deepEqual(ran, []);
   assert.equal(
     printed.at(-1),
@@ -91,7 +92,15 @@ test("every external test tool names its package, and a missing one gives a reas
     const reason = needs(tool);
     assert.equal(
       reason,
-      present.includes(tool) ? false : `needs ${tool}: apt-get install ${debianPackages[tool]}`,
+      leaveForRest() ||
+        (present.includes(tool) ? false : `needs ${tool}: apt-get install ${debianPackages[tool]}`),
     );
   }
+});
+
+test("without --install, even root installs nothing and is told what is missing", () => {
+  const { made, said: printed, ran } = machine({ root: true, missing: ["socat"] });
+  assert.deepEqual(checkDebianPackages({ install: false }, made), ["socat"]);
+  assert.deepEqual(ran, []);
+  assert.match(printed.join("\n"), /the tests that need socat.*--install$/s);
 });

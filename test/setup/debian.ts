@@ -1,5 +1,4 @@
-// Installs the missing Debian packages of `test/setup/tools.ts` when run as root; otherwise lists them with
-// the command that installs them.
+// Names the missing Debian packages of `test/setup/tools.ts`, and installs them only after `--install`.
 import {
   describeRemedy,
   installMissing,
@@ -7,6 +6,7 @@ import {
   type Machine,
   thisMachine,
 } from "../../image/host-packages.ts";
+import { isQuickRun, leaveForRest } from "../runner/quick.ts";
 import { debianPackages, toolPath } from "./tools.ts";
 
 export function missingPackages(
@@ -18,17 +18,31 @@ export function missingPackages(
 
 const testMachine: Machine = { ...thisMachine, missing: missingPackages, say: (line) => console.log(line) };
 
-/** Installs the packages. Tests that need a package that stays missing are skipped and counted. */
-export function installDebianPackages(machine: Machine = testMachine): string[] {
-  const left = installMissing(machine, "the tests' real peers");
+const installVariable = "QUOIN_TEST_INSTALL";
+
+/** Environment for the test processes of a run with `--install`. */
+export const installEnv: Readonly<Record<string, string>> = { [installVariable]: "yes" };
+
+/** Names and returns the packages that stay missing. The tests that need them are skipped and counted. */
+export function checkDebianPackages(
+  { install }: { readonly install: boolean },
+  machine: Machine = testMachine,
+): string[] {
+  const left = install ? installMissing(machine, "the tests' real peers") : machine.missing();
   if (left.length === 0) return [];
   machine.say(`left out and counted as skipped: the tests that need ${left.join(", ")}`);
   machine.say(describeRemedy(machine, left));
+  if (!install) machine.say("or, as root: npm run test:all -- --install");
   return left;
 }
 
-/** Installs packages that only a sweep needs, and returns a reason to skip it if some are still missing. */
+/** Returns a reason to skip a sweep whose own packages are missing. `--install` installs them first. */
 export function needsPackages(packages: readonly string[]): string | false {
-  const left = installDebianPackages({ ...testMachine, missing: () => packages.filter(isMissing) });
+  if (isQuickRun) return leaveForRest();
+  const install = process.env[installVariable] !== undefined;
+  const left = checkDebianPackages(
+    { install },
+    { ...testMachine, missing: () => packages.filter(isMissing) },
+  );
   return left.length > 0 && `needs ${left.join(", ")}`;
 }

@@ -1,11 +1,12 @@
 // Lists the real third-party programs that tests run against, with their Debian packages.
 import { accessSync, constants, existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
+import { isQuickRun, leaveForRest } from "../runner/quick.ts";
 import { etcdBinary } from "./etcd.ts";
 
 /**
- * Maps each program to its Debian package. A test declares a program with `needs`; `npm test` installs
- * missing ones when run as root.
+ * Maps each program to its Debian package. A test declares a program with `needs`; `npm run test:all --
+ * --install` installs the missing ones.
  */
 export const debianPackages = {
   "airscan-discover": "sane-airscan", // a client that discovers network scanners
@@ -103,10 +104,12 @@ function isProgram(path: string): boolean {
 
 /**
  * Returns a reason for node:test's `skip` if something is missing, or false. The run's closing line counts
- * these skips.
+ * these skips. In `npm test` everything counts as missing except a "window", which is jsdom there and Chromium
+ * in every other run.
  */
-export function needs(...requirements: readonly (Tool | "root" | "etcd")[]): string | false {
-  for (const want of requirements) {
+export function needs(...requirements: readonly (Tool | "root" | "etcd" | "window")[]): string | false {
+  if (isQuickRun) return requirements.some((want) => want !== "window") && leaveForRest();
+  for (const want of requirements.map((each) => (each === "window" ? "chromium-headless-shell" : each))) {
     if (want === "root") {
       if (process.getuid?.() !== 0) return "needs root";
     } else if (want === "etcd") {

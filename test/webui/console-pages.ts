@@ -29,7 +29,12 @@ export async function loadConsoleModule<Module>(path: string): Promise<Module> {
   return module;
 }
 
-export async function loadConsolePages(): Promise<ConsolePages> {
+/** Kept for the other test files of the process, because compiling the console takes seconds. */
+let loaded: ConsolePages | undefined;
+
+export const loadConsolePages = async (): Promise<ConsolePages> => (loaded ??= await compileConsolePages());
+
+async function compileConsolePages(): Promise<ConsolePages> {
   const module = await loadConsoleModule<
     Pick<ConsolePages, "findHelp" | "findFix"> & Record<"consolePages" | "recordPages", ConsolePages["pages"]>
   >("pages.tsx");

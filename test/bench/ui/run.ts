@@ -5,7 +5,7 @@ import type { Browser, Page } from "playwright-core";
 import { type BoxProcess, removeDirectory } from "../../e2e/box-process.ts";
 import { params, password } from "../../e2e/console.ts";
 import { startFakePrinter } from "../../fakes/printer.ts";
-import { installDebianPackages } from "../../setup/debian.ts";
+import { checkDebianPackages } from "../../setup/debian.ts";
 import { type Figure, printFigures } from "../figure.ts";
 import { listenerFigures } from "./listeners.ts";
 import {
@@ -22,7 +22,7 @@ import { boxFigures, browserFigures } from "./people.ts";
 import { startLargeSchool } from "./school.ts";
 
 const { values } = parseArgs({ options: { json: { type: "boolean", default: false } } });
-installDebianPackages();
+checkDebianPackages({ install: false });
 const logProgress = (what: string): void => console.error(`measuring ${what} …`);
 
 const printer = await startFakePrinter({ pages: 1 });

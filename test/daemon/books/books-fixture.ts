@@ -16,6 +16,7 @@ import { newSalt, systemRandom } from "../../../daemon/runtime/random.ts";
 import type { Command, Outcome } from "../../../daemon/state/commands.ts";
 import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
 import type { Stamp } from "../../../daemon/state/transaction-view.ts";
+import { testStart } from "../../fakes/clock.ts";
 
 export const incarnation = "i-1";
 export const ann = "u-ann" as UserId;
@@ -51,7 +52,7 @@ export async function openBooksFixture(
   });
   const replica = followProjection({ store, projection: store.projection });
   const accounting = new BoxAccounting({
-    now: Date.now,
+    now: () => testStart,
     store,
     replica,
     propose: (command) => executor.decided(command),

@@ -12,6 +12,7 @@ import { LedgerReplication, type LedgerReplicationParts } from "../../../daemon/
 import { systemClock as clock } from "../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import { createLog } from "../../../daemon/runtime/log.ts";
+import { testStart } from "../../fakes/clock.ts";
 import { type BooksFixture, incarnation, openBooksFixture } from "../books/books-fixture.ts";
 
 const log = createLog({ level: "error", sink: { write: () => undefined } });
@@ -77,7 +78,7 @@ async function startReplica(
   };
   const accounting = new BoxAccounting({
     replica: copy,
-    now: Date.now,
+    now: () => testStart,
     propose: () => Promise.reject(new Error("nobody is asked")),
   });
   const together = new LedgerReplication({

@@ -1,8 +1,8 @@
 // A box with two administrators, and short ways to ask it, for the tests of fresh proofs and approvals.
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { carryOutApprovedActs } from "../../fakes/api-parts.ts";
+import { createSteppingClock } from "../../fakes/clock.ts";
 import { cookieOf, requestApi, signInBrowser, startFurnishedApi } from "./api-fixture.ts";
 
 export type Caller = Parameters<typeof requestApi>[0];
@@ -28,7 +28,8 @@ export async function must(caller: Caller, request: string, body?: object | stri
 
 export async function startWithTwoAdministrators() {
   let skipped = 0;
-  const it = await startFurnishedApi({ ...systemClock, now: () => systemClock.now() + skipped });
+  const clock = createSteppingClock();
+  const it = await startFurnishedApi({ ...clock, now: () => clock.now() + skipped });
   Object.assign(it.box.deps.certificates, { publicName: "localhost" });
   it.box.status = { http: it.api.addresses.http };
   Object.assign(it.box.deps, { data: it.data });

@@ -18,8 +18,8 @@ import { type Message, tags } from "../../../daemon/ipp-protocol/message.ts";
 import { openTrust } from "../../../daemon/printing/printers/drivers/certificate-pinning.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
+import { createFastClock } from "../../fakes/clock.ts";
 import { startFakePrinter } from "../../fakes/printer.ts";
-import { createFastClock } from "../printing/printers/drivers/driver-fixture.ts";
 
 const hello: Message = {
   version: [2, 0],

@@ -9,9 +9,10 @@ import { test } from "node:test";
 import { promisify } from "node:util";
 import { refuse } from "../../../daemon/domain/refusal.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { noCupsd, startCupsd } from "../../fakes/cupsd.ts";
+import { startCupsd } from "../../fakes/cupsd.ts";
 import { fixture } from "../../fixtures/make.ts";
 import { DeadlineError } from "../../runner/deadline.ts";
+import { needsCupsd } from "../../setup/cupsd.ts";
 import {
   runSuite,
   type Score,
@@ -183,7 +184,7 @@ test("lp and lpstat can list the box's queues, find the default, and submit and 
 });
 
 test("a CUPS server continues with the next job after the box refuses one for any reason", {
-  skip: noCupsd(),
+  skip: needsCupsd(),
   timeout: 120_000,
 }, async (context) => {
   const { service, port } = await startServer(context);
@@ -216,7 +217,7 @@ test("a CUPS server continues with the next job after the box refuses one for an
 });
 
 test("a CUPS queue set up with lpadmin -m everywhere sends two jobs in a row with their options", {
-  skip: noCupsd(),
+  skip: needsCupsd(),
 }, async (context) => {
   const { service, port } = await startServer(context);
   const cupsd = await startCupsd(`ipp://localhost:${port}/ipp/print/pull`, "everywhere");

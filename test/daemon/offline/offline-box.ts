@@ -22,6 +22,7 @@ import type { Command, CommandName, Outcome } from "../../../daemon/state/comman
 import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
 import type { SettlementAnswer } from "../../../daemon/state/decide/jobs/settle.ts";
 import { keys } from "../../../daemon/state/keys.ts";
+import { createFastClock } from "../../fakes/clock.ts";
 import { DeadlineError } from "../../runner/deadline.ts";
 import {
   amelie,
@@ -136,9 +137,9 @@ export class OfflineBox {
 
   /** Runs pending callbacks and advances the clock by `ms`, repeatedly, until the condition holds. */
   async until(isMet: () => boolean, ms = 0): Promise<void> {
-    const deadline = performance.now() + 10_000;
+    const deadline = AbortSignal.timeout(60_000);
     for (let step = 0; step < 1 || !isMet(); step++) {
-      if (performance.now() > deadline) throw new DeadlineError(`waited in vain: ${isMet}`);
+      if (deadline.aborted) throw new DeadlineError(`waited in vain: ${isMet}`);
       for (let i = 0; i < 20; i++) await new Promise((resolve) => setImmediate(resolve));
       this.cluster.clock.advance(ms);
     }
@@ -153,8 +154,8 @@ export class OfflineBox {
     void answer.finally(() => {
       isThere = true;
     });
-    const deadline = performance.now() + 1_000;
-    await this.until(() => isThere || performance.now() > deadline);
+    const deadline = createFastClock(1).timeout(1_000);
+    await this.until(() => isThere || deadline.aborted);
     await this.until(() => isThere, 300);
     return answer;
   }

@@ -10,9 +10,9 @@ import { createDelivery } from "../../../daemon/printing/jobs/delivery.ts";
 import { Releases, type RunningRelease } from "../../../daemon/printing/jobs/release.ts";
 import { openPrinter } from "../../../daemon/printing/printers/drivers/registry.ts";
 import { fakeBox } from "../../fakes/api-box.ts";
+import { createFastClock } from "../../fakes/clock.ts";
 import { type PjlPrinterOptions, startPjlPrinter } from "../../fakes/pjl-printer.ts";
 import { box } from "../state/world.ts";
-import { createFastClock } from "./printers/drivers/driver-fixture.ts";
 import { discardingLog } from "./spool-fixture.ts";
 
 const operator = { kind: "operator", name: "cli" } as const;

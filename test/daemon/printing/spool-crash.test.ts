@@ -3,7 +3,6 @@
 import assert from "node:assert/strict";
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, readdir, rm, rmdir, statfs, unlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -17,6 +16,7 @@ import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
 import { isSweep } from "../../runner/sweeps.ts";
+import { needs } from "../../setup/tools.ts";
 import {
   assertAccepted,
   buildSpoolJob,
@@ -30,7 +30,6 @@ import {
 } from "./spool-fixture.ts";
 
 const run = promisify(execFile);
-const isRoot = process.getuid?.() === 0;
 const childScript = join(import.meta.dirname, "submitting-child.ts");
 
 interface Acknowledgements {
@@ -114,7 +113,7 @@ test("acknowledged and open jobs survive SIGKILL during submissions", async (t) 
 });
 
 test("acknowledged documents survive a power cut on a real file system", {
-  skip: !isRoot || !existsSync("/usr/sbin/xfs_io"),
+  skip: needs("root", "xfs_io"),
 }, async (t) => {
   const base = await mkdtemp(join(tmpdir(), "quoin-cut-"));
   const mount = join(base, "mount");
@@ -161,7 +160,7 @@ async function smallDisk(t: TestContext): Promise<string> {
 }
 
 test("a full disk refuses documents cleanly, and accepts them again once space is freed", {
-  skip: !isRoot,
+  skip: needs("root"),
 }, async (t) => {
   const mount = await smallDisk(t);
   const directory = join(mount, "spool");
@@ -192,7 +191,7 @@ test("a full disk refuses documents cleanly, and accepts them again once space i
 });
 
 test("the spool refuses documents that would use the keepFree reserve, and rechecks free space", {
-  skip: !isRoot,
+  skip: needs("root"),
 }, async (t) => {
   const mount = await smallDisk(t);
   const limits = {
@@ -212,7 +211,7 @@ test("the spool refuses documents that would use the keepFree reserve, and reche
 });
 
 test("a document whose fsync fails with EIO is never acknowledged", {
-  skip: !existsSync("/usr/bin/strace"),
+  skip: needs("strace"),
 }, async (t) => {
   const directory = join(await createTempDirectory(t), "spool");
   const reported = emptyAcknowledgements();
@@ -248,7 +247,7 @@ test("a document whose fsync fails with EIO is never acknowledged", {
 });
 
 test("a document refused because fsync failed does not reappear after a crash", {
-  skip: !existsSync("/usr/bin/strace"),
+  skip: needs("strace"),
 }, async (t) => {
   for (const first of [5, 6, 7]) {
     const directory = join(await createTempDirectory(t), "spool");

@@ -17,6 +17,7 @@ import {
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { createLog, type Log } from "../../../daemon/runtime/log.ts";
 import { systemRandom, uuidv7 } from "../../../daemon/runtime/random.ts";
+import { testStart } from "../../fakes/clock.ts";
 
 export const boxKey = Buffer.alloc(32, 7);
 export const generousSpoolLimits: SpoolLimits = {
@@ -56,7 +57,7 @@ export async function openSpool(
 let number = 0;
 
 export function buildSpoolJob(more: Partial<Job> = {}): Job {
-  const id = uuidv7(systemClock.now(), systemRandom) as JobId;
+  const id = uuidv7(testStart, systemRandom) as JobId;
   const sender = { strength: "proven", user: "u-ann" as UserId, named: "ann", address: "10.0.0.1" } as const;
   return {
     id,
@@ -70,7 +71,7 @@ export function buildSpoolJob(more: Partial<Job> = {}): Job {
     spoolBox: "box-1" as BoxId,
     attempt: 0,
     resolved: [],
-    createdAt: systemClock.now(),
+    createdAt: testStart,
     heldByClient: false,
     ...more,
   };

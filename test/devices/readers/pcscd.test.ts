@@ -36,9 +36,8 @@ async function boxAt(t: TestContext, readers: readonly string[], ports: Readonly
     await box.devices.close();
   });
   const until = async (isSo: () => boolean): Promise<void> => {
-    for (const end = systemClock.monotonic() + 60_000; !isSo(); await systemClock.sleep(10)) {
-      if (systemClock.monotonic() > end)
-        throw new DeadlineError(`waited for ${isSo}: ${JSON.stringify(box.reported)}`);
+    for (const deadline = systemClock.timeout(60_000); !isSo(); await systemClock.sleep(10)) {
+      if (deadline.aborted) throw new DeadlineError(`waited for ${isSo}: ${JSON.stringify(box.reported)}`);
       await box.pass(100);
     }
   };

@@ -7,18 +7,16 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { type DeviceCondition, planDevices, startDevices } from "../../../devices/index.ts";
+import { createFastClock } from "../../fakes/clock.ts";
 import { plugInSerialReader } from "../../fakes/serial-line.ts";
 import { DeadlineError } from "../../runner/deadline.ts";
+import { leaveForRest } from "../../runner/quick.ts";
 import { needs, toolPath } from "../../setup/tools.ts";
 
 const skip = needs("socat");
 
 async function waitFor(what: string, withinMs: number, look: () => boolean): Promise<void> {
-  for (
-    const end = systemClock.monotonic() + withinMs;
-    systemClock.monotonic() < end;
-    await systemClock.sleep(5)
-  )
+  for (const deadline = systemClock.timeout(withinMs); !deadline.aborted; await systemClock.sleep(5))
     if (look()) return;
   throw new DeadlineError(`waited ${withinMs} ms for ${what}`);
 }
@@ -85,11 +83,11 @@ test("an unplugged serial reader works again within three seconds of each replug
   await until("absent", 1000);
   for (let time = 1; time <= 3; time++) {
     const reader = await plugInSerialReader(port);
-    const plugged = systemClock.monotonic();
+    const sincePlugged = createFastClock(1).timeout(3000);
     await until("ready", 3000);
     await reader.send(`04A1B2C${time}\r\n04`);
     await received(time);
-    assert.ok(systemClock.monotonic() - plugged < 3000);
+    assert.ok(!sincePlugged.aborted);
     await reader.unplug();
     await until("absent", 3000);
   }
@@ -137,7 +135,7 @@ test("a path that is not a serial port gives the system's error, and a missing o
 });
 
 test("finding a reader by USB ids without udev names the package to install", {
-  skip: toolPath("udevadm") === undefined ? false : "udev is installed here",
+  skip: leaveForRest() || (toolPath("udevadm") !== undefined && "udev is installed here"),
 }, async (t) => {
   const { until, condition } = read(t, undefined);
   await until("failed", 5000);

@@ -9,8 +9,8 @@ import { test } from "node:test";
 import { promisify } from "node:util";
 import { buildCalibrationPdf } from "../../../daemon/printing/printers/calibration.ts";
 import { type CupsServer, readSavedQueues, startPrintServer } from "../../fakes/cups-server.ts";
-import { noCupsd } from "../../fakes/cupsd.ts";
 import { type SocketSink, startSocketSink } from "../../fakes/socket-sink.ts";
+import { needsCupsd } from "../../setup/cupsd.ts";
 import { listMakerDrivers, unpackMakerDrivers } from "../../setup/maker-drivers.ts";
 import { needs } from "../../setup/tools.ts";
 import { Chance } from "../../sim/random.ts";
@@ -18,7 +18,7 @@ import { fetchEndedJobs, hallConfig, type TestBox, until } from "../box-process.
 import { fetchHeldJobs, startHallInOwnProcess } from "../hall.ts";
 
 const run = promisify(execFile);
-const skip = noCupsd() || needs("openprinting-ppds", "python3", "gs");
+const skip = needsCupsd() || needs("openprinting-ppds", "python3", "gs");
 const seed = Number(process.env["QUOIN_TEST_SEED"] ?? 1);
 const count = Number(process.env["QUOIN_TEST_DRIVERS"] ?? 200);
 const only = new RegExp(process.env["QUOIN_TEST_DRIVER_NAMES"] ?? "");

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { cp, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { noCupsd } from "../../fakes/cupsd.ts";
+import { needsCupsd } from "../../setup/cupsd.ts";
 import { needsPackages } from "../../setup/debian.ts";
 import { needs } from "../../setup/tools.ts";
 import { newDirectory, removeDirectory } from "../box-process.ts";
@@ -26,7 +26,7 @@ ${process.execPath} ${guide} /root/asked > steps 2> errors
 test("the manual's steps take a CUPS server with twenty queues to a charged page, and back", {
   skip:
     needs("root", "lp", "bwrap", "etcd", "chromium-headless-shell") ||
-    noCupsd() ||
+    needsCupsd() ||
     needsPackages(["systemd-container"]),
   timeout: 20 * 60_000,
 }, async (t) => {

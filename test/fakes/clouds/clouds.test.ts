@@ -19,7 +19,7 @@ const adminUrl = "https://admin.googleapis.com/admin/directory/v1";
 const microsoftTokenUrl = "https://login.microsoftonline.com/school.example/oauth2/v2.0/token";
 
 async function visit(t: TestContext) {
-  const clock = new ManualClock(Date.now());
+  const clock = new ManualClock();
   const clouds = await startClouds(clock);
   const dispatcher = new ProxyAgent({ uri: `http://${clouds.proxy}`, requestTls: { ca: clouds.tls.cert } });
   t.after(() => dispatcher.destroy().then(() => clouds[Symbol.asyncDispose]()));

@@ -20,6 +20,7 @@ import {
   quoteDocument,
   quoteFirstImpressions,
 } from "../../../../daemon/domain/jobs/price.ts";
+import { readProcessorMs } from "../../../fakes/clock.ts";
 import { fc } from "../../../runner/properties.ts";
 
 const profile = (mono: string, color: string, sizes = {}): PriceProfile => ({
@@ -225,9 +226,9 @@ test("500 long documents with 200 page ranges each are priced quickly", () => {
   );
   const ticket: Ticket = { ...plainTicket, pageRanges };
   const timed = (act: (facts: PackedFacts) => void): number => {
-    const before = performance.now();
+    const before = readProcessorMs();
     for (const book of books) act(book);
-    return performance.now() - before;
+    return readProcessorMs() - before;
   };
   const listed = timed((facts) => assert.equal(impressionsInCopy(facts, ticket), 20_000));
   for (const facts of books) quoteDocument(facts, ticket, profile("0.05", "0.20"));

@@ -6,6 +6,7 @@ import type { BoxId, PrinterName, UserId } from "../../../../daemon/domain/ids.t
 import { assignCopierCodes, copierCodeOf } from "../../../../daemon/printing/printers/copier-codes.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
+import { testStart } from "../../../fakes/clock.ts";
 import { runQuoinInProcess } from "../../cli/quoin.ts";
 import { requestApi, signInBrowser } from "../../http/api-fixture.ts";
 import { startCopierBox } from "./copier-fixture.ts";
@@ -79,7 +80,7 @@ test("an unreadable counter file is refused, and A3 pages in a valid one are cha
 
 test("a printer's opening hours affect neither the copier code list nor the charging of counter files", async (t) => {
   const { world, by, list, upload, booked } = await startRicoh(t);
-  const inThreeDays = ((new Date().getUTCDay() + 2) % 7) + 1;
+  const inThreeDays = ((new Date(testStart).getUTCDay() + 2) % 7) + 1;
   const open = { hours: [{ from: "08:00", to: "09:00", days: [inThreeDays] }], zone: "UTC" };
   world.must({ name: "set-printer", by, printer: "hall" as PrinterName, uri: "folder:/srv/hall", open });
   assert.match(await list(), /Ann Martin/);

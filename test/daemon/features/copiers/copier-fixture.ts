@@ -38,7 +38,7 @@ class NoTimeoutClock extends ManualClock {
 export async function startCopierBox(t: TestContext, copier: Partial<Copier>, snmpPort = 0) {
   const it = await startFurnishedApi();
   const { deps, world } = it.box;
-  const clock = new NoTimeoutClock(systemClock.now());
+  const clock = new NoTimeoutClock(deps.clock.now());
   const { execute: propose } = deps.accounting;
   const telling: Accounting["execute"] = async (command) => {
     const outcome = await propose(command);
@@ -70,8 +70,8 @@ export async function startCopierBox(t: TestContext, copier: Partial<Copier>, sn
 
   /** Advances the clock until the condition holds. */
   async function passUntil(what: string, isSo: () => boolean): Promise<void> {
-    for (const start = systemClock.monotonic(); !isSo(); await systemClock.sleep(1)) {
-      if (systemClock.monotonic() - start > maxWaitMs) throw new DeadlineError(`waited for ${what}`);
+    for (const deadline = systemClock.timeout(maxWaitMs); !isSo(); await systemClock.sleep(1)) {
+      if (deadline.aborted) throw new DeadlineError(`waited for ${what}`);
       clock.advance(250);
     }
   }

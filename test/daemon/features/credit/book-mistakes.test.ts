@@ -22,6 +22,7 @@ import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 import { operator as by } from "../../state/school.ts";
 import type { World } from "../../state/world.ts";
 import { findArchiveSpan } from "../../../../daemon/books/queries.ts";
+import { needs } from "../../../setup/tools.ts";
 
 const at = Date.UTC(2025, 5, 10);
 const base = { at, by, box: "box-1" };
@@ -133,10 +134,9 @@ function booksWith(t: TestContext, rows: readonly object[]): { books: Books; fol
 
 const reviewOf = (books: Books, pause = async (): Promise<void> => {}): BookReview =>
   new BookReview({ books, rateAt: () => 55, pause });
-const hasPython = spawnSync("python3", ["--version"]).status === 0;
 
 test("a year's archive verifies once a later entry corrects its receipts", {
-  skip: !hasPython,
+  skip: needs("python3"),
 }, async (t) => {
   const { books, folder } = booksWith(t, oldRows);
   const { deps, world } = fakeBox(new ManualClock());

@@ -11,6 +11,7 @@ import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { webAppOf } from "../../../fakes/api-parts.ts";
+import { testStart } from "../../../fakes/clock.ts";
 import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
 const day = 24 * 60 * 60_000;
@@ -20,7 +21,7 @@ const facts: CertificateFacts = {
   issuer: "School",
   names: [name],
   from: 0,
-  until: systemClock.now() + 90 * day,
+  until: testStart + 90 * day,
   fingerprint: "AA:BB",
   end: "given",
 };
@@ -110,7 +111,7 @@ test("the box warns about an expiring certificate, missing host names and a fail
       .map(({ code }: { code: string }) => code)
       .filter((code: string) => code.startsWith("certificate"));
   };
-  const ends = (days: number): CertificateFacts => ({ ...facts, until: systemClock.now() + days * day });
+  const ends = (days: number): CertificateFacts => ({ ...facts, until: testStart + days * day });
   assert.deepEqual(await found({ inForce: ends(20) }), [], "the box's own renews itself");
   assert.deepEqual(await found({ source: "uploaded", inForce: ends(31) }), []);
   assert.deepEqual(await found({ source: "uploaded", inForce: ends(29) }), ["certificate-ends"]);

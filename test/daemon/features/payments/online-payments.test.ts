@@ -25,6 +25,7 @@ const minuteMs = 60_000;
 test("repeated, concurrent and forged notifications credit a payment exactly once", async (t) => {
   await using stripe = await startStripe();
   const it = await createStripeFixture(t, stripe);
+  stripe.now = it.now;
   const page = await it.begin(1_000);
   const payment = onlyPayment(stripe);
   assert.equal(page, `${stripe.address}/pay/${payment.reference}`);
@@ -46,6 +47,7 @@ test("repeated, concurrent and forged notifications credit a payment exactly onc
 test("a notification with the wrong amount credits nothing, and the right one counts even after expiry", async (t) => {
   await using stripe = await startStripe();
   const it = await createStripeFixture(t, stripe);
+  stripe.now = it.now;
   await it.begin(1_000);
   const payment = onlyPayment(stripe);
   const receive = async (sent: SentNotification): Promise<void> => {
@@ -67,6 +69,7 @@ test("a notification with the wrong amount credits nothing, and the right one co
 test("a payment notified while the box was offline is credited after it reconnects", async (t) => {
   await using stripe = await startStripe();
   const it = await createStripeFixture(t, stripe);
+  stripe.now = it.now;
   await it.begin(500);
   const payment = onlyPayment(stripe);
   payment.end = "paid";
@@ -215,6 +218,7 @@ test("PayZen: a legacy notification is verified by polling, and a debit canceled
 test("Stripe: a dispute takes the credit, and gives it back when it is won", async (t) => {
   await using stripe = await startStripe();
   const it = await createStripeFixture(t, stripe);
+  stripe.now = it.now;
   await it.begin(1_000);
   const payment = Object.assign(onlyPayment(stripe), { end: "paid" });
   for (const [status, balance] of [

@@ -16,6 +16,7 @@ import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { until } from "../../../cluster/until.ts";
 import { fakePaymentBooks, rowsOfCommand } from "../../../fakes/api-books.ts";
 import { type FakeBox, fakeBox } from "../../../fakes/api-box.ts";
+import { testStart } from "../../../fakes/clock.ts";
 import { testHttpClient } from "../../../fakes/http-client.ts";
 
 export const by = { kind: "operator", name: "cli" } as const;
@@ -48,7 +49,7 @@ export async function createPaymentFixture(
   fields: Record<string, string>,
   secrets: Record<string, string> = {},
 ): Promise<PaymentFixture> {
-  let now = Date.now();
+  let now = testStart;
   const clock = { ...systemClock, now: () => now };
   const box = fakeBox(clock);
   const { accounting, secrets: keys, random, log } = box.deps;

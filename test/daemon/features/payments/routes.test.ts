@@ -19,6 +19,7 @@ const cards = "/api/v1/payment-contracts/cards";
 test("a payment contract is set up, tested and opened to users without exposing its secrets", async () => {
   await using stripe = await startStripe();
   await using it = await startTestApi();
+  stripe.now = it.box.deps.clock.now;
   const fields = { key: stripeKey, endpoint: stripeWebhookSecret, address: stripe.address };
   const set = await requestApi(it.socket, "PUT", cards, {
     body: { provider: "stripe", fields, amounts: [50_000, 100_000] },
@@ -243,6 +244,7 @@ test("users can transfer credit to each other where that is enabled", async () =
 test("an unknown payment is flagged until an administrator credits it, and then behaves like any other", async () => {
   await using stripe = await startStripe();
   await using it = await startFurnishedApi();
+  stripe.now = it.box.deps.clock.now;
   const fields = { key: stripeKey, endpoint: stripeWebhookSecret, address: stripe.address };
   await requestApi(it.socket, "PUT", cards, { body: { provider: "stripe", fields } });
   const order = "QN019B000000007000800000000A";

@@ -10,7 +10,7 @@ import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 const hour = 3_600_000;
 
 test("a guest's code works until expiry, and the account is then closed with its balance kept", async () => {
-  const clock = new ManualClock(Date.now());
+  const clock = new ManualClock();
   await using it = await startTestApi(undefined, fakeBox(clock));
   const endsAt = clock.now() + hour;
   const made = await requestApi(it.socket, "POST", "/api/v1/guests", {
@@ -52,7 +52,7 @@ test("a guest's code works until expiry, and the account is then closed with its
 });
 
 test("a loaned card works until it expires, and can then be given to somebody else", async () => {
-  const clock = new ManualClock(Date.now());
+  const clock = new ManualClock();
   await using it = await startTestApi(undefined, fakeBox(clock));
   for (const login of ["ann", "bob"])
     await requestApi(it.socket, "POST", "/api/v1/users", { body: { login } });

@@ -34,7 +34,7 @@ const userOf = ({ box }: ServedBox, code: string) =>
   assert.fail("nobody has the code");
 
 test("an anonymous visitor sees only their own documents, for under an hour, and leftover credit is listed", async () => {
-  const clock = new ManualClock(Date.now());
+  const clock = new ManualClock();
   await using it = await startTestApi(undefined, fakeBox(clock));
   const url = it.api.addresses.http;
   assert.deepEqual((await requestApi({ url }, "GET", "/api/v1/visits")).json.open, false);

@@ -6,8 +6,9 @@ import { test } from "node:test";
 import { promisify } from "node:util";
 import { readPrintLog } from "../../../../daemon/features/print-servers/print-log-parser.ts";
 import { writeSimplePdf } from "../../../../daemon/printing/documents/plain-pdf.ts";
+import { readDateOfPeers } from "../../../fakes/clock.ts";
 import { retryUntilSuccess, startPrintServer } from "../../../fakes/cups-server.ts";
-import { noCupsd } from "../../../fakes/cupsd.ts";
+import { needsCupsd } from "../../../setup/cupsd.ts";
 
 /** A CUPS backend that reports three pages, or none if the title is "silent". */
 const backend = `#!/bin/sh
@@ -15,7 +16,7 @@ const backend = `#!/bin/sh
 `;
 
 test("every line that cupsd writes is counted, or named as a job without pages", {
-  skip: noCupsd(),
+  skip: needsCupsd(),
 }, async (t) => {
   const server = await startPrintServer([]);
   t.after(() => server.close());
@@ -32,7 +33,7 @@ test("every line that cupsd writes is counted, or named as a job without pages",
   await run("lpadmin", "-p", "salle", "-c", "etage");
   await run("lpadmin", "-p", "etage", "-E");
 
-  const began = Date.now();
+  const began = readDateOfPeers();
   await print(
     "-U",
     "Jean de La Tour",
@@ -77,7 +78,7 @@ test("every line that cupsd writes is counted, or named as a job without pages",
       ["salle", "hugo", "", 3, false],
     ],
   );
-  assert.ok(prints.every(({ at }) => at >= began && at <= Date.now()));
+  assert.ok(prints.every(({ at }) => at >= began && at <= readDateOfPeers()));
   assert.deepEqual(
     skipped.map(({ reason, text }) => [reason, text.includes("silent")]),
     [["no-pages", true]],

@@ -7,6 +7,7 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  statSync,
   utimesSync,
   writeFileSync,
 } from "node:fs";
@@ -267,7 +268,7 @@ test("pre-restore data and imported lists are deleted when they expire, but live
       existsSync(join(place.data, name)),
     );
   utimesSync(join(place.data, "imports/1.json"), 0, 0);
-  const made = Date.now();
+  const made = Math.ceil(statSync(join(place.data, "quarantine-2")).mtimeMs);
   await place.upkeepAt(made + 31 * day);
   assert.deepEqual(left(), ["replaced-1", "quarantine-2", "store", "books.sqlite"]);
   await place.upkeepAt(made + 91 * day);

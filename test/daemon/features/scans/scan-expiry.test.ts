@@ -4,7 +4,7 @@ import { Readable } from "node:stream";
 import { test } from "node:test";
 import { dayMs } from "../../../../daemon/domain/time-units.ts";
 import { type Clock, systemClock } from "../../../../daemon/runtime/clock.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
+import { ManualClock, testStart } from "../../../fakes/clock.ts";
 import { amelie, createScanFixture, pdf, scanner, until } from "./scan-fixture.ts";
 
 test("a scan survives a clock jump, and expires after fourteen days even if the box was mostly off", async (t) => {
@@ -36,7 +36,7 @@ test("a scan survives a clock jump, and expires after fourteen days even if the 
 
 test("a scan that could not be delivered to the cloud is kept for ninety days", async (t) => {
   let days = 0;
-  const fixture = await createScanFixture(t, { ...systemClock, now: () => systemClock.now() + days * dayMs });
+  const fixture = await createScanFixture(t, { ...systemClock, now: () => testStart + days * dayMs });
   fixture.time.state = "network";
   await fixture.scans.take({ scanner, owner: amelie, to: "cloud", document: Readable.from([pdf]) });
   await until(() => fixture.store.list()[0]?.problem === "cloud-off");

@@ -17,6 +17,7 @@ import { fromBase32, totpCodeAt, totpPeriodAt } from "../../../../daemon/feature
 import { type FakeBox, fakeBox } from "../../../fakes/api-box.ts";
 import { FakeAuthenticator } from "../../../fakes/authenticator.ts";
 import { startCasServer } from "../../../fakes/cas-server.ts";
+import { testStart } from "../../../fakes/clock.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 const amelie = "u-amelie" as UserId;
@@ -77,7 +78,7 @@ test("a voter checks the password and one-time code for a non-voting box, and th
   assert.deepEqual([session?.user, session?.onlyAt], [amelie, undefined], "believed by all boxes");
   const { secret } = box.deps.secondFactors.draw({ login: "amelie" }, "box");
   const code = (periods: number): string =>
-    totpCodeAt(fromBase32(secret) ?? new Uint8Array(), totpPeriodAt(Date.now()) + periods);
+    totpCodeAt(fromBase32(secret) ?? new Uint8Array(), totpPeriodAt(testStart) + periods);
   const user = box.deps.accounting.query({ name: "user", id: amelie });
   assert.ok(user && !isRefusal(await box.deps.secondFactors.set(user, by, { secret, code: code(0) })));
   assert.equal(await trySignIn(voters, { password }), "second-factor-needed");

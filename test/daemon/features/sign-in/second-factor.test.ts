@@ -7,7 +7,7 @@ import { reauthenticationValidMs } from "../../../../daemon/features/sign-in/rec
 import { withoutProtectedRoles } from "../../../../daemon/features/sign-in/second-factor.ts";
 import { fromBase32, toBase32, totpCodeAt, totpPeriodAt } from "../../../../daemon/features/sign-in/totp.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
+import { ManualClock, testStart } from "../../../fakes/clock.ts";
 import {
   type ApiAnswer,
   type Endpoint,
@@ -25,7 +25,7 @@ const signIn = ({ api }: ServedBox, code?: string): Promise<ApiAnswer> =>
 
 /** Returns the authenticator's code `periods` time steps from now. */
 const codeIn = (secret: string, periods = 0): string =>
-  totpCodeAt(fromBase32(secret) ?? new Uint8Array(), totpPeriodAt(Date.now()) + periods);
+  totpCodeAt(fromBase32(secret) ?? new Uint8Array(), totpPeriodAt(testStart) + periods);
 
 async function enableSecondFactor(
   endpoint: Endpoint,
@@ -139,7 +139,7 @@ test("a large amount needs re-authentication in an old browser session, but not 
 });
 
 test("adding or resetting a second factor needs re-authentication, and removing one's own needs a code", async () => {
-  const clock = new ManualClock(Date.now());
+  const clock = new ManualClock();
   await using it = await startTestApi(undefined, fakeBox(clock));
   const endpoint = await signInBrowser(it, "ben", ["administrator"]);
   const ann = await signInBrowser(it, "ann", ["administrator"]);

@@ -1,6 +1,9 @@
 // A box that offers sign-in services, and a browser that travels between the two.
 import assert from "node:assert/strict";
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import { fakeBox } from "../../../fakes/api-box.ts";
 import { noCertificates } from "../../../fakes/certificates.ts";
+import { readDateOfPeers } from "../../../fakes/clock.ts";
 import { type ApiAnswer, requestApi, type ServedBox, startTestApi } from "../../http/api-fixture.ts";
 
 /** A simulated browser that keeps cookies and does not follow redirects. */
@@ -73,8 +76,10 @@ interface Fixture extends AsyncDisposable {
 }
 
 export async function setUp(): Promise<Fixture> {
-  const it = await startTestApi((box) =>
-    Object.assign(box.deps, { certificates: { ...noCertificates(), publicName: "localhost" } }),
+  // The sign-in libraries judge dates by the machine's clock.
+  const it = await startTestApi(
+    (box) => Object.assign(box.deps, { certificates: { ...noCertificates(), publicName: "localhost" } }),
+    fakeBox({ ...systemClock, now: readDateOfPeers }),
   );
   const origin = it.api.addresses.http.replace("127.0.0.1", "localhost");
   it.box.status = { http: origin };

@@ -9,6 +9,7 @@ import { encodeSignInState } from "../../../../daemon/features/sign-in/providers
 import { keys } from "../../../../daemon/state/keys.ts";
 import { macOf } from "../../../fakes/api-box.ts";
 import { startCasServer } from "../../../fakes/cas-server.ts";
+import { readDateOfPeers } from "../../../fakes/clock.ts";
 import { startOidcProvider } from "../../../fakes/oidc-provider.ts";
 import { startSamlProvider } from "../../../fakes/saml-provider.ts";
 import { type ApiAnswer, requestApi, signInBrowser, startTestApi } from "../../http/api-fixture.ts";
@@ -84,7 +85,7 @@ test("CAS: a forged ticket, a late response, a foreign state and a disabled serv
   const late = {
     id: "a".repeat(43),
     purpose: "portal",
-    at: Date.now() - providerSignInTimeoutMs - 1000,
+    at: readDateOfPeers() - providerSignInTimeoutMs - 1000,
   } as const;
   assert.equal(
     await visitor.back(withState(encodeSignInState({ mac: macOf }, "cas" as ProviderName, late))),
@@ -92,7 +93,9 @@ test("CAS: a forged ticket, a late response, a foreign state and a disabled serv
   );
   assert.equal(
     await visitor.back(
-      withState(encodeSignInState({ mac: macOf }, "other" as ProviderName, { ...late, at: Date.now() })),
+      withState(
+        encodeSignInState({ mac: macOf }, "other" as ProviderName, { ...late, at: readDateOfPeers() }),
+      ),
     ),
     "sign-in-over",
   );

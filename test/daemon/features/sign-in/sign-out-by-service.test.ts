@@ -1,6 +1,7 @@
 // Tests that an OpenID Connect or SAML service can end a session at the box, and that nobody else can.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { readDateOfPeers } from "../../../fakes/clock.ts";
 import { startOidcProvider } from "../../../fakes/oidc-provider.ts";
 import { startSamlProvider } from "../../../fakes/saml-provider.ts";
 import { enter, logIn, setUp } from "./sign-in-services-fixture.ts";
@@ -19,7 +20,7 @@ test("OpenID Connect: the provider ends a session from server to server, by a to
     return (await fetch(`${visitor.origin}/sign-in/sso/sign-out`, { method: "POST", body })).status;
   };
   const isIn = async (): Promise<boolean> => (await visitor.ask("GET", "/api/v1/me")).status === 200;
-  const old = Math.floor(Date.now() / 1000) - 3600;
+  const old = Math.floor(readDateOfPeers() / 1000) - 3600;
   for (const changed of [
     { aud: "other" },
     { nonce: "n" },

@@ -26,6 +26,7 @@ import {
   startTestApi,
 } from "../../http/api-fixture.ts";
 import { findArchiveSpan } from "../../../../daemon/books/queries.ts";
+import { needs } from "../../../setup/tools.ts";
 
 let key = 0;
 const post = (endpoint: Endpoint, path: string, body: object): Promise<ApiAnswer> =>
@@ -158,10 +159,8 @@ test("a till and a voucher can be used from the command line alone", async () =>
   assert.match((await quoin("voucher", "list")).stdout, /1 \/ 2/);
 });
 
-const hasPython = spawnSync("python3", ["--version"]).status === 0;
-
 test("a year's archive can be verified without Quoin, and fails if a row was changed", {
-  skip: !hasPython,
+  skip: needs("python3"),
 }, async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "quoin-archive-"));
   t.after(() => rmSync(folder, { recursive: true }));

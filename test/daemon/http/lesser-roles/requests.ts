@@ -9,6 +9,7 @@ import {
 } from "../../../../daemon/domain/access/role-permissions.ts";
 import type { User } from "../../../../daemon/domain/people/user.ts";
 import type { Route } from "../../../../daemon/http/route.ts";
+import { testStart } from "../../../fakes/clock.ts";
 import type { LesserCaller } from "./callers.ts";
 import { logins, type School } from "./school.ts";
 
@@ -147,7 +148,7 @@ function generatePlain(schema: Schema, dice: Dice): unknown {
   if (schema.type === "boolean") return dice(2) === 0;
   if (schema.type === "integer" || schema.type === "number")
     return Math.max(schema.minimum ?? 0, 1 + dice(2));
-  if (schema.format === "date") return new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 10);
+  if (schema.format === "date") return new Date(testStart + 7 * 86_400_000).toISOString().slice(0, 10);
   return `word${dice(3)}`;
 }
 

@@ -12,15 +12,24 @@ import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { refusalSentence } from "../../../../daemon/words/refusal-sentence.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
 import { type FakePrinter, type FakePrinterOptions, startFakePrinter } from "../../../fakes/printer.ts";
 
 const hall = "hall" as PrinterName;
 const trust = { accept: async () => true };
-/** A clock that caps all timeouts at two seconds. */
-const shortTimeoutClock = {
-  ...systemClock,
-  timeout: (ms: number) => AbortSignal.timeout(Math.min(ms, 2_000)),
-};
+const maxTimeoutMs = 2_000;
+
+/** A clock with short timeouts that moves only while the driver pauses, so that none ends during a request. */
+class PauseClock extends ManualClock {
+  override timeout(ms: number): AbortSignal {
+    return super.timeout(Math.min(ms, maxTimeoutMs));
+  }
+
+  override async sleep(ms: number, signal?: AbortSignal): Promise<void> {
+    await systemClock.sleep(ms, signal);
+    this.advance(ms);
+  }
+}
 
 async function requestTestPage(
   t: TestContext,
@@ -31,9 +40,10 @@ async function requestTestPage(
   t.after(() => printer.close());
   const lines: Record<string, unknown>[] = [];
   const log = createLog({ level: "debug", sink: { write: (line) => void lines.push(JSON.parse(line)) } });
-  const device = createIppPrinter(printer.uri, { clock: shortTimeoutClock, trust });
+  const clock = new PauseClock();
+  const device = createIppPrinter(printer.uri, { clock, trust });
   const delivery = createDelivery({
-    clock: shortTimeoutClock,
+    clock,
     log,
     addressOf: () => printer.uri,
     deviceFor: () => device,
@@ -43,12 +53,12 @@ async function requestTestPage(
     },
   });
   await before(printer);
-  const parts = { delivery, clock: shortTimeoutClock, random: systemRandom, log };
+  const parts = { delivery, clock, random: systemRandom, log };
   const outcome = await printTestPage(parts, hall, { kind: "operator", name: "odile (1)" });
   const noted = lines
     .filter(({ msg }) => msg === "test page")
     .map(({ printer: name, by, outcome: result }) => [name, by, result]);
-  return { printer, outcome, noted, delivery };
+  return { printer, outcome, noted, delivery, clock };
 }
 
 const toSentence = (refused: unknown): string => refusalSentence("en", refused as Refusal, "EUR");
@@ -84,15 +94,16 @@ test("a jam during a test page is reported, and the page is canceled", async (t)
 
 test("a test page waits while another job prints, and then reports the printer as busy", async (t) => {
   const held = Promise.withResolvers<void>();
-  const { printer, outcome, delivery } = await requestTestPage(t);
+  const { printer, outcome, delivery, clock } = await requestTestPage(t);
   assert.deepEqual(outcome, { done: true });
   const job = delivery.runExclusive(hall, new AbortController().signal, () => held.promise);
   const log = createLog({ level: "error" });
-  const busy = await printTestPage({ delivery, clock: shortTimeoutClock, random: systemRandom, log }, hall, {
+  const busy = printTestPage({ delivery, clock, random: systemRandom, log }, hall, {
     kind: "operator",
     name: "odile",
   });
-  assert.match(toSentence(busy), /too many jobs are waiting/);
+  clock.advance(maxTimeoutMs);
+  assert.match(toSentence(await busy), /too many jobs are waiting/);
   held.resolve();
   await job;
   assert.equal(printer.paper.length, 1, "it does not come out later");

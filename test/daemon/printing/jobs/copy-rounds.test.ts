@@ -8,12 +8,9 @@ import type { Capabilities } from "../../../../daemon/domain/printers/printer-ca
 import type { Printer } from "../../../../daemon/domain/printers/printing.ts";
 import { withCopyRounds } from "../../../../daemon/printing/jobs/copy-rounds.ts";
 import { createIppPrinter } from "../../../../daemon/printing/printers/drivers/ipp.ts";
+import { createFastClock } from "../../../fakes/clock.ts";
 import { type FakePrinterOptions, startFakePrinter } from "../../../fakes/printer.ts";
-import {
-  buildPrintOrder,
-  createFastClock,
-  createRecordingWatcher,
-} from "../printers/drivers/driver-fixture.ts";
+import { buildPrintOrder, createRecordingWatcher } from "../printers/drivers/driver-fixture.ts";
 
 /** Sets up a printer that makes at most 4 copies, of three pages each. */
 async function setUp(t: TestContext, options: FakePrinterOptions = {}, evidence?: Printer["evidence"]) {

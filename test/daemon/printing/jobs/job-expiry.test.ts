@@ -104,8 +104,8 @@ test("a finished job's file is destroyed within a minute, a held job's stays, an
   const passes = async (ms: number, until: () => Promise<boolean>): Promise<void> => {
     clock.advance(ms);
     // Wait in real time, because the files are really destroyed and the disk may be busy.
-    const endAt = performance.now() + 10_000;
-    while (performance.now() < endAt && !((await until()) && clock.waiting > 0)) await flushPromises();
+    const deadline = AbortSignal.timeout(10_000);
+    while (!deadline.aborted && !((await until()) && clock.waiting > 0)) await flushPromises();
   };
   await passes(20_000, async () => cancels === 1);
   assert.deepEqual(await left(), [held.id, ended.id, forgotten.id].sort());

@@ -11,13 +11,14 @@ import {
   deriveProfile,
 } from "../../../../daemon/printing/printers/calibration.ts";
 import { createIppPrinter } from "../../../../daemon/printing/printers/drivers/ipp.ts";
+import { createFastClock } from "../../../fakes/clock.ts";
 import {
   countPages,
   type FakePrinterOptions,
   type Quirks,
   startFakePrinter,
 } from "../../../fakes/printer.ts";
-import { buildPrintOrder, createFastClock, createRecordingWatcher } from "./drivers/driver-fixture.ts";
+import { buildPrintOrder, createRecordingWatcher } from "./drivers/driver-fixture.ts";
 
 const evidenceWith = (impressions: number | undefined, final: Evidence["final"] = "completed"): Evidence => ({
   source: "ipp",

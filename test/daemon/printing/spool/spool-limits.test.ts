@@ -7,6 +7,7 @@ import { test } from "node:test";
 import type { JobId, ReservationId, UserId } from "../../../../daemon/domain/ids.ts";
 import type { Sender } from "../../../../daemon/domain/jobs/job.ts";
 import { isFault } from "../../../../daemon/runtime/faults.ts";
+import { readProcessorMs } from "../../../fakes/clock.ts";
 import { isSweep } from "../../../runner/sweeps.ts";
 import {
   assertAccepted,
@@ -201,15 +202,15 @@ test("thousands of spool files do not slow start-up, because they are counted af
       for (const name of names) await writeFile(join(directory, name), bytes);
     }),
   );
-  const before = performance.now();
+  const before = readProcessorMs();
   const spool = await openSpool(t, directory);
-  const opened = performance.now() - before;
+  const opened = readProcessorMs() - before;
   assert.ok(spool.usage().bytes < copies * 4096, "the start does not wait for the count");
   assert.equal((await spool.ids()).length, copies + 1);
   await putDocument(spool, buildSpoolJob(), randomDocument(1000));
   await spool.counted;
   t.diagnostic(
-    `opened in ${opened.toFixed(0)} ms, counted after ${(performance.now() - before).toFixed(0)} ms`,
+    `opened in ${opened.toFixed(0)} ms, counted after ${(readProcessorMs() - before).toFixed(0)} ms`,
   );
   assert.ok(opened < 1500, `opened in ${opened} ms`);
   assert.equal(spool.usage().bytes, (copies + 2) * 4096);

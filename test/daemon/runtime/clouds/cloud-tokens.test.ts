@@ -13,7 +13,7 @@ const outlook = "https://outlook.office365.com/.default";
 const mailbox = "print@school.example";
 
 async function visit(t: TestContext) {
-  const clock = new ManualClock(Date.now());
+  const clock = new ManualClock();
   const clouds = await startClouds(clock);
   t.after(() => clouds[Symbol.asyncDispose]());
   const application = clouds.microsoft.identity.register({ mailboxes: [mailbox] });

@@ -14,7 +14,7 @@ import type { CertificateState } from "../../../../../daemon/features/network/ce
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../../daemon/runtime/log.ts";
 import { systemRandom } from "../../../../../daemon/runtime/random.ts";
-import { ManualClock } from "../../../../fakes/clock.ts";
+import { ManualClock, readDateOfPeers } from "../../../../fakes/clock.ts";
 import { testHttpClient } from "../../../../fakes/http-client.ts";
 import { startPebble } from "../../../../fakes/pebble.ts";
 import { type SiteService, startProxy } from "../../../../fakes/site-servers.ts";
@@ -28,7 +28,7 @@ const withinMs = 60_000;
 
 async function setUp(t: TestContext, validDays = 60, proxy?: SiteService) {
   const data = await mkdtemp(join(tmpdir(), "quoin-acme-"));
-  const clock = new ManualClock(systemClock.now());
+  const clock = new ManualClock(readDateOfPeers());
   const lines: string[] = [];
   const log = createLog({ level: "debug", sink: { write: (line) => void lines.push(line) } });
   const box = "0193a5b2-1111-7222-8333-44445555ab12" as BoxId;
@@ -77,11 +77,11 @@ async function setUp(t: TestContext, validDays = 60, proxy?: SiteService) {
     names: ["print.school.example"],
   };
   const until = async (fits: (state: CertificateState) => boolean): Promise<CertificateState> => {
-    const endAt = systemClock.monotonic() + withinMs;
+    const deadline = systemClock.timeout(withinMs);
     for (;;) {
       const state = certificates.state();
       if (state.acme?.step === undefined && fits(state)) return state;
-      if (systemClock.monotonic() > endAt) throw new DeadlineError(JSON.stringify(state));
+      if (deadline.aborted) throw new DeadlineError(JSON.stringify(state));
       await systemClock.sleep(20);
     }
   };

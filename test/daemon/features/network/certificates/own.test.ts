@@ -17,10 +17,9 @@ import {
   type CertificatesParts,
 } from "../../../../../daemon/features/network/certificates/certificate-selection.ts";
 import { localNameOfBox } from "../../../../../daemon/features/network/certificates/host-names.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../../daemon/runtime/log.ts";
 import { systemRandom } from "../../../../../daemon/runtime/random.ts";
-import { ManualClock } from "../../../../fakes/clock.ts";
+import { ManualClock, readDateOfPeers } from "../../../../fakes/clock.ts";
 import { testHttpClient } from "../../../../fakes/http-client.ts";
 import { needs } from "../../../../setup/tools.ts";
 import { createSchoolCa } from "./openssl.ts";
@@ -29,7 +28,7 @@ const skip = needs("openssl", "curl");
 const run = promisify(execFile);
 const day = 24 * 60 * 60_000;
 const box = "0193a5b2-1111-7222-8333-44445555ab12" as BoxId;
-const begin = systemClock.now();
+const begin = readDateOfPeers();
 
 interface Fixture {
   readonly data: string;

@@ -5,8 +5,8 @@ import { test } from "node:test";
 import { isRefusal, type Refusal } from "../../../../../daemon/domain/refusal.ts";
 import type { CertificateBundle } from "../../../../../daemon/features/network/certificates/bundle.ts";
 import { readCertificateFiles } from "../../../../../daemon/features/network/certificates/upload.ts";
-import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { refusalSentence } from "../../../../../daemon/words/refusal-sentence.ts";
+import { readDateOfPeers } from "../../../../fakes/clock.ts";
 import { needs } from "../../../../setup/tools.ts";
 import { createSchoolCa, rsaKeyArgs, type SchoolCa } from "./openssl.ts";
 
@@ -20,7 +20,7 @@ async function importFiles(
   own: readonly string[] = [],
 ): Promise<CertificateBundle | Refusal> {
   const files = await Promise.all(names.map((name) => it.file(name)));
-  return readCertificateFiles(files, { passphrase, names: own, now: systemClock.now() });
+  return readCertificateFiles(files, { passphrase, names: own, now: readDateOfPeers() });
 }
 
 function assertAccepted(read: CertificateBundle | Refusal): CertificateBundle {

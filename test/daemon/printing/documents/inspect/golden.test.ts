@@ -8,7 +8,6 @@ import {
   type Inspection,
 } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { findProgram } from "../../../../../daemon/runtime/sandbox.ts";
 import { fixture, fixtureNames } from "../../../../fixtures/make.ts";
 import { isSweep } from "../../../../runner/sweeps.ts";
 import { machineSandbox } from "../../../../setup/sandbox.ts";
@@ -24,11 +23,10 @@ const bombTimeoutMs = 4_000;
  * busy machine may exceed that timeout.
  */
 async function inspectHonest(inspection: Inspection, name: string): ReturnType<typeof inspectFixture> {
-  const deadline = systemClock.monotonic() + 120_000;
+  const deadline = systemClock.timeout(120_000);
   for (;;) {
     const found = await inspectFixture(inspection, await fixture(name));
-    if (!isRefusal(found) || found.refused !== "document-unreadable" || systemClock.monotonic() > deadline)
-      return found;
+    if (!isRefusal(found) || found.refused !== "document-unreadable" || deadline.aborted) return found;
   }
 }
 
@@ -63,11 +61,10 @@ const makers: Readonly<Record<string, string | false>> = {
   ".tiff": needs("tiff2pdf"),
 };
 const skipReasonFor = (name: string): string | false => makers[name.slice(name.lastIndexOf("."))] ?? false;
-const poppler = await findProgram("pdftoppm");
 
 for (const engine of ["auto", "pdfium", "poppler"] as const) {
   describe(`inspection with the engine ${engine}`, {
-    skip: engine === "poppler" && poppler === undefined,
+    skip: engine === "poppler" && needs("pdftoppm"),
   }, () => {
     let inspection: Inspection;
     before(() => {
@@ -103,7 +100,7 @@ for (const engine of ["auto", "pdfium", "poppler"] as const) {
   // covers both rendering engines, because it makes one attempt with each.
   if (engine !== "auto" && !isSweep) continue;
   test(`a decompression bomb is refused by ${engine}`, {
-    skip: engine === "poppler" && poppler === undefined,
+    skip: engine === "poppler" && needs("pdftoppm"),
   }, async () => {
     const inspection = createInspection({
       clock: systemClock,

@@ -11,10 +11,11 @@ import {
 import type { InspectSettings } from "../../../../../daemon/printing/documents/inspect/inspection-limits.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
-import { findProgram, findSandbox } from "../../../../../daemon/runtime/sandbox.ts";
+import { findSandbox } from "../../../../../daemon/runtime/sandbox.ts";
 import { fixture } from "../../../../fixtures/make.ts";
 import { machineSandbox } from "../../../../setup/sandbox.ts";
 import { scratchFiles } from "../../../../setup/scratch.ts";
+import { needs } from "../../../../setup/tools.ts";
 import {
   eventually,
   inspectFixture,
@@ -44,7 +45,6 @@ const single = createInspection({ clock: systemClock, log: quietLog, settings: {
 const narrow = createInspection({ clock: systemClock, log: quietLog, settings: { maxBytes: 1_000 } });
 after(() => Promise.all([single.close(), narrow.close()]));
 
-const hasPoppler = (await findProgram("pdftoppm")) !== undefined;
 const hasSetpriv = (await machineSandbox()).setpriv !== undefined;
 
 /** Sends half of a document and then waits for ever. */
@@ -115,7 +115,7 @@ test("an unresponsive inspector process is killed after a timeout", async () => 
 });
 
 test("poppler exits with the inspector process that started it", {
-  skip: !hasPoppler || !hasSetpriv,
+  skip: needs("pdftoppm") || !hasSetpriv,
 }, async () => {
   const inspection = inspectionWith({ engine: "poppler", inspectors: 1 });
   const looking = inspectFixture(inspection, await fixture("mixed-100.pdf"));
@@ -246,7 +246,7 @@ test("inspection refuses a document longer than its declared size", async () => 
 });
 
 test("an inspector process can neither read the box's files nor use the network", {
-  skip: !hasPoppler,
+  skip: needs("pdftoppm"),
 }, async () => {
   const inspection = single;
   await inspectFixture(inspection, await fixture("onepage-a4.pdf"));

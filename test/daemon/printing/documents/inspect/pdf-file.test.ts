@@ -28,6 +28,7 @@ import {
 } from "../../../../fixtures/pdf-bytes.ts";
 import { pagesPdf } from "../../../../fixtures/pdf-documents.ts";
 import { fc } from "../../../../runner/properties.ts";
+import { needs } from "../../../../setup/tools.ts";
 
 const sourceOf = (bytes: Uint8Array): ByteSource => ({
   length: bytes.length,
@@ -83,7 +84,7 @@ test("the PDF parser accepts all standard forms of strings, names, numbers and c
 
 test("poppler agrees with a PDF's repaired page counts", async (t) => {
   const pdfinfo = await findProgram("pdfinfo");
-  if (pdfinfo === undefined) return t.skip("poppler-utils is not installed");
+  if (needs("pdftoppm") || pdfinfo === undefined) return t.skip("poppler-utils is not installed");
   const packed = Buffer.from(await pagesPdf([{}, {}, {}]));
   for (const [name, bytes, pages] of [
     ["lying low", pageCountTooLow(), 5],
@@ -139,7 +140,7 @@ test("a PDF page tree leaf that any viewer prints counts as a page, and an ambig
 
 test("a PDF's counted pages are never fewer than Ghostscript prints", async (t) => {
   const gs = await findProgram("gs");
-  if (gs === undefined) return t.skip("ghostscript is not installed");
+  if (needs("gs") || gs === undefined) return t.skip("ghostscript is not installed");
   for (const more of [
     "/Type /Page /Kids []",
     "/Type /Pages /Kids []",

@@ -10,12 +10,14 @@ import { createIppPrinter } from "../../../../../daemon/printing/printers/driver
 import { openPrinter, toClusterUri } from "../../../../../daemon/printing/printers/drivers/registry.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { Guard } from "../../../../../daemon/runtime/outgoing/address-guard.ts";
-import { noCupsd, startCupsd } from "../../../../fakes/cupsd.ts";
+import { createFastClock } from "../../../../fakes/clock.ts";
+import { startCupsd } from "../../../../fakes/cupsd.ts";
 import { startFakePrinter } from "../../../../fakes/printer.ts";
-import { buildPrintOrder, createFastClock, createRecordingWatcher } from "./driver-fixture.ts";
+import { needsCupsd } from "../../../../setup/cupsd.ts";
+import { buildPrintOrder, createRecordingWatcher } from "./driver-fixture.ts";
 
 test("a job sent to CUPS arrives and is found by id and name, but CUPS's page count is not trusted", {
-  skip: noCupsd(),
+  skip: needsCupsd(),
 }, async (t) => {
   const cupsd = await startCupsd();
   t.after(cupsd.close);
@@ -53,7 +55,7 @@ test("a job sent to CUPS arrives and is found by id and name, but CUPS's page co
 });
 
 test("a local CUPS queue with a vendor driver can print, but its page count is unverified", {
-  skip: noCupsd(),
+  skip: needsCupsd(),
 }, async (t) => {
   const cupsd = await startCupsd(undefined, "drv:///sample.drv/laserjet.ppd");
   t.after(cupsd.close);
@@ -81,7 +83,7 @@ test("a local CUPS queue with a vendor driver can print, but its page count is u
 });
 
 test("a job that CUPS's filters cannot read is canceled at once, and the next one prints", {
-  skip: noCupsd(),
+  skip: needsCupsd(),
 }, async (t) => {
   const cupsd = await startCupsd(undefined, "drv:///sample.drv/generic.ppd");
   t.after(cupsd.close);

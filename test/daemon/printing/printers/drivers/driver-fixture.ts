@@ -7,15 +7,6 @@ import type {
   PrintOrder,
   Progress,
 } from "../../../../../daemon/printing/printers/drivers/driver-interface.ts";
-import { type Clock, systemClock } from "../../../../../daemon/runtime/clock.ts";
-
-export const createFastClock = (times: number): Clock => ({
-  now: systemClock.now,
-  monotonic: () => systemClock.monotonic() * times,
-  sleep: (ms, signal) => systemClock.sleep(ms / times, signal),
-  after: (ms, act) => systemClock.after(ms / times, act),
-  timeout: (ms) => systemClock.timeout(ms / times),
-});
 
 export interface TestOrder extends PrintOrder {
   /** Number of document bytes that the driver has read so far. */

@@ -5,8 +5,9 @@ import { boolean, keyword, text } from "../../../../../daemon/ipp-protocol/build
 import { operations, statuses } from "../../../../../daemon/ipp-protocol/codes.ts";
 import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
+import { createFastClock } from "../../../../fakes/clock.ts";
 import { type FakePrinter, type FakePrinterOptions, startFakePrinter } from "../../../../fakes/printer.ts";
-import { buildPrintOrder, createFastClock, createRecordingWatcher } from "./driver-fixture.ts";
+import { buildPrintOrder, createRecordingWatcher } from "./driver-fixture.ts";
 
 const start = async (t: TestContext, options: FakePrinterOptions = {}, times = 10) => {
   const printer = await startFakePrinter({ pages: 1, ...options });

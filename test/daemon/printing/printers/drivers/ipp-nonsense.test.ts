@@ -6,9 +6,10 @@ import { judgeEvidence } from "../../../../../daemon/domain/jobs/page-count-evid
 import { operations } from "../../../../../daemon/ipp-protocol/codes.ts";
 import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
+import { createFastClock } from "../../../../fakes/clock.ts";
 import { startFakePrinter } from "../../../../fakes/printer.ts";
 import { kindsOfNonsense } from "../../../../fakes/printer-nonsense.ts";
-import { buildPrintOrder, createFastClock, createRecordingWatcher } from "./driver-fixture.ts";
+import { buildPrintOrder, createRecordingWatcher } from "./driver-fixture.ts";
 
 const open = async () => {
   const printer = await startFakePrinter({ pages: 3 });

@@ -5,13 +5,9 @@ import type { ReservationId } from "../../../../../daemon/domain/ids.ts";
 import { operations } from "../../../../../daemon/ipp-protocol/codes.ts";
 import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
+import { createFastClock } from "../../../../fakes/clock.ts";
 import { type FakePrinter, type FakePrinterOptions, startFakePrinter } from "../../../../fakes/printer.ts";
-import {
-  buildPrintOrder,
-  createFastClock,
-  createRecordingWatcher,
-  type TestOrder,
-} from "./driver-fixture.ts";
+import { buildPrintOrder, createRecordingWatcher, type TestOrder } from "./driver-fixture.ts";
 
 const deviceOf = (printer: FakePrinter, times = 20) =>
   createIppPrinter(printer.uri, { clock: createFastClock(times), trust: { accept: async () => true } });

@@ -9,7 +9,8 @@ import { createInterface } from "node:readline";
 import { type TestContext, test } from "node:test";
 import { operations } from "../../../../../daemon/ipp-protocol/codes.ts";
 import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
-import { buildPrintOrder, createFastClock, createRecordingWatcher } from "./driver-fixture.ts";
+import { createFastClock } from "../../../../fakes/clock.ts";
+import { buildPrintOrder, createRecordingWatcher } from "./driver-fixture.ts";
 
 const root = path.join(import.meta.dirname, "../../../../..");
 

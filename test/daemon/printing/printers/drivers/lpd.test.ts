@@ -6,11 +6,13 @@ import { judgeEvidence } from "../../../../../daemon/domain/jobs/page-count-evid
 import { buildCalibrationPdf } from "../../../../../daemon/printing/printers/calibration.ts";
 import { createLpdPrinter } from "../../../../../daemon/printing/printers/drivers/lpd.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
-import { noCupsd, startCupsd } from "../../../../fakes/cupsd.ts";
+import { createFastClock } from "../../../../fakes/clock.ts";
+import { startCupsd } from "../../../../fakes/cupsd.ts";
 import { freePort } from "../../../../fakes/free-port.ts";
 import { startCupsLpd, startLpdServer } from "../../../../fakes/lpd-server.ts";
 import { startPjlPrinter } from "../../../../fakes/pjl-printer.ts";
-import { buildPrintOrder, createFastClock, createRecordingWatcher } from "./driver-fixture.ts";
+import { needsCupsd } from "../../../../setup/cupsd.ts";
+import { buildPrintOrder, createRecordingWatcher } from "./driver-fixture.ts";
 
 const testTimeout = (): AbortSignal => AbortSignal.timeout(20_000);
 const deviceOf = async ({ port }: { port: number }, pjlPort?: number, times = 20) =>
@@ -128,7 +130,7 @@ test("a stalled LPD queue is reported as stopped, and an unreachable one as an e
   await assert.rejects(device.status(testTimeout()), (error) => isFault(error, "printer-failed"));
 });
 
-test("CUPS's own LPD server takes the job and prints it", { skip: noCupsd() }, async (t) => {
+test("CUPS's own LPD server takes the job and prints it", { skip: needsCupsd() }, async (t) => {
   const cupsd = await startCupsd();
   t.after(cupsd.close);
   const lpd = await startCupsLpd(Number(new URL(cupsd.uri.replace("ipp:", "http:")).port));

@@ -5,9 +5,10 @@ import { type TestContext, test } from "node:test";
 import { judgeEvidence } from "../../../../../daemon/domain/jobs/page-count-evidence.ts";
 import { createRawPrinter } from "../../../../../daemon/printing/printers/drivers/raw.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
+import { createFastClock } from "../../../../fakes/clock.ts";
 import { type PjlPrinter, type PjlPrinterOptions, startPjlPrinter } from "../../../../fakes/pjl-printer.ts";
 import { plainVariables } from "../../../../fakes/pjl-printer-info.ts";
-import { buildPrintOrder, createFastClock, createRecordingWatcher } from "./driver-fixture.ts";
+import { buildPrintOrder, createRecordingWatcher } from "./driver-fixture.ts";
 
 const deviceOf = ({ port }: PjlPrinter, times = 20) =>
   createRawPrinter({ host: "127.0.0.1", port }, { clock: createFastClock(times) });

@@ -13,10 +13,11 @@ import {
   readDeviceId,
 } from "../../../../../daemon/printing/printers/drivers/usb-id.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
+import { createFastClock } from "../../../../fakes/clock.ts";
 import { type PjlPrinterOptions, startPjlPrinter } from "../../../../fakes/pjl-printer.ts";
 import { plugInPrinter, usbPlacesIn, writeDeviceId } from "../../../../fakes/usb-printer.ts";
 import { needs } from "../../../../setup/tools.ts";
-import { buildPrintOrder, createFastClock, createRecordingWatcher } from "./driver-fixture.ts";
+import { buildPrintOrder, createRecordingWatcher } from "./driver-fixture.ts";
 
 const skip = needs("socat");
 const laser = "MFG:Example;CMD:PJL,PCL,PCLXL,POSTSCRIPT,PDF;MDL:LaserPrinter 400;CLS:PRINTER;";

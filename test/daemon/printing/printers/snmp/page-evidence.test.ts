@@ -6,9 +6,10 @@ import type { Evidence } from "../../../../../daemon/domain/jobs/page-count-evid
 import type { PrinterDevice } from "../../../../../daemon/printing/printers/drivers/driver-interface.ts";
 import { withSnmpAgent } from "../../../../../daemon/printing/printers/snmp/driver-supplement.ts";
 import { systemRandom } from "../../../../../daemon/runtime/random.ts";
+import { createFastClock } from "../../../../fakes/clock.ts";
 import { type FakePrinterMib, startSnmpAgent } from "../../../../fakes/snmp-agent.ts";
 import { needs } from "../../../../setup/tools.ts";
-import { buildPrintOrder, createFastClock, createRecordingWatcher } from "../drivers/driver-fixture.ts";
+import { buildPrintOrder, createRecordingWatcher } from "../drivers/driver-fixture.ts";
 
 const skip = needs("snmpd");
 const silent: Evidence = { source: "quote", final: "completed", sent: true };

@@ -98,7 +98,7 @@ test("an SNMPv1-only device is read on the second poll, even with a site SNMPv3 
   behind.on("message", (bytes) => socket.send(bytes, asker, "127.0.0.1"));
   await new Promise<void>((resolve) => socket.bind(0, "127.0.0.1", resolve));
   let later = 0;
-  const clock = { ...systemClock, monotonic: () => systemClock.monotonic() + later };
+  const clock = { ...systemClock, monotonic: () => later };
   const access = { community: "public", port: socket.address().port };
   const agent = new SnmpAgent("127.0.0.1", {
     clock,

@@ -1,0 +1,24 @@
+// Runs a short soak: people pay and print at three real boxes while lines are cut and processes are killed.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { injectPlannedFaults } from "../rig/faults.ts";
+import { proxyLinks } from "../rig/proxies.ts";
+import { runSoak } from "../rig/soak.ts";
+import { needs } from "../setup/tools.ts";
+
+/** This seed's plan begins with two cuts, so that a slow machine reaches them too. Kills and pauses follow. */
+const seed = 55;
+const faultsMs = 45_000;
+/** Fewer people than in `npm run soak`, because other tests run at the same time. */
+const places = 12;
+
+test("the auditor finds no violation after 45 seconds of cuts and kills at three boxes", {
+  skip: needs("etcd"),
+  timeout: 600_000,
+}, async () => {
+  const options = { seed, boxes: 3, places, links: proxyLinks(), say: console.log };
+  const { violations, faults, standing } = await runSoak(options, injectPlannedFaults(seed, faultsMs));
+  assert.deepEqual(violations, []);
+  assert.ok(faults.has("a box is cut off") && faults.has("every line is cut"));
+  assert.ok(standing !== undefined && standing.acknowledged > 0, "money was moved");
+});

@@ -1,0 +1,76 @@
+// Tests how the tests are divided between `npm test` and the rest.
+import assert from "node:assert/strict";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { createScratchTree } from "../architecture/scratch.ts";
+import { runTests, testFiles } from "./node-tests.ts";
+import { quickEnv } from "./quick.ts";
+import { slowFiles } from "./slow-files.ts";
+import { isInRest, loadQuickRun, saveQuickRun, withoutCounted } from "./split.ts";
+
+const root = join(import.meta.dirname, "../..");
+
+test("the rest is every file that npm test did not run in full, and no test is counted twice", async (t) => {
+  const quick = `import { test } from "node:test";
+    import { needs } from "${import.meta.resolve("../setup/tools.ts")}";
+    test("quick", () => {});`;
+  const files = {
+    "mixed.test.ts": `${quick} test("with a program", { skip: needs("tar") }, () => {});`,
+    "page.test.ts": `${quick} test("in part", { skip: needs("window") }, () => void needs("tar"));`,
+    "whole.test.ts": quick,
+    "skips.test.ts": `${quick} test("skipped", { skip: "for another reason" }, () => {});`,
+  };
+  const tree = createScratchTree(t, files);
+  assert.ok(isInRest("whole.test.ts", loadQuickRun(tree)), "before npm test, everything is left");
+  saveQuickRun(
+    tree,
+    await runTests(tree, Object.keys(files), { env: quickEnv, filesTogether: 4, concurrency: 1 }),
+  );
+  const quickRun = loadQuickRun(tree);
+  assert.deepEqual(
+    quickRun.map(({ passed }) => passed),
+    [1, 2, 1, 1],
+  );
+  assert.deepEqual(
+    [...Object.keys(files), "slow.test.ts"].filter((file) => isInRest(file, quickRun)),
+    ["mixed.test.ts", "page.test.ts", "skips.test.ts", "slow.test.ts"],
+  );
+  assert.deepEqual(
+    quickRun.map((result) => withoutCounted({ ...result, passed: 2 }, quickRun).passed),
+    [1, 0, 1, 1],
+  );
+});
+
+test("every file in the list of slow files exists", () => {
+  assert.deepEqual(
+    [...slowFiles].filter((file) => !existsSync(join(root, file))),
+    [],
+  );
+});
+
+/** Features whose tests are not in `test/daemon/features/`. */
+const testedElsewhere: Readonly<Record<string, string>> = {
+  cluster: "test/daemon/boxes/cluster-status-view.test.ts",
+  "print-room": "test/e2e/orders.test.ts",
+};
+
+const runsInQuickRun = (file: string): boolean =>
+  !slowFiles.has(file) &&
+  !/needs\((?!"window"\))|leaveForRest|needsCupsd/.test(readFileSync(join(root, file), "utf8"));
+
+test("npm test runs a whole test file for each folder of daemon/features", () => {
+  const features = readdirSync(join(root, "daemon/features"));
+  const testsOf = (feature: string): string[] =>
+    testFiles(
+      root,
+      testedElsewhere[feature] ?? `test/daemon/features/${feature}/**/*.test.ts`,
+      undefined,
+      [],
+    );
+  assert.ok(features.length > 0);
+  assert.deepEqual(
+    features.filter((feature) => !testsOf(feature).some(runsInQuickRun)),
+    [],
+  );
+});
