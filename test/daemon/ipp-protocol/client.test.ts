@@ -1,15 +1,13 @@
 // Tests the IPP client: the bytes of a request, its timeouts, certificate checks, and the error for each kind
 // of bad response.
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
-import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { mkdtemp, rm } from "node:fs/promises";
 import { createServer as createHttpServer, type RequestListener } from "node:http";
 import { createServer as createHttpsServer } from "node:https";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { after, before, type TestContext, test } from "node:test";
-import { promisify } from "node:util";
 import { charsetAndLanguage, group } from "../../../daemon/ipp-protocol/build.ts";
 import { type IppCallOptions, sendIppRequest } from "../../../daemon/ipp-protocol/client.ts";
 import { encode, MessageReader } from "../../../daemon/ipp-protocol/codec.ts";
@@ -19,6 +17,7 @@ import { openTrust } from "../../../daemon/printing/printers/drivers/certificate
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import { createFastClock } from "../../fakes/clock.ts";
+import { createSelfSigned } from "../../fakes/clouds/self-signed.ts";
 import { startFakePrinter } from "../../fakes/printer.ts";
 
 const hello: Message = {
@@ -40,31 +39,9 @@ const printerFailed = (retry: string) => (error: unknown) =>
   isFault(error, "printer-failed") && error.retry === retry;
 
 let folder = "";
-const keys: { key: string; cert: string }[] = [];
+const keys = [createSelfSigned("ec", ["printer"]), createSelfSigned("ec", ["printer"])];
 before(async () => {
   folder = await mkdtemp(path.join(tmpdir(), "quoin-client-"));
-  for (const name of ["one", "two"]) {
-    const key = path.join(folder, `${name}.key`);
-    const cert = path.join(folder, `${name}.crt`);
-    await promisify(execFile)("openssl", [
-      "req",
-      "-x509",
-      "-newkey",
-      "ec",
-      "-pkeyopt",
-      "ec_paramgen_curve:prime256v1",
-      "-nodes",
-      "-subj",
-      "/CN=printer",
-      "-days",
-      "2",
-      "-keyout",
-      key,
-      "-out",
-      cert,
-    ]);
-    keys.push({ key: await readFile(key, "utf8"), cert: await readFile(cert, "utf8") });
-  }
 });
 after(() => rm(folder, { recursive: true }));
 

@@ -14,6 +14,7 @@ import { decode, encode } from "../../../daemon/ipp-protocol/codec.ts";
 import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
 import { type Attribute, tags } from "../../../daemon/ipp-protocol/message.ts";
 import type { SecurityEvent } from "../../../daemon/runtime/security-events.ts";
+import { createSelfSigned } from "../../fakes/clouds/self-signed.ts";
 import {
   buildIppRequest,
   type IppRequest,
@@ -24,9 +25,8 @@ import {
   sendIpp,
   startIppServer,
 } from "./ipp-client.ts";
-import { createTestCertificate } from "./own-certificate.ts";
 
-const tls = createTestCertificate();
+const tls = createSelfSigned("ec", ["localhost"]);
 const signedIn = (login: string): Partial<IppRequest> => ({
   secure: true,
   user: login,

@@ -1,9 +1,9 @@
 // An IPP server with two users and a queue for each strength of identification, in the clear and over TLS.
 import { operations } from "../../../daemon/ipp-protocol/codes.ts";
+import { createSelfSigned } from "../../fakes/clouds/self-signed.ts";
 import { type IppRequest, MemoryService, pdf, startIppServer } from "./ipp-client.ts";
-import { createTestCertificate } from "./own-certificate.ts";
 
-const tls = createTestCertificate();
+const tls = createSelfSigned("ec", ["localhost"]);
 export const token = "personal-token-0123456789";
 export const basic = (login: string, password: string): Record<string, string> => ({
   authorization: `Basic ${Buffer.from(`${login}:${password}`).toString("base64")}`,

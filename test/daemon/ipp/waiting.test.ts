@@ -12,8 +12,8 @@ import {
 } from "../../../daemon/ipp-protocol/build.ts";
 import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
 import { tags } from "../../../daemon/ipp-protocol/message.ts";
+import { createSelfSigned } from "../../fakes/clouds/self-signed.ts";
 import { attributeNames, jobIdOf, MemoryService, pdf, sendIpp, startIppServer } from "./ipp-client.ts";
-import { createTestCertificate } from "./own-certificate.ts";
 
 const documentOf = (message: Parameters<typeof groupOf>[0]) => groupOf(message, tags.document);
 
@@ -123,7 +123,7 @@ test("Cancel-Jobs requires an administrator's sign-in, and a personal queue URI 
   service.users[service.users.indexOf(boss)] = { ...boss, roles: ["administrator"] };
   service.tokens.set("0123456789abcdef", { ...boss, roles: ["administrator"] });
   const open = await startIppServer(service, {}, context);
-  const port = await startIppServer(service, { tls: createTestCertificate() }, context);
+  const port = await startIppServer(service, { tls: createSelfSigned("ec", ["localhost"]) }, context);
   const cancel = (login?: string, more: Partial<Parameters<typeof sendIpp>[1]> = {}) =>
     sendIpp(port, {
       code: operations.cancelJobs,
