@@ -1,5 +1,5 @@
 // The real importers and sources of people, wired to the state of a fake box.
-import { createHmac } from "node:crypto";
+import { createHmac, randomUUID } from "node:crypto";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Accounting } from "../../daemon/accounting.ts";
@@ -41,7 +41,7 @@ export function createDirectoryServices({
   seals,
   clock,
 }: DirectoryParts): DirectoryServices {
-  const importRecords = new ImportRecords(join(tmpdir(), `quoin-imports-${process.pid}`));
+  const importRecords = new ImportRecords(join(tmpdir(), `quoin-imports-${process.pid}`, randomUUID()));
   const noPins = { add: () => undefined, takeBack: async () => new Map() };
   const ledger = {
     isBooked: (id: CommandId) => world.get(keys.row(rowId(id, 0))) !== undefined,

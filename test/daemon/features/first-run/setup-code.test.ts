@@ -8,7 +8,6 @@ import { type TestContext, test } from "node:test";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { openSetup } from "../../../../daemon/features/first-run/setup-code.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { box } from "../../state/world.ts";
@@ -24,7 +23,7 @@ async function setUp(t: TestContext) {
       data,
       box,
       accounting: deps.accounting,
-      clock: systemClock,
+      clock: deps.clock,
       random: systemRandom,
       recordSecurityEvent: deps.recordSecurityEvent,
     });
