@@ -2,6 +2,8 @@
 import {
   Checkbox,
   type CheckboxProps,
+  NativeSelect,
+  type NativeSelectProps,
   Select,
   type SelectProps,
   Switch,
@@ -36,4 +38,12 @@ export function SelectField<Value extends string>({
       onChange={(chosen) => chosen !== null && change(chosen as Value)}
     />
   );
+}
+
+/** The browser's own drop-down. */
+export function NativeSelectField<Value extends string>({
+  change,
+  ...props
+}: Omit<NativeSelectProps, "value"> & Bound<Value>) {
+  return <NativeSelect {...props} onChange={(event) => change(event.currentTarget.value as Value)} />;
 }

@@ -29,3 +29,8 @@ export function useFields<Values extends object>(
   });
   return { ...form, set, bind };
 }
+
+/** Binds fields to the parts of a value that is held elsewhere. `change` gets the whole new value. */
+export const bindParts =
+  <Values extends object>(values: Values, change: (values: NoInfer<Values>) => void): Bind<Values> =>
+  (name) => ({ value: values[name], change: (value) => change({ ...values, [name]: value }) });

@@ -11,7 +11,7 @@ import {
   TextInput,
   type TextInputProps,
 } from "@mantine/core";
-import { createContext, type ReactNode, useContext } from "react";
+import { createContext, type ReactNode, type RefAttributes, useContext } from "react";
 import type { Action } from "./actions.ts";
 import { routeTable } from "./route-table.ts";
 import { ProblemNotice } from "./states.tsx";
@@ -22,6 +22,8 @@ interface FormState {
   readonly action?: FormAction | undefined;
   /** False while something is still to be filled in, which disables the button. */
   readonly isReady?: boolean;
+  /** Replaces the notice of the action's error. */
+  readonly problem?: ReactNode;
 }
 
 /** Submitting runs the action. One that takes an input needs `onSubmit`. */
@@ -32,10 +34,12 @@ type Submission =
 const FormContext = createContext<FormState>({});
 
 /** Stacks its fields. It usually ends with a {@link FormFoot}. */
-export function Form(props: Omit<StackProps, "onSubmit"> & FormState & Submission) {
-  const { action, isReady = true, onSubmit: _, ...layout } = props;
+export function Form(
+  props: Omit<StackProps, "onSubmit"> & RefAttributes<HTMLDivElement> & FormState & Submission,
+) {
+  const { action, isReady = true, problem, onSubmit: _, ...layout } = props;
   return (
-    <FormContext value={{ action, isReady }}>
+    <FormContext value={{ action, isReady, problem }}>
       <Stack
         component="form"
         {...layout}
@@ -66,7 +70,7 @@ interface FootProps extends ButtonProps {
 
 /** The action's error, then the form's button. Its children are further buttons. */
 export function FormFoot({ label, otherError, row, children, ...button }: FootProps) {
-  const { action } = useContext(FormContext);
+  const { action, problem } = useContext(FormContext);
   const buttons = (
     <>
       <SubmitButton {...button}>{label}</SubmitButton>
@@ -75,7 +79,7 @@ export function FormFoot({ label, otherError, row, children, ...button }: FootPr
   );
   return (
     <>
-      <ProblemNotice error={action?.error ?? otherError} />
+      {problem ?? <ProblemNotice error={action?.error ?? otherError} />}
       {row === false ? buttons : <Group {...row}>{buttons}</Group>}
     </>
   );
@@ -93,7 +97,7 @@ interface TextFieldProps extends Omit<TextInputProps, "value">, Bound<string> {
   readonly isVerbatim?: boolean;
 }
 
-const verbatim = { autoComplete: "off", autoCapitalize: "none", spellCheck: false } as const;
+export const verbatim = { autoComplete: "off", autoCapitalize: "none", spellCheck: false } as const;
 
 /** A line of text. If it is bound to a name that the form's route has too, it takes that field's limit. */
 export function TextField({ change, isVerbatim, ...props }: TextFieldProps) {

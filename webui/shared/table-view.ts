@@ -1,7 +1,7 @@
 // Keeps a table's filter, sort order and hidden columns in the URL.
 
-import { useSearchParams } from "wouter";
 import type { Language } from "../../daemon/words/index.ts";
+import { useAddressParams } from "./address.ts";
 
 export interface Sort {
   readonly key: string;
@@ -29,17 +29,7 @@ const noneHidden = "-";
  * Reads a table's filter, sort order and hidden columns from the URL, and returns them with their setters.
  */
 export function useTableView(): TableView {
-  const [search, setSearch] = useSearchParams();
-  const setParam = (name: string, value: string): void =>
-    setSearch(
-      (previous) => {
-        const params = new URLSearchParams(previous);
-        if (value === "") params.delete(name);
-        else params.set(name, value);
-        return params;
-      },
-      { replace: true },
-    );
+  const { params: search, put } = useAddressParams();
   const hidden = search.get("hide");
   const sortParam = search.get("sort") ?? "";
   const sort =
@@ -48,12 +38,12 @@ export function useTableView(): TableView {
     filter: search.get("q") ?? "",
     sort,
     hidden: hidden === null ? undefined : hidden.split(","),
-    setFilter: (filter) => setParam("q", filter),
+    setFilter: (filter) => put({ q: filter }),
     sortBy: (key) => {
       const newSort = nextSort(sort, key);
-      setParam("sort", newSort ? `${newSort.down ? "-" : ""}${newSort.key}` : "");
+      put({ sort: newSort ? `${newSort.down ? "-" : ""}${newSort.key}` : "" });
     },
-    hide: (keys) => setParam("hide", keys.join(",") || noneHidden),
+    hide: (keys) => put({ hide: keys.join(",") || noneHidden }),
   };
 }
 

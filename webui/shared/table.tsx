@@ -19,7 +19,8 @@ import { IconArrowDown, IconArrowUp, IconColumns3, IconDownload, IconSearch } fr
 import { type ReactNode, useMemo, useState } from "react";
 import { Link } from "wouter";
 import { foldForSearch } from "../../daemon/words/index.ts";
-import { type Cell, toCsv } from "./csv.ts";
+import { type Column, completeColumn, type FullColumn } from "./columns.tsx";
+import { toCsv } from "./csv.ts";
 import { downloadCsv } from "./download.ts";
 import { EmptyState } from "./empty.tsx";
 import { TextField } from "./form.tsx";
@@ -27,39 +28,14 @@ import { type Selection, SelectionBar } from "./selection-bar.tsx";
 import { Hint } from "./states.tsx";
 import classes from "./table.module.css";
 import { collatorOf, type TableView, useTableView } from "./table-view.ts";
-import { useWords } from "./words.tsx";
+import { useWords, type Words } from "./words.tsx";
 
-export interface Column<Row> {
-  readonly key: string;
-  readonly head: string;
-  /**
-   * The cell's text, which is used for filtering. It is also used for display unless `show` is given, for
-   * sorting unless `sort` is given, and for export unless `cell` is given.
-   */
-  readonly text: (row: Row) => string;
-  readonly show?: (row: Row) => ReactNode;
-  readonly sort?: (row: Row) => string | number;
-  readonly cell?: (row: Row) => Cell;
-  /** Marks a column by which the box cannot sort. Its head is not a button. */
-  readonly unsorted?: true;
-  readonly figures?: true;
-  readonly strong?: true;
-  /** Marks a column of buttons. Its header is for screen readers only, and it is left out of the CSV. */
-  readonly act?: true;
-  /** Marks a column that is hidden until the user enables it. The CSV still includes it. */
-  readonly seldom?: true;
-  /**
-   * Marks a column that is hidden by default on small screens only, where it would push others out of view.
-   */
-  readonly spare?: true;
-  /** Marks a column that comes last in the CSV, so that the columns of earlier releases keep their place. */
-  readonly appended?: true;
-}
+export type { Column };
 
 export interface TableProps<Row> {
   /** Name of the table, for screen readers and as the CSV's file name. */
   readonly name: string;
-  readonly columns: readonly Column<Row>[];
+  readonly columns: readonly Column<Row>[] | ((words: Words) => readonly Column<Row>[]);
   /** Undefined while the rows are loading. */
   readonly rows: readonly Row[] | undefined;
   readonly keyOf: (row: Row) => string;
@@ -160,30 +136,34 @@ export function DataTable<Row>(props: TableProps<Row>) {
 const smallScreen = "(min-width: 701px) and (max-width: 900px)";
 
 /**
- * Adapts the table's columns to the screen size. On a small screen, each column marked `spare` gets the
+ * Completes the columns, and adapts them to the screen size. On a small screen, each column marked `spare` gets the
  * `seldom` flag, which hides it by default.
  */
-function useResponsiveColumns<Row>(columns: readonly Column<Row>[]): readonly Column<Row>[] {
+function useResponsiveColumns<Row>(columns: TableProps<Row>["columns"]): readonly FullColumn<Row>[] {
+  const words = useWords();
   const isSmall = useMediaQuery(smallScreen, false, { getInitialValueInEffect: false });
   return useMemo(
-    () => columns.map((column) => (isSmall && column.spare ? { ...column, seldom: true } : column)),
-    [columns, isSmall],
+    () =>
+      (typeof columns === "function" ? columns(words) : columns)
+        .map((column) => completeColumn(words, column))
+        .map((column) => (isSmall && column.spare ? { ...column, seldom: true } : column)),
+    [columns, words, isSmall],
   );
 }
 
 const hiddenKeysOf = <Row,>(
-  columns: readonly Column<Row>[],
+  columns: readonly FullColumn<Row>[],
   hidden: TableView["hidden"],
 ): readonly string[] => hidden ?? columns.flatMap(({ key, seldom }) => (seldom ? [key] : []));
 
 /** Returns the columns that are not hidden and have a value in at least one row. */
 function listVisibleColumns<Row>(
-  columns: readonly Column<Row>[],
+  columns: readonly FullColumn<Row>[],
   rows: readonly Row[] | undefined,
   hidden: TableView["hidden"],
-): Column<Row>[] {
+): FullColumn<Row>[] {
   const hiddenKeys = hiddenKeysOf(columns, hidden);
-  const hasContent = ({ act, text }: Column<Row>, index: number): boolean =>
+  const hasContent = ({ act, text }: FullColumn<Row>, index: number): boolean =>
     index === 0 || act === true || !rows?.length || rows.some((row) => text(row) !== "");
   return columns.filter((column, index) => !hiddenKeys.includes(column.key) && hasContent(column, index));
 }
@@ -207,7 +187,7 @@ function RowCount({
 
 function filterAndSort<Row>(
   rows: readonly Row[] | undefined,
-  columns: readonly Column<Row>[],
+  columns: readonly FullColumn<Row>[],
   { filter, sort }: TableView,
   language: Parameters<typeof collatorOf>[0],
 ): readonly Row[] | undefined {
@@ -241,7 +221,11 @@ function Toolbar<Row>({
   tools,
   partial,
   view,
-}: TableProps<Row> & { readonly view: TableView; readonly found: readonly Row[] }) {
+}: Omit<TableProps<Row>, "columns"> & {
+  readonly columns: readonly FullColumn<Row>[];
+  readonly view: TableView;
+  readonly found: readonly Row[];
+}) {
   const { say, language } = useWords();
   const exportCsv = async (): Promise<void> => {
     const all = partial ? await partial.all() : found;
@@ -286,7 +270,7 @@ function ColumnMenu<Row>({
   columns,
   view,
 }: {
-  readonly columns: readonly Column<Row>[];
+  readonly columns: readonly FullColumn<Row>[];
   readonly view: TableView;
 }) {
   const { say } = useWords();
@@ -326,7 +310,7 @@ function ColumnMenu<Row>({
 }
 
 interface HeaderRowProps<Row> {
-  readonly columns: readonly Column<Row>[];
+  readonly columns: readonly FullColumn<Row>[];
   readonly view: TableView;
   readonly keys: readonly string[];
   readonly selection: Selection | undefined;
@@ -382,7 +366,7 @@ function HeaderRow<Row>({ columns, view, keys, selection }: HeaderRowProps<Row>)
 interface TableRowProps<Row> {
   readonly row: Row;
   readonly of: string;
-  readonly columns: readonly Column<Row>[];
+  readonly columns: readonly FullColumn<Row>[];
   readonly selection: Selection | undefined;
   readonly isUrgent: boolean;
 }
@@ -439,7 +423,10 @@ function TableRow<Row>({ row, of, columns, selection, isUrgent }: TableRowProps<
  * Returns a value that alternates whenever a table row's text changes, which restarts the row's CSS
  * highlight. A change of language or of columns does not trigger the highlight.
  */
-function useChangeHighlight<Row>(row: Row, columns: readonly Column<Row>[]): "once" | "again" | undefined {
+function useChangeHighlight<Row>(
+  row: Row,
+  columns: readonly FullColumn<Row>[],
+): "once" | "again" | undefined {
   const [previous, setPrevious] = useState<{ row: Row; turn?: "once" | "again" }>({ row });
   if (previous.row === row) return previous.turn;
   const hasChanged = columns.some(({ text }) => text(row) !== text(previous.row));

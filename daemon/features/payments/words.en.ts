@@ -115,8 +115,6 @@ export const payments = {
     "Restore its link to the others. Then compare with the provider's statement.",
   "payments.statement": "Compare with a statement",
   "payments.statement.hint": "Export the payments from your provider, then choose the file.",
-  "payments.statement.file": "Statement",
-  "payments.statement.choose": "CSV or Excel",
   "payments.statement.same": {
     one: "{n} payment compared: all correct.",
     other: "{n} payments compared: all correct.",
@@ -183,7 +181,6 @@ export const payments = {
   "contracts.trial.result.proven": "Checked",
   "contracts.trial.result.unproven": "Not proven",
   "contracts.problem": "Last problem: {problem}",
-  "contracts.removed": "“{name}” is removed.",
 
   "cli.help.payment": "Online payments",
   "cli.help.payment.list": "List payments, newest first",

@@ -120,8 +120,6 @@ export const payments: Translation<typeof english> = {
     "Rétablissez sa liaison avec les autres. Comparez ensuite avec le relevé du prestataire.",
   "payments.statement": "Comparer à un relevé",
   "payments.statement.hint": "Exportez les paiements chez votre prestataire, puis choisissez le fichier.",
-  "payments.statement.file": "Relevé",
-  "payments.statement.choose": "CSV ou Excel",
   "payments.statement.same": {
     one: "{n} paiement comparé : tout est juste.",
     other: "{n} paiements comparés : tout est juste.",
@@ -190,7 +188,6 @@ export const payments: Translation<typeof english> = {
   "contracts.trial.result.proven": "Vérifié",
   "contracts.trial.result.unproven": "Non vérifié",
   "contracts.problem": "Dernier problème : {problem}",
-  "contracts.removed": "« {name} » est supprimé.",
 
   "cli.help.payment": "Les paiements en ligne",
   "cli.help.payment.list": "Lister les paiements, les plus récents d'abord",

@@ -310,7 +310,6 @@ export const signIn = {
   "factor.needed.hint": "Set it up now to open the console.",
   "factor.continue": "Continue",
   "factor.remove": "Turn off two-step sign-in",
-  "factor.removed": "Two-step sign-in is off.",
 
   "proof.title": "Is it you?",
   "proof.hint": "We ask again before important changes.",

@@ -331,7 +331,6 @@ export const signIn: Translation<typeof english> = {
   "factor.needed.hint": "Activez-la maintenant pour ouvrir la console.",
   "factor.continue": "Continuer",
   "factor.remove": "Désactiver la connexion en deux étapes",
-  "factor.removed": "La connexion en deux étapes est désactivée.",
 
   "proof.title": "C'est bien vous ?",
   "proof.hint": "Nous le redemandons avant les changements importants.",

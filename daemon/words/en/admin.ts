@@ -101,13 +101,7 @@ export const admin = {
   "admin.queue.mode.tracked": "Right away. Only a right set to “never” refuses.",
   "admin.queue.printers.hint": "Where documents can print",
   "admin.queue.printers.pool": "With several, the box chooses one that is ready",
-  "admin.queue.least": "Sign-in required",
   "admin.queue.least.none": "None: anybody can print.",
-  "admin.queue.least.named": "User name from the computer, not verified.",
-  "admin.queue.least.bound": "A computer or address that belongs to one person.",
-  "admin.queue.least.proven": "A password or key.",
-  "admin.queue.direct.named":
-    "Prints right away only from devices people have added. Otherwise they need their card.",
   "admin.queue.uri": "Printing address",
   "admin.queue.default": "by default",
   "admin.queue.default.make": "The default queue",

@@ -37,11 +37,7 @@ export const labels = {
   "money.audit": "change",
   "money.attempt": "not printed",
 
-  "state.ready": "ready",
   "state.waiting": "waiting",
-  "state.needs-you": "needs you",
-  "state.cut-off": "cut off",
-  "state.unknown": "unknown",
 
   "job.unclaimed": "no owner",
   "job.waiting": "waiting",
@@ -139,13 +135,6 @@ export const labels = {
   "menu.cluster": "Cluster",
   "menu.settings": "Settings",
   "menu.services": "Services",
-
-  "tab.account": "Account and credit",
-  "tab.history": "History",
-  "tab.waiting": "To print",
-  "tab.documents": "Send",
-  "tab.printers": "Printers",
-  "tab.sign-out": "Sign out",
 
   "review.no-count": "The printer didn't count the pages. The announced price was charged.",
   "review.more-than-sent": "The printer counted too many pages. The announced price was charged.",

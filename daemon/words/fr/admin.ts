@@ -105,13 +105,7 @@ export const admin: Translation<typeof english> = {
   "admin.queue.mode.tracked": "Tout de suite. Seul un droit « jamais » refuse.",
   "admin.queue.printers.hint": "Où les documents peuvent sortir",
   "admin.queue.printers.pool": "S'il y en a plusieurs, le boîtier en choisit une qui est prête",
-  "admin.queue.least": "Identité exigée",
   "admin.queue.least.none": "Aucune : tout le monde peut imprimer.",
-  "admin.queue.least.named": "Nom donné par l'ordinateur, non vérifié.",
-  "admin.queue.least.bound": "Ordinateur ou adresse d'une seule personne.",
-  "admin.queue.least.proven": "Mot de passe ou clé.",
-  "admin.queue.direct.named":
-    "Impression immédiate seulement depuis un appareil ajouté par la personne. Sinon, la carte est demandée.",
   "admin.queue.uri": "Adresse d'impression",
   "admin.queue.default": "par défaut",
   "admin.queue.default.make": "La file par défaut",

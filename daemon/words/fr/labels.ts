@@ -39,11 +39,7 @@ export const labels: Translation<typeof english> = {
   "money.audit": "modification",
   "money.attempt": "non imprimé",
 
-  "state.ready": "prêt",
   "state.waiting": "en attente",
-  "state.needs-you": "à traiter",
-  "state.cut-off": "isolé",
-  "state.unknown": "inconnu",
 
   "job.unclaimed": "sans propriétaire",
   "job.waiting": "en attente",
@@ -142,13 +138,6 @@ export const labels: Translation<typeof english> = {
   "menu.cluster": "Ensemble",
   "menu.settings": "Réglages",
   "menu.services": "Services",
-
-  "tab.account": "Compte et crédit",
-  "tab.history": "Historique",
-  "tab.waiting": "À imprimer",
-  "tab.documents": "Envoyer",
-  "tab.printers": "Imprimantes",
-  "tab.sign-out": "Déconnexion",
 
   "review.no-count": "L'imprimante n'a pas compté les pages. Le prix annoncé a été débité.",
   "review.more-than-sent": "L'imprimante a compté trop de pages. Le prix annoncé a été débité.",

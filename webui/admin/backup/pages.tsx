@@ -2,8 +2,6 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const BackupPage = lazySection(() => import("./backup.tsx").then((file) => file.BackupPage));
-
 export const backupPages: readonly ConsolePage[] = [
   {
     at: "/admin/backup",
@@ -17,6 +15,6 @@ export const backupPages: readonly ConsolePage[] = [
         label: "admin.fix.restore",
       },
     ],
-    Page: BackupPage,
+    Page: lazySection(() => import("./backup.tsx").then((file) => file.BackupPage)),
   },
 ];

@@ -29,11 +29,7 @@ export function BoxPanel({ cluster, box: shown, chosen, restarts }: Props) {
   const box = isRemedy(chosen.act) ? cluster.boxes.find(({ here }) => here) : shown;
   const action = chosen.act === undefined ? undefined : validateAction(chosen.act, box, cluster);
   return (
-    <Aside
-      title={action ? formatActionTitle(words, action, box) : ""}
-      opened={action !== undefined}
-      close={chosen.close}
-    >
+    <Aside title={action ? formatActionTitle(words, action, box) : ""} close={chosen.close}>
       {action && (
         <SelectedAction
           key={`${action} ${box?.id}`}

@@ -7,25 +7,16 @@ import type { Answer } from "../../shared/api.ts";
 import { toCsv } from "../../shared/csv.ts";
 import { downloadCsv } from "../../shared/download.ts";
 import { useApi } from "../../shared/queries.ts";
-import { sendFile } from "../../shared/send-file.ts";
 import { Hint, ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { uploadList } from "../parts/list-upload.tsx";
 
 type InvitationsResponse = Answer<"POST /api/v1/cluster/invitations">;
 
 export function InvitationsPanel() {
   const { say, date } = useWords();
   const { data } = useApi("GET /api/v1/cluster/invitations");
-  const upload = useAction(async (list: File) => {
-    const type = { "content-type": "application/octet-stream" };
-    return (await sendFile(
-      new XMLHttpRequest(),
-      "/api/v1/cluster/invitations",
-      list,
-      () => undefined,
-      type,
-    )) as InvitationsResponse;
-  });
+  const upload = useAction((list: File) => uploadList("POST /api/v1/cluster/invitations", list));
   const revoke = useApiAction("DELETE /api/v1/cluster/invitations/{name}", (name: string) => ({
     params: { name },
   }));

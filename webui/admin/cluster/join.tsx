@@ -1,8 +1,8 @@
 // Form that joins this box to a cluster with a pasted token, as a new box or as one that was shut out.
-import { Textarea } from "@mantine/core";
 import { useApiAction } from "../../shared/actions.ts";
 import { useFields } from "../../shared/fields.ts";
 import { useWords } from "../../shared/words.tsx";
+import { TextareaField } from "../parts/textarea-field.tsx";
 import { BoxActionForm } from "./action-form.tsx";
 import type { BoxActionProps } from "./action-props.ts";
 
@@ -38,10 +38,10 @@ export function JoinClusterForm({ back, restarts, returns }: BoxActionProps & { 
       doing={mutation}
       ready={text.trim() !== ""}
     >
-      <Textarea
+      <TextareaField
         label={say("boxes.join.token")}
         description={say("boxes.join.token.hint")}
-        {...form.getInputProps("text")}
+        {...form.bind("text")}
         autosize
         minRows={3}
         maxRows={8}

@@ -2,12 +2,13 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage, RecordPage } from "../parts/console-page.ts";
 
-const BoxesPage = lazySection(() => import("./boxes.tsx").then((file) => file.BoxesPage));
-const BoxPage = lazySection(() => import("./record.tsx").then((file) => file.BoxPage));
-const ThisBoxPage = lazySection(() => import("./record.tsx").then((file) => file.ThisBoxRedirect));
-
 export const boxRecords: readonly RecordPage[] = [
-  { at: "/admin/boxes/:name", permissions: ["box.see", "cluster.change"], help: "log#state", Page: BoxPage },
+  {
+    at: "/admin/boxes/:name",
+    permissions: ["box.see", "cluster.change"],
+    help: "log#state",
+    Page: lazySection(() => import("./record.tsx").then((file) => file.BoxPage)),
+  },
 ];
 
 export const statusPages: readonly ConsolePage[] = [
@@ -23,7 +24,7 @@ export const statusPages: readonly ConsolePage[] = [
         label: "admin.fix.system",
       },
     ],
-    Page: ThisBoxPage,
+    Page: lazySection(() => import("./record.tsx").then((file) => file.ThisBoxRedirect)),
   },
 ];
 
@@ -54,6 +55,6 @@ export const clusterPages: readonly ConsolePage[] = [
         label: "admin.fix.boxes",
       },
     ],
-    Page: BoxesPage,
+    Page: lazySection(() => import("./boxes.tsx").then((file) => file.BoxesPage)),
   },
 ];

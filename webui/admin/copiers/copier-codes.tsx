@@ -1,12 +1,13 @@
 // For a copier that manages its own user codes: exports the list of codes to load into the copier, and
 // imports the copier's page counters for each code.
-import { Alert, Button, FileButton, Group, NativeSelect, Stack, Text } from "@mantine/core";
+import { Alert, Button, FileButton, Group, Stack, Text } from "@mantine/core";
 import { IconFileUpload } from "@tabler/icons-react";
 import { useRef } from "react";
 import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
 import { useAction } from "../../shared/actions.ts";
 import { apiUrl } from "../../shared/api.ts";
 import { DownloadLink } from "../../shared/buttons.tsx";
+import { NativeSelectField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -35,12 +36,8 @@ export function CopierCodes({ copier: { name, alarm } }: { readonly copier: Copi
   const form = useFields({ reset: "none" });
   const { reset } = form.values;
   const { mutate, data, error, isPending } = useAction(
-    async (file: Blob) =>
-      (await uploadList(
-        apiUrl("POST /api/v1/copiers/{copier}/codes", params),
-        file,
-        reset === "none" ? {} : { reset },
-      )) as CounterImportResult,
+    (file: Blob) =>
+      uploadList("POST /api/v1/copiers/{copier}/codes", file, reset === "none" ? {} : { reset }, params),
     () => form.setValues({ reset: "none" }),
   );
   return (
@@ -48,10 +45,10 @@ export function CopierCodes({ copier: { name, alarm } }: { readonly copier: Copi
       {alarm && !error && <Alert color="red">{say("admin.copier.alarm.codes")}</Alert>}
       <Text fw={550}>{say("admin.copier.codes")}</Text>
       <Text size="sm">{say("admin.copier.codes.hint")}</Text>
-      <NativeSelect
+      <NativeSelectField
         label={say("admin.copier.codes.reset")}
         data={resetModes.map((each) => ({ value: each, label: say(`admin.copier.codes.reset.${each}`) }))}
-        {...form.getInputProps("reset")}
+        {...form.bind("reset")}
       />
       <Group gap="xs">
         <DownloadLink href={apiUrl("GET /api/v1/copiers/{copier}/codes", params)} download>

@@ -2,11 +2,10 @@
 // manufacturer profile.
 import { Group, NativeSelect } from "@mantine/core";
 import { ActionButton } from "../../shared/buttons.tsx";
-import { CheckboxField } from "../../shared/choices.tsx";
+import { CheckboxField, NativeSelectField } from "../../shared/choices.tsx";
 import { type Fields, useFields } from "../../shared/fields.ts";
-import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
+import { FormFoot, TextField } from "../../shared/form.tsx";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
 import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -14,7 +13,7 @@ import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { LongSelect } from "../../shared/long-select.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { ProblemOrConflict } from "../parts/conflict.tsx";
+import { VersionedForm } from "../parts/conflict.tsx";
 import { NameInput } from "../parts/name-input.tsx";
 import { printersQuery, terminalsQuery } from "../parts/queries.ts";
 import { RemoveButton } from "../parts/remove.tsx";
@@ -32,8 +31,6 @@ interface Props {
   readonly copier?: CopierView;
   readonly profiles: readonly CopierProfile[];
   readonly done: (name: string) => void;
-  /** Reloads the form with the data now stored on the box. */
-  readonly anew?: () => void;
 }
 
 const copierInterfaces = ["counters", "coin-box", "codes", "none"] as const;
@@ -69,27 +66,35 @@ const toRequestBody = ({ box, ...draft }: Draft) => (box === "" ? draft : { ...d
 
 const fetchProposal = ({ address }: Draft) => callApi("POST /api/v1/copiers/proposal", { body: { address } });
 
-export function CopierForm({ copier, profiles, done, anew }: Props) {
+export function CopierForm({ copier, profiles, done }: Props) {
   const { say } = useWords();
   const form = useFields<CopierValues>({ name: copier?.name ?? "", ...toDraft(copier) });
   const { name, ...draft } = form.values;
-  const [version] = useState(copier?.version ?? 0);
-  const action = useAction(
-    async (baseVersion: number) => {
+  const save = useAction(
+    async (version: number) => {
       const profile =
         draft.interface === "counters" && draft.profile === ""
           ? (await fetchProposal(draft)).profile
           : draft.profile;
       return callApi("PUT /api/v1/copiers/{copier}", {
         params: { copier: name },
-        body: { ...toRequestBody(draft), profile, version: baseVersion },
+        body: { ...toRequestBody(draft), profile, version },
       });
     },
     () => done(name),
   );
   const theirs = toDraft(copier);
   return (
-    <Form action={action} isReady={draft.address.trim() !== ""} onSubmit={() => action.mutate(version)}>
+    <VersionedForm
+      action={save}
+      isReady={draft.address.trim() !== ""}
+      stored={copier}
+      compared={(["address", "terminal", "printer", "profile", "module"] as const).map((field) => ({
+        label: say(field === "printer" ? "admin.copier.machine" : `admin.copier.${field}`),
+        mine: draft[field],
+        theirs: theirs[field],
+      }))}
+    >
       {!copier && <NameInput {...form.bind("name")} hint={say("admin.terminal.name.hint")} />}
       <LocationFields form={form} />
       <CountingFields form={form} profiles={profiles} />
@@ -100,21 +105,10 @@ export function CopierForm({ copier, profiles, done, anew }: Props) {
           {...form.bind("ignoreScans")}
         />
       )}
-      <ProblemOrConflict
-        error={action.error}
-        fields={(["address", "terminal", "printer", "profile", "module"] as const).map((field) => ({
-          label: say(field === "printer" ? "admin.copier.machine" : `admin.copier.${field}`),
-          mine: draft[field],
-          theirs: theirs[field],
-        }))}
-        keep={() => copier && action.mutate(copier.version)}
-        take={() => anew?.()}
-      />
-      <Group>
-        <SubmitButton>{say(copier ? "page.save" : "admin.copiers.add")}</SubmitButton>
+      <FormFoot label={say(copier ? "page.save" : "admin.copiers.add")}>
         {copier && <RemoveCopierButton copier={copier} done={() => done(name)} />}
-      </Group>
-    </Form>
+      </FormFoot>
+    </VersionedForm>
   );
 }
 
@@ -218,7 +212,7 @@ function CountingFields({ form, profiles }: PartProps & Pick<Props, "profiles">)
       )}
       {matchingProfiles.length > 0 && (
         <Group align="flex-end" gap="xs">
-          <NativeSelect
+          <NativeSelectField
             label={say("admin.copier.profile")}
             description={proof && say("admin.copier.profile.proof", { proof: say(`copier.proof.${proof}`) })}
             data={[
@@ -230,7 +224,7 @@ function CountingFields({ form, profiles }: PartProps & Pick<Props, "profiles">)
                 label: [profile.title, ...profile.brands].join(", "),
               })),
             ]}
-            {...form.getInputProps("profile")}
+            {...form.bind("profile")}
             flex={1}
           />
           {draft.interface === "counters" && (

@@ -1,7 +1,6 @@
 // Copiers page: lists the copiers, shows how much control Quoin has over each, and adds new ones.
 import { Anchor, Group } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useMemo } from "react";
 import { Link } from "wouter";
 import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
 import { AddButton } from "../../shared/buttons.tsx";
@@ -23,8 +22,6 @@ export function CopiersPage() {
   const { say } = words;
   const { data, error } = useQuery(copiersQuery);
   const aside = useAside();
-  const { addressOf } = aside;
-  const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
   const selected = data?.copiers.find(({ name }) => name === aside.open);
   if (error && !data) return <LoadError error={error} />;
   return (
@@ -34,7 +31,7 @@ export function CopiersPage() {
       </PageHead>
       <DataTable
         name={say("admin.page.copiers")}
-        columns={columns}
+        columns={buildColumns(words, aside.addressOf)}
         rows={data?.copiers}
         keyOf={({ name }) => name}
         empty={{ title: say("admin.copiers.none"), hint: say("admin.copiers.none.hint") }}
@@ -42,7 +39,7 @@ export function CopiersPage() {
       <Aside title={say("admin.copiers.add")} opened={aside.adding} close={aside.close}>
         <CopierForm profiles={data?.profiles ?? []} done={aside.show} />
       </Aside>
-      <Aside title={selected ? nameOf(selected) : ""} opened={selected !== undefined} close={aside.close}>
+      <Aside title={selected ? nameOf(selected) : ""} close={aside.close}>
         {selected && (
           <>
             {(selected.interface === "counters" || selected.interface === "coin-box") && (
@@ -54,14 +51,7 @@ export function CopiersPage() {
             {selected.interface === "codes" && <CopierCodes copier={selected} />}
             {selected.interface !== "none" && <CopierCounters copier={selected} />}
             <ReloadableForm key={selected.name}>
-              {(reload) => (
-                <CopierForm
-                  copier={selected}
-                  profiles={data?.profiles ?? []}
-                  done={aside.close}
-                  anew={reload}
-                />
-              )}
+              <CopierForm copier={selected} profiles={data?.profiles ?? []} done={aside.close} />
             </ReloadableForm>
           </>
         )}
@@ -113,7 +103,7 @@ function buildColumns({ say }: Words, addressOf: AsideControls["addressOf"]): Co
         </Group>
       ),
     },
-    { key: "terminal", head: say("admin.copier.terminal"), text: ({ terminal = "" }) => terminal },
+    { key: "terminal", head: say("admin.copier.terminal") },
     {
       key: "proof",
       head: say("admin.copier.proof"),

@@ -3,8 +3,6 @@ import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 import { copierAt } from "../parts/urls.ts";
 
-const CopiersPage = lazySection(() => import("./copiers.tsx").then((file) => file.CopiersPage));
-
 export const copierPages: readonly ConsolePage[] = [
   {
     at: "/admin/copiers",
@@ -21,6 +19,6 @@ export const copierPages: readonly ConsolePage[] = [
         at: copierAt,
       },
     ],
-    Page: CopiersPage,
+    Page: lazySection(() => import("./copiers.tsx").then((file) => file.CopiersPage)),
   },
 ];

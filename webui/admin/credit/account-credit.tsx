@@ -33,11 +33,7 @@ interface Props {
 export function CreditDrawer({ user, act, close }: Props & { readonly act: CreditAct | undefined }) {
   const { say } = useWords();
   return (
-    <Aside
-      title={act ? `${say(`admin.credit.${act.kind}`)} · ${user.name}` : ""}
-      opened={act !== undefined}
-      close={close}
-    >
+    <Aside title={act ? `${say(`admin.credit.${act.kind}`)} · ${user.name}` : ""} close={close}>
       {act && <CreditForm user={user} act={act} close={close} />}
     </Aside>
   );
@@ -77,12 +73,7 @@ function CreditForm({ user, act: { kind, amount: first }, close }: Props & { rea
   const hasAmount = kind === "adjustment" ? amount !== 0 : amount > 0;
   const isReady = hasAmount && reason.trim() !== "";
   return (
-    <Form
-      action={action}
-      isReady={isReady}
-      onSubmit={form.onSubmit((values) => (isReady ? action.mutate(values) : undefined))}
-      gap="sm"
-    >
+    <Form action={action} isReady={isReady} onSubmit={() => action.mutate(form.values)} gap="sm">
       {!user.closed && <Text c="dimmed">{say(hintFor[kind])}</Text>}
       <MoneyInput
         label={say("admin.credit.amount")}

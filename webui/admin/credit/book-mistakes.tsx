@@ -1,12 +1,10 @@
 // Lists the ledger rows that were written wrongly, with a button that appends entries to correct them.
 import { Group, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
-import { useMemo } from "react";
 import type { MistakeView } from "../../../daemon/features/credit/routes/book-mistakes.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
-import { derivedKey } from "../../shared/queries.ts";
+import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -14,27 +12,22 @@ import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
 
 const pageSize = 1_000;
-const fetchPage = (skip: number) =>
-  callApi("GET /api/v1/ledger/mistakes", { query: { skip, limit: pageSize } });
 
 async function fetchAllMistakes(): Promise<MistakeView[]> {
   const all: MistakeView[] = [];
   for (;;) {
-    const { mistakes } = await fetchPage(all.length);
+    const { mistakes } = await callApi("GET /api/v1/ledger/mistakes", {
+      query: { skip: all.length, limit: pageSize },
+    });
     all.push(...mistakes);
     if (mistakes.length < pageSize) return all;
   }
 }
 
 export function LedgerMistakes() {
-  const words = useWords();
-  const { say, money } = words;
-  const { data } = useQuery({
-    queryKey: derivedKey("GET /api/v1/ledger/mistakes"),
-    queryFn: () => fetchPage(0),
-  });
+  const { say, money } = useWords();
+  const { data } = useApi("GET /api/v1/ledger/mistakes", { query: { limit: pageSize } });
   const correct = useApiAction("POST /api/v1/ledger/corrections", { body: {} });
-  const columns = useMemo(() => buildColumns(words), [words]);
   if (!data?.total)
     return correct.data ? (
       <SuccessAlert>{say("mistakes.corrected", { n: correct.data.corrected })}</SuccessAlert>
@@ -55,7 +48,7 @@ export function LedgerMistakes() {
       )}
       <DataTable
         name={say("mistakes.title")}
-        columns={columns}
+        columns={buildColumns}
         rows={data.mistakes}
         keyOf={({ row, kind }) => `${row} ${kind}`}
         empty={{ title: say("mistakes.none"), hint: "" }}
@@ -67,19 +60,7 @@ export function LedgerMistakes() {
 
 const vatOf = ({ vat }: MistakeView): number | undefined => vat?.reduce((sum, { amount }) => sum + amount, 0);
 
-function buildColumns({ say, money, moment }: Words): Column<MistakeView>[] {
-  const amountColumn = (
-    key: string,
-    head: string,
-    amountOf: (mistake: MistakeView) => number | undefined,
-  ): Column<MistakeView> => ({
-    key,
-    head,
-    figures: true,
-    text: (mistake) => (amountOf(mistake) === undefined ? "" : money(amountOf(mistake) ?? 0)),
-    sort: (mistake) => amountOf(mistake) ?? 0,
-    cell: (mistake) => (amountOf(mistake) === undefined ? "" : (amountOf(mistake) ?? 0) / 10_000),
-  });
+function buildColumns({ say, moment }: Words): Column<MistakeView>[] {
   return [
     {
       key: "what",
@@ -100,7 +81,7 @@ function buildColumns({ say, money, moment }: Words): Column<MistakeView>[] {
       text: ({ number }) => String(number),
       sort: ({ number }) => number,
     },
-    amountColumn("amount", say("portal.receipt.total"), ({ amount }) => amount),
-    amountColumn("vat", say("mistakes.vat"), vatOf),
+    { key: "amount", head: say("portal.receipt.total"), amount: ({ amount }) => amount },
+    { key: "vat", head: say("mistakes.vat"), amount: vatOf },
   ];
 }

@@ -1,28 +1,26 @@
 // Page of debts owed by guests and former users, where the accountant records a payment or writes a debt off.
 import { Button, Group, Stack, Text } from "@mantine/core";
-import { useMemo, useState } from "react";
+import { useState } from "react";
 import type { DebtorView } from "../../../daemon/features/credit/routes/debts.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import type { Body } from "../../shared/api.ts";
 import { SwitchField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { TextField } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
+import { maxItemsOf, maxLengthOf } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
 import { ErrorAlert, LoadError, ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 
-/** The API's limit on debtors settled in one request. */
-const maxSettled = 200;
+const maxSettled = maxItemsOf("POST /api/v1/debts/settlements", "people");
 
 export function DebtsPage() {
-  const words = useWords();
-  const { say, money } = words;
+  const { say, money } = useWords();
   const [includesAll, setIncludesAll] = useState(false);
   const { data, error } = useApi("GET /api/v1/debts", { query: { all: includesAll } });
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
-  const columns = useMemo(() => buildColumns(words), [words]);
   if (error && !data) return <LoadError error={error} />;
   const selectedDebtors = (data?.people ?? []).filter(({ id }) => selected.has(id)).slice(0, maxSettled);
   return (
@@ -40,7 +38,7 @@ export function DebtsPage() {
         <SettlementForm chosen={selectedDebtors} done={() => setSelected(new Set())} />
         <DataTable
           name={say("admin.page.debts")}
-          columns={columns}
+          columns={buildColumns}
           rows={data?.people}
           keyOf={({ id }) => id}
           selection={{
@@ -53,12 +51,6 @@ export function DebtsPage() {
       </Stack>
     </>
   );
-}
-
-interface SettlementRequest {
-  readonly people: { id: string; amount: number }[];
-  readonly how: "paid" | "written-off";
-  readonly reason: string;
 }
 
 function SettlementForm({
@@ -74,7 +66,7 @@ function SettlementForm({
   const [result, setResult] = useState<string>();
   const { mutate, data, error, isPending } = useApiAction(
     "POST /api/v1/debts/settlements",
-    (body: SettlementRequest) => ({ body }),
+    (body: Body<"POST /api/v1/debts/settlements">) => ({ body }),
     ({ settled, amount }, { how }) => {
       setResult(settled > 0 ? say(`debts.${how}.done`, { amount: money(amount) }) : undefined);
       form.setValues({ reason: "" });
@@ -120,22 +112,15 @@ function SettlementForm({
   );
 }
 
-const buildColumns = ({ say, money }: Words): Column<DebtorView>[] => [
-  { key: "name", head: say("payments.person"), text: ({ name }) => name },
-  { key: "login", head: say("sign-in.login"), text: ({ login }) => login },
-  { key: "department", head: say("admin.account.department"), text: ({ department = "" }) => department },
+const buildColumns = ({ say }: Words): Column<DebtorView>[] => [
+  { key: "name", head: say("payments.person") },
+  { key: "login", head: say("sign-in.login") },
+  { key: "department", head: say("admin.account.department") },
   {
     key: "standing",
     head: say("debts.standing"),
     text: ({ standing, limited }) =>
       `${say(`debts.standing.${standing}`)}${limited ? "" : ` · ${say("portal.unlimited")}`}`,
   },
-  {
-    key: "amount",
-    head: say("payments.amount"),
-    text: ({ amount }) => money(amount),
-    sort: ({ amount }) => amount,
-    cell: ({ amount }) => amount / 10_000,
-    figures: true,
-  },
+  { key: "amount", head: say("payments.amount"), amount: ({ amount }) => amount },
 ];

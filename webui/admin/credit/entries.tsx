@@ -1,15 +1,15 @@
 // Searches all users' ledger entries by kind, date, amount, user and reason. The filters are kept in the URL.
 import { Anchor, Group, Select, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
-import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
 import { type ReactNode, useMemo } from "react";
-import { Link, useSearchParams } from "wouter";
+import { Link } from "wouter";
 import type { EntryView } from "../../../daemon/features/credit/routes/entries.ts";
 import { readAmount } from "../../../daemon/words/format.ts";
 import { purseLabel } from "../../../daemon/words/purses.ts";
+import { useAddressParams } from "../../shared/address.ts";
 import { callApi } from "../../shared/api.ts";
 import { TextField } from "../../shared/form.tsx";
-import { toSearch } from "../../shared/limits.ts";
+import { maximumOf, toSearch } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { derivedKey } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
@@ -18,68 +18,38 @@ import { type Column, DataTable } from "../../shared/table.tsx";
 import { useTableView } from "../../shared/table-view.ts";
 import { parseLocalTime, startOfNextDay } from "../../shared/time-zone.ts";
 import { useWords, useZone, type Words } from "../../shared/words.tsx";
+import { fetchAllPages, usePages } from "../parts/paging.ts";
 import { accountUrl, endedJobUrl } from "../parts/urls.ts";
 
 const kinds = ["charge", "refund", "top-up", "adjustment"] as const;
 const pageSize = 100;
-const maxPageSize = 1000;
-
-interface EntryFilter {
-  readonly search?: string;
-  readonly kind?: EntryView["kind"];
-  readonly from?: number;
-  readonly to?: number;
-  readonly least?: number;
-  readonly most?: number;
-}
+const maxPageSize = maximumOf("GET /api/v1/ledger/entries", "limit");
 
 /** Searches the ledger. `children` is shown first in the row of filters. */
 export function LedgerSearch({ children }: { readonly children: ReactNode }) {
-  const words = useWords();
-  const { say } = words;
-  const [params, setParams] = useSearchParams();
+  const { say } = useWords();
+  const { params, put, bind } = useAddressParams();
   const { filter } = useTableView();
   const [search] = useDebouncedValue(toSearch(filter), 200);
   const zone = useZone();
   const entryFilter = useMemo(() => parseFilter(params, search, zone), [params, search, zone]);
   const fetchPage = (before: number | undefined, limit: number) =>
     callApi("GET /api/v1/ledger/entries", { query: { ...entryFilter, limit, ...omitUndefined({ before }) } });
-  const { data, error, fetchNextPage, hasNextPage } = useInfiniteQuery({
-    queryKey: derivedKey("GET /api/v1/ledger/entries", entryFilter),
-    queryFn: ({ pageParam }) => fetchPage(pageParam, pageSize),
-    initialPageParam: undefined as number | undefined,
-    getNextPageParam: ({ next }) => next,
-    placeholderData: keepPreviousData,
-  });
+  const { data, error, fetchNextPage, hasNextPage } = usePages(
+    derivedKey("GET /api/v1/ledger/entries", entryFilter),
+    (before?: number) => fetchPage(before, pageSize),
+  );
   const rows = useMemo(() => data?.pages.flatMap(({ entries }) => entries), [data]);
-  const columns = useMemo(() => buildColumns(words), [words]);
-  const fetchAll = async (): Promise<EntryView[]> => {
-    const found: EntryView[] = [];
-    for (let before: number | undefined; ; ) {
-      const { entries, next } = await fetchPage(before, maxPageSize);
-      found.push(...entries);
-      if (next === undefined) return found;
-      before = next;
-    }
-  };
-  const getParam = (name: string): string => params.get(name) ?? "";
-  const setParam = (name: string, value: string): void =>
-    setParams(
-      (previous) => {
-        const next = new URLSearchParams(previous);
-        if (value === "") next.delete(name);
-        else next.set(name, value);
-        return next;
-      },
-      { replace: true },
+  const fetchAll = async (): Promise<EntryView[]> =>
+    (await fetchAllPages((before?: number) => fetchPage(before, maxPageSize))).flatMap(
+      ({ entries }) => entries,
     );
   const renderInput = (name: "from" | "to" | "least" | "most", type: "date" | "text") => (
     <TextField
       w={150}
       type={type}
       label={say(`entries.${name}`)}
-      value={getParam(name)}
-      change={(text) => setParam(name, text)}
+      {...bind(name)}
       {...(type === "text" ? { inputMode: "decimal" as const } : {})}
     />
   );
@@ -92,8 +62,8 @@ export function LedgerSearch({ children }: { readonly children: ReactNode }) {
           w={150}
           label={say("admin.statement.kind")}
           placeholder={say("entries.every-kind")}
-          value={getParam("kind") || null}
-          onChange={(kind) => setParam("kind", kind ?? "")}
+          value={params.get("kind") || null}
+          onChange={(kind) => put({ kind })}
           data={kinds.map((value) => ({ value, label: say(`money.${value}`) }))}
           clearable
           clearButtonProps={{ "aria-label": say("admin.clear") }}
@@ -106,7 +76,7 @@ export function LedgerSearch({ children }: { readonly children: ReactNode }) {
       <Hint>{say("entries.hint")}</Hint>
       <DataTable
         name={say("admin.page.ledger")}
-        columns={columns}
+        columns={buildColumns}
         rows={rows}
         keyOf={({ id }) => id}
         partial={{ all: fetchAll, more: hasNextPage ? () => void fetchNextPage() : undefined }}
@@ -117,21 +87,20 @@ export function LedgerSearch({ children }: { readonly children: ReactNode }) {
 }
 
 /** Reads the filter from the URL. Dates are in the site's time zone, like those in the table. */
-function parseFilter(params: URLSearchParams, search: string, zone: string | undefined): EntryFilter {
+function parseFilter(params: URLSearchParams, search: string, zone: string | undefined) {
   const parseAmountParam = (name: string): number | undefined => {
     const value = readAmount(params.get(name) ?? "");
     return value === undefined ? undefined : Math.abs(value);
   };
   const kind = kinds.find((each) => each === params.get("kind"));
-  const filter = {
+  return omitUndefined({
     search: search || undefined,
     kind,
     from: parseLocalTime(zone, params.get("from") ?? ""),
     to: startOfNextDay(zone, params.get("to") ?? ""),
     least: parseAmountParam("least"),
     most: parseAmountParam("most"),
-  };
-  return Object.fromEntries(Object.entries(filter).filter(([, value]) => value !== undefined));
+  });
 }
 
 function buildColumns({ say, money, date, language }: Words): Column<EntryView>[] {
@@ -188,17 +157,9 @@ function buildColumns({ say, money, date, language }: Words): Column<EntryView>[
     {
       key: "amount",
       head: say("admin.statement.amount"),
-      text: ({ amount: parseAmountParam }) =>
-        parseAmountParam > 0 ? `+${money(parseAmountParam)}` : money(parseAmountParam),
-      cell: ({ amount: parseAmountParam }) => parseAmountParam / 10_000,
-      figures: true,
+      text: ({ amount }) => (amount > 0 ? `+${money(amount)}` : money(amount)),
+      amount: ({ amount }) => amount,
     },
-    {
-      key: "balance",
-      head: say("admin.statement.balance"),
-      text: ({ balance }) => money(balance),
-      cell: ({ balance }) => balance / 10_000,
-      figures: true,
-    },
+    { key: "balance", head: say("admin.statement.balance"), amount: ({ balance }) => balance },
   ];
 }

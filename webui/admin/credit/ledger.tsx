@@ -9,6 +9,7 @@ import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
+import { slowPollMs } from "../parts/queries.ts";
 import { LedgerMistakes } from "./book-mistakes.tsx";
 import { LedgerSearch } from "./entries.tsx";
 import { AccountStatement } from "./statement.tsx";
@@ -71,9 +72,8 @@ function Verification() {
   );
 }
 
-/** Polling intervals: fast enough for a moving progress bar while verifying, without loading a busy box. */
+/** Fast enough for a moving progress bar while verifying, without loading a busy box. */
 const runningPollMs = 500;
-const slowPollMs = 30_000;
 
 function VerificationStatus({ running, last }: Answer<"GET /api/v1/ledger/verification/progress">) {
   const { say, count, when } = useWords();

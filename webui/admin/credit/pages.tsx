@@ -2,14 +2,6 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const LedgerPage = lazySection(() => import("./ledger.tsx").then((file) => file.LedgerPage));
-const DebtsPage = lazySection(() => import("./debts.tsx").then((file) => file.DebtsPage));
-const PayOutsPage = lazySection(() => import("./pay-outs.tsx").then((file) => file.PayOutsPage));
-const RefundRequestsPage = lazySection(() =>
-  import("./refund-requests.tsx").then((file) => file.RefundRequestsPage),
-);
-const VatPage = lazySection(() => import("./vat.tsx").then((file) => file.VatPage));
-
 export const refundPages: readonly ConsolePage[] = [
   {
     at: "/admin/refunds",
@@ -18,7 +10,7 @@ export const refundPages: readonly ConsolePage[] = [
     permissions: ["money.refund"],
     help: "money#refunds",
     fixes: [],
-    Page: RefundRequestsPage,
+    Page: lazySection(() => import("./refund-requests.tsx").then((file) => file.RefundRequestsPage)),
   },
   {
     at: "/admin/refunds/leavers",
@@ -27,7 +19,7 @@ export const refundPages: readonly ConsolePage[] = [
     permissions: ["money.correct"],
     help: "money#leavers",
     fixes: [],
-    Page: PayOutsPage,
+    Page: lazySection(() => import("./pay-outs.tsx").then((file) => file.PayOutsPage)),
   },
   {
     at: "/admin/refunds/debts",
@@ -36,7 +28,7 @@ export const refundPages: readonly ConsolePage[] = [
     permissions: ["money.correct"],
     help: "money#debts",
     fixes: [{ codes: ["debts"], label: "admin.fix.debts" }],
-    Page: DebtsPage,
+    Page: lazySection(() => import("./debts.tsx").then((file) => file.DebtsPage)),
   },
 ];
 
@@ -51,7 +43,7 @@ export const ledgerPages: readonly ConsolePage[] = [
       { codes: ["books-unsound"], label: "admin.fix.books" },
       { codes: ["books-vat", "archive-receipts", "archive-lines"], label: "admin.fix.mistakes" },
     ],
-    Page: LedgerPage,
+    Page: lazySection(() => import("./ledger.tsx").then((file) => file.LedgerPage)),
   },
   {
     at: "/admin/vat",
@@ -60,6 +52,6 @@ export const ledgerPages: readonly ConsolePage[] = [
     permissions: ["ledger.verify"],
     help: "books#vat",
     fixes: [],
-    Page: VatPage,
+    Page: lazySection(() => import("./vat.tsx").then((file) => file.VatPage)),
   },
 ];

@@ -1,6 +1,6 @@
 // Page that lists former users' remaining credit. The accountant records each repayment with its reference.
 import { Group, Stack } from "@mantine/core";
-import { useMemo, useState } from "react";
+import { useState } from "react";
 import type { LeaverView } from "../../../daemon/features/credit/routes/pay-outs.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { useFields } from "../../shared/fields.ts";
@@ -12,13 +12,11 @@ import { useWords, type Words } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 
 export function PayOutsPage() {
-  const words = useWords();
-  const { say, money } = words;
+  const { say, money } = useWords();
   const { data, error } = useApi("GET /api/v1/pay-outs");
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
   const form = useFields({ reference: "" });
   const { reference } = form.values;
-  const columns = useMemo(() => buildColumns(words), [words]);
   const selectedPeople = (data?.people ?? []).filter(({ id }) => selected.has(id));
   const total = selectedPeople.reduce((sum, { amount }) => sum + amount, 0);
   const pay = useApiAction(
@@ -57,7 +55,7 @@ export function PayOutsPage() {
         ))}
         <DataTable
           name={say("admin.page.pay-outs")}
-          columns={columns}
+          columns={buildColumns}
           rows={data?.people}
           keyOf={({ id }) => id}
           selection={{
@@ -72,16 +70,9 @@ export function PayOutsPage() {
   );
 }
 
-const buildColumns = ({ say, money }: Words): Column<LeaverView>[] => [
-  { key: "name", head: say("payments.person"), text: ({ name }) => name },
-  { key: "login", head: say("sign-in.login"), text: ({ login }) => login },
-  { key: "department", head: say("admin.account.department"), text: ({ department = "" }) => department },
-  {
-    key: "amount",
-    head: say("payments.amount"),
-    text: ({ amount }) => money(amount),
-    sort: ({ amount }) => amount,
-    cell: ({ amount }) => amount / 10_000,
-    figures: true,
-  },
+const buildColumns = ({ say }: Words): Column<LeaverView>[] => [
+  { key: "name", head: say("payments.person") },
+  { key: "login", head: say("sign-in.login") },
+  { key: "department", head: say("admin.account.department") },
+  { key: "amount", head: say("payments.amount"), amount: ({ amount }) => amount },
 ];

@@ -8,7 +8,7 @@ import { Link } from "wouter";
 import type { RefundRequestView } from "../../../daemon/features/credit/routes/refund-requests.ts";
 import { describeDecision, isGranted } from "../../../daemon/words/refunds.ts";
 import { useApiAction } from "../../shared/actions.ts";
-import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
@@ -23,8 +23,6 @@ export function RefundRequestsPage() {
   const { say } = words;
   const { data, error } = useApi("GET /api/v1/refund-requests");
   const aside = useAside();
-  const { addressOf } = aside;
-  const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
   const selected = data?.requests.find(({ reservation }) => reservation === aside.open);
   // Open requests come first.
   const rows = useMemo(
@@ -42,13 +40,13 @@ export function RefundRequestsPage() {
         </Allowed>
         <DataTable
           name={say("admin.page.refunds")}
-          columns={columns}
+          columns={buildColumns(words, aside.addressOf)}
           rows={rows}
           keyOf={({ reservation }) => reservation}
           empty={{ title: say("refunds.none"), hint: say("refunds.none.hint") }}
         />
       </Stack>
-      <Aside title={selected?.name ?? ""} opened={selected !== undefined} close={aside.close}>
+      <Aside title={selected?.name ?? ""} close={aside.close}>
         {selected && <DecisionForm key={selected.reservation} request={selected} done={aside.close} />}
       </Aside>
     </>
@@ -68,16 +66,7 @@ const buildColumns = (
   { say, money, date, when, language }: Words,
   addressOf: AsideControls["addressOf"],
 ): Column<RefundRequestView>[] => [
-  {
-    key: "name",
-    head: say("payments.person"),
-    text: ({ name }) => name,
-    show: ({ reservation, name }) => (
-      <Anchor component={Link} href={addressOf(reservation)} fw={550}>
-        {name}
-      </Anchor>
-    ),
-  },
+  { key: "name", head: say("payments.person"), link: ({ reservation }) => addressOf(reservation) },
   {
     key: "at",
     head: say("payments.at"),
@@ -85,29 +74,20 @@ const buildColumns = (
     show: ({ at }) => <Text title={date(at)}>{when(at)}</Text>,
     sort: ({ at }) => at,
   },
-  { key: "title", head: say("refunds.document"), text: ({ title }) => title },
+  { key: "title", head: say("refunds.document") },
   {
     key: "pages",
     head: say("pay.refund.pages"),
     text: ({ pages, printed }) => say("refunds.pages", { n: pages, printed }),
   },
-  { key: "reason", head: say("refunds.reason"), text: ({ reason }) => reason },
+  { key: "reason", head: say("refunds.reason") },
   {
     key: "state",
     head: say("payments.state"),
     text: (request) => describeDecision({ language, money }, request),
-    show: (request) => (
-      <StatusBadge tone={toneOf(request)}>{describeDecision({ language, money }, request)}</StatusBadge>
-    ),
+    tone: (request) => toneOf(request),
   },
-  {
-    key: "amount",
-    head: say("payments.amount"),
-    text: ({ amount }) => money(amount),
-    sort: ({ amount }) => amount,
-    cell: ({ amount }) => amount / 10_000,
-    figures: true,
-  },
+  { key: "amount", head: say("payments.amount"), amount: ({ amount }) => amount },
 ];
 
 const toneOf = ({ decision }: RefundRequestView) =>

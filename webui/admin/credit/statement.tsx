@@ -1,6 +1,5 @@
 // Table of one account's ledger entries, newest first, with the balance after each.
 import { Anchor, Text } from "@mantine/core";
-import { useMemo } from "react";
 import { Link } from "wouter";
 import type { StatementRow } from "../../../daemon/features/credit/routes/ledger.ts";
 import { movementLabelOf } from "../../../daemon/words/movement-label.ts";
@@ -14,18 +13,16 @@ import { endedJobUrl } from "../parts/urls.ts";
 const maxRows = 1000;
 
 export function AccountStatement({ of }: { readonly of: string }) {
-  const words = useWords();
-  const { say } = words;
+  const { say } = useWords();
   const { data, error } = useApi("GET /api/v1/ledger/statements/{login}", {
     params: { login: of },
     query: { limit: maxRows },
   });
-  const columns = useMemo(() => buildColumns(words), [words]);
   if (error && !data) return <LoadError error={error} />;
   return (
     <DataTable
       name={say("admin.statement.of", { login: of })}
-      columns={columns}
+      columns={buildColumns}
       rows={data?.rows}
       keyOf={({ id }) => id}
       empty={{ title: say("portal.statement.none"), hint: say("admin.statement.none.hint") }}
@@ -77,17 +74,8 @@ function buildColumns({ say, money, date, printerName }: Words): Column<Statemen
       key: "amount",
       head: say("admin.statement.amount"),
       text: ({ amount }) => (amount > 0 ? `+${money(amount)}` : money(amount)),
-      sort: ({ amount }) => amount,
-      cell: ({ amount }) => amount / 10_000,
-      figures: true,
+      amount: ({ amount }) => amount,
     },
-    {
-      key: "balance",
-      head: say("admin.statement.balance"),
-      text: ({ balance }) => money(balance),
-      sort: ({ balance }) => balance,
-      cell: ({ balance }) => balance / 10_000,
-      figures: true,
-    },
+    { key: "balance", head: say("admin.statement.balance"), amount: ({ balance }) => balance },
   ];
 }

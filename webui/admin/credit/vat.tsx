@@ -1,6 +1,6 @@
 // VAT page: the totals of a year's receipts, month by month.
 import { Box } from "@mantine/core";
-import { useMemo, useState } from "react";
+import { useState } from "react";
 import { useSearchParams } from "wouter";
 import type { VatMonthView } from "../../../daemon/features/credit/routes/receipts.ts";
 import { formatPercent } from "../../../daemon/words/format.ts";
@@ -17,20 +17,18 @@ import { VatRuleSection } from "./vat-rule.tsx";
 const yearCount = 10;
 
 export function VatPage() {
-  const words = useWords();
-  const { say } = words;
+  const { say } = useWords();
   const [search, setSearch] = useSearchParams();
   const [currentYear] = useState(() => new Date().getFullYear());
   const year = Number(search.get("year") ?? currentYear);
   const { data, error } = useApi("GET /api/v1/ledger/vat", { query: { year } });
-  const columns = useMemo(() => buildColumns(words), [words]);
   if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.vat")} hint={say("admin.vat.hint")} />
       <DataTable
         name={`${say("admin.page.vat")} ${year}`}
-        columns={columns}
+        columns={buildColumns}
         rows={data?.months}
         keyOf={({ month, permille }) => `${month} ${permille}`}
         empty={{ title: say("admin.vat.none"), hint: say("admin.vat.none.hint") }}
@@ -40,7 +38,7 @@ export function VatPage() {
             aria-label={say("admin.vat.year")}
             value={String(year)}
             data={Array.from({ length: yearCount }, (_, i) => String(currentYear - i))}
-            change={(chosen) => setSearch({ year: String(chosen) })}
+            change={(chosen) => setSearch({ year: chosen })}
           />
         }
       />
@@ -53,21 +51,9 @@ export function VatPage() {
   );
 }
 
-function buildColumns({ say, money, count, language }: Words): Column<VatMonthView>[] {
-  const amount = (
-    key: string,
-    head: string,
-    amountOf: (month: VatMonthView) => number,
-  ): Column<VatMonthView> => ({
-    key,
-    head,
-    text: (month) => money(amountOf(month)),
-    sort: amountOf,
-    cell: (month) => amountOf(month) / 10_000,
-    figures: true,
-  });
+function buildColumns({ say, count, language }: Words): Column<VatMonthView>[] {
   return [
-    { key: "month", head: say("admin.vat.month"), text: ({ month }) => month },
+    { key: "month", head: say("admin.vat.month") },
     {
       key: "rate",
       head: say("admin.vat.rate"),
@@ -83,8 +69,8 @@ function buildColumns({ say, money, count, language }: Words): Column<VatMonthVi
       cell: ({ receipts }) => receipts,
       figures: true,
     },
-    amount("net", say("portal.receipt.net"), ({ net }) => net),
-    amount("vat", say("admin.vat.amount"), ({ amount }) => amount),
-    amount("total", say("portal.receipt.total"), ({ net, amount }) => net + amount),
+    { key: "net", head: say("portal.receipt.net"), amount: ({ net }) => net },
+    { key: "vat", head: say("admin.vat.amount"), amount: ({ amount }) => amount },
+    { key: "total", head: say("portal.receipt.total"), amount: ({ net, amount }) => net + amount },
   ];
 }

@@ -74,8 +74,7 @@ function InstallationFacts({ about }: { readonly about: AboutView }) {
 
 /** Loads the package list only on request, because the box reads hundreds of files to build it. */
 function Packages() {
-  const words = useWords();
-  const { say } = words;
+  const { say } = useWords();
   const [isRequested, setRequested] = useState(false);
   const { data, error } = useApi("GET /api/v1/about/packages", {
     enabled: isRequested,
@@ -84,7 +83,7 @@ function Packages() {
   const columns = useMemo(
     (): Column<PackageView>[] => [
       { key: "package", head: say("about.package"), text: ({ name }) => name },
-      { key: "version", head: say("about.package.version"), text: ({ version }) => version },
+      { key: "version", head: say("about.package.version") },
       {
         key: "license",
         head: say("about.license"),

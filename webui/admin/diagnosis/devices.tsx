@@ -1,9 +1,7 @@
 // Table of the devices that are attached to this box.
 import { Text } from "@mantine/core";
-import { useMemo } from "react";
 import type { StatusView } from "../../../daemon/features/diagnosis/routes/status.ts";
 import { fill, isKey } from "../../../daemon/words/index.ts";
-import { StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
@@ -11,9 +9,7 @@ import { Section } from "../parts/section.tsx";
 type Device = StatusView["devices"][number];
 
 export function DeviceTable({ devices }: { readonly devices: readonly Device[] }) {
-  const words = useWords();
-  const { say } = words;
-  const columns = useMemo(() => buildColumns(words), [words]);
+  const { say } = useWords();
   return (
     <Section title={say("admin.devices")}>
       {devices.length === 0 ? (
@@ -21,7 +17,7 @@ export function DeviceTable({ devices }: { readonly devices: readonly Device[] }
       ) : (
         <DataTable
           name={say("admin.devices")}
-          columns={columns}
+          columns={buildColumns}
           rows={devices}
           keyOf={({ name }) => name}
           empty={{ title: say("admin.devices.none"), hint: say("admin.devices.none.hint") }}
@@ -40,17 +36,13 @@ function translateDeviceKeyword({ language }: Words, keyword: string): string {
 function buildColumns(words: Words): Column<Device>[] {
   const { say } = words;
   return [
-    { key: "name", head: say("admin.name"), text: ({ name }) => name },
+    { key: "name", head: say("admin.name") },
     { key: "kind", head: say("admin.device.kind"), text: ({ kind }) => translateDeviceKeyword(words, kind) },
     {
       key: "state",
       head: say("admin.printer.state"),
       text: ({ state }) => translateDeviceKeyword(words, state),
-      show: ({ state }) => (
-        <StatusBadge tone={state === "ready" ? "ready" : "needs"}>
-          {translateDeviceKeyword(words, state)}
-        </StatusBadge>
-      ),
+      tone: ({ state }) => (state === "ready" ? "ready" : "needs"),
     },
   ];
 }

@@ -1,13 +1,14 @@
 // Log page: shows the newest lines first, with filters and a live mode.
-import { Badge, Button, Group, NativeSelect, Stack, Switch, Text } from "@mantine/core";
+import { Badge, Button, Group, Stack, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconSearch } from "@tabler/icons-react";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { useSearchParams } from "wouter";
 import type { LogLine, LogView } from "../../../daemon/features/diagnosis/routes/log.ts";
+import { useAddressParams } from "../../shared/address.ts";
 import { apiUrl, callApi } from "../../shared/api.ts";
 import { DownloadLink } from "../../shared/buttons.tsx";
+import { NativeSelectField, SwitchField } from "../../shared/choices.tsx";
 import { EmptyState } from "../../shared/empty.tsx";
 import { TextField } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
@@ -28,6 +29,8 @@ const defaultLevel: Level = "info";
 const livePollMs = 1_500;
 const pageSize = 200;
 const maxLines = 1_000;
+const maxPartLength = maxLengthOf("GET /api/v1/log", "part");
+const maxTextLength = maxLengthOf("GET /api/v1/log", "text");
 
 export function LogPage() {
   const { say, date } = useWords();
@@ -71,7 +74,7 @@ export function LogPage() {
       </Allowed>
       <Section
         title={say("log.lines")}
-        aside={<Switch label={say("log.live")} checked={live} onChange={() => setLive(!live)} />}
+        aside={<SwitchField label={say("log.live")} value={live} change={setLive} />}
       >
         <LogFilters chosen={chosen} choose={choose} />
         <LogExportButtons wanted={filter} />
@@ -102,30 +105,18 @@ interface LogSelection {
   readonly until: string;
 }
 
-function useLogSelection(): {
-  readonly chosen: LogSelection;
-  readonly choose: (change: Partial<LogSelection>) => void;
-} {
-  const [params, setParams] = useSearchParams();
+function useLogSelection() {
+  const { params, put } = useAddressParams();
   const readParam = (name: string, maxLength: number): string => (params.get(name) ?? "").slice(0, maxLength);
   const chosen: LogSelection = {
     level: levels.find((each) => each === params.get("level")) ?? defaultLevel,
-    part: readParam("part", 40),
-    q: readParam("q", 100),
+    part: readParam("part", maxPartLength),
+    q: readParam("q", maxTextLength),
     from: readParam("from", 16),
     until: readParam("until", 16),
   };
   const choose = (change: Partial<LogSelection>): void =>
-    setParams(
-      (previous) => {
-        const next = new URLSearchParams(previous);
-        for (const [name, value] of Object.entries(change))
-          if (value === "" || (name === "level" && value === defaultLevel)) next.delete(name);
-          else next.set(name, value);
-        return next;
-      },
-      { replace: true },
-    );
+    put(change.level === defaultLevel ? { ...change, level: "" } : change);
   return { chosen, choose };
 }
 
@@ -143,30 +134,22 @@ function toLogFilter({ level, part, q, from, until }: LogSelection, zone: string
   };
 }
 
-function LogFilters({
-  chosen,
-  choose,
-}: {
-  readonly chosen: LogSelection;
-  readonly choose: (change: Partial<LogSelection>) => void;
-}) {
+function LogFilters({ chosen, choose }: ReturnType<typeof useLogSelection>) {
   const { say } = useWords();
   return (
     <Group align="flex-end">
-      <NativeSelect
+      <NativeSelectField
         w={130}
         label={say("log.level")}
         value={chosen.level}
         data={levels.map((value) => ({ value, label: say(`log.level.${value}`) }))}
-        onChange={(event) =>
-          choose({ level: levels.find((each) => each === event.currentTarget.value) ?? "info" })
-        }
+        change={(chosen) => choose({ level: chosen })}
       />
       <TextField
         w={120}
         label={say("log.part")}
         placeholder="books"
-        maxLength={maxLengthOf("GET /api/v1/log", "part")}
+        maxLength={maxPartLength}
         value={chosen.part}
         change={(text) => choose({ part: text.trim() })}
       />
@@ -175,7 +158,7 @@ function LogFilters({
         type="search"
         label={say("log.text")}
         leftSection={<IconSearch size={18} aria-hidden />}
-        maxLength={maxLengthOf("GET /api/v1/log", "text")}
+        maxLength={maxTextLength}
         value={chosen.q}
         change={(q) => choose({ q })}
       />

@@ -2,10 +2,6 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const AboutPage = lazySection(() => import("./about.tsx").then((file) => file.AboutPage));
-const LogPage = lazySection(() => import("./log.tsx").then((file) => file.LogPage), 640);
-const ServicesPage = lazySection(() => import("./services.tsx").then((file) => file.ServicesPage), 640);
-
 export const servicePages: readonly ConsolePage[] = [
   {
     at: "/admin/settings",
@@ -14,7 +10,7 @@ export const servicePages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "settings#services",
     fixes: [{ codes: ["settings-wait", "settings-undone"], label: "admin.fix.settings" }],
-    Page: ServicesPage,
+    Page: lazySection(() => import("./services.tsx").then((file) => file.ServicesPage), 640),
   },
 ];
 
@@ -26,7 +22,7 @@ export const logPages: readonly ConsolePage[] = [
     permissions: ["log.see"],
     help: "log#log",
     fixes: [],
-    Page: LogPage,
+    Page: lazySection(() => import("./log.tsx").then((file) => file.LogPage), 640),
   },
 ];
 
@@ -38,6 +34,6 @@ export const aboutPages: readonly ConsolePage[] = [
     permissions: ["box.see"],
     help: "log#bundle",
     fixes: [],
-    Page: AboutPage,
+    Page: lazySection(() => import("./about.tsx").then((file) => file.AboutPage)),
   },
 ];

@@ -3,8 +3,6 @@ import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 import { sourceUrl } from "../parts/urls.ts";
 
-const SourcesPage = lazySection(() => import("./sources.tsx").then((file) => file.SourcesPage));
-
 export const directoryPages: readonly ConsolePage[] = [
   {
     at: "/admin/sources",
@@ -21,6 +19,6 @@ export const directoryPages: readonly ConsolePage[] = [
         at: sourceUrl,
       },
     ],
-    Page: SourcesPage,
+    Page: lazySection(() => import("./sources.tsx").then((file) => file.SourcesPage)),
   },
 ];

@@ -8,7 +8,7 @@ import type { SourceView } from "../../../daemon/features/directories/routes/sou
 import { googleDirectoryScopes } from "../../../daemon/words/cloud-permissions.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
-import { PasswordField, TextField } from "../../shared/form.tsx";
+import { PasswordField, TextField, verbatim } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { Hint, ProblemNotice } from "../../shared/states.tsx";
@@ -16,13 +16,8 @@ import { useWords } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
 import { cloudPresetsQuery } from "./queries.ts";
 import { RegistrationSteps, SignInSteps } from "./source-cloud-steps.tsx";
-import {
-  FieldMapping,
-  plainTextProps,
-  SampleUsers,
-  ScheduleFields,
-  TrialButton,
-} from "./source-directory.tsx";
+import { FieldMapping, SampleUsers, ScheduleFields, TrialButton } from "./source-directory.tsx";
+import { GroupNamesField } from "./source-fields.tsx";
 
 export type Cloud = NonNullable<SourceView["cloud"]>;
 
@@ -49,7 +44,6 @@ interface Props extends CredentialProps<Cloud> {
 }
 
 export function CloudFields({ source, domains, ...props }: Props) {
-  const { say } = useWords();
   const { cloud, change, password } = props;
   const { data: presets } = useQuery(cloudPresetsQuery);
   const trial = useApiAction(
@@ -87,12 +81,9 @@ export function CloudFields({ source, domains, ...props }: Props) {
           suggestions={trial.data?.attributes ?? []}
           without={["id"]}
         />
-        <TextField
-          label={say("source.group-names")}
-          description={say("source.group-names.hint")}
+        <GroupNamesField
           value={cloud.groupNames ?? ""}
           change={(groupNames) => change({ ...cloud, groupNames })}
-          maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "cloud.groupNames")}
         />
         {domains}
       </AdvancedSection>
@@ -120,7 +111,7 @@ function EntraCredentials({
       value={cloud[field]}
       change={(text) => change({ ...cloud, [field]: text })}
       maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "cloud.clientId")}
-      {...plainTextProps}
+      isVerbatim
       required
       withAsterisk={false}
     />
@@ -192,7 +183,7 @@ function GoogleCredentials({
         value={cloud.administrator}
         change={(administrator) => change({ ...cloud, administrator })}
         maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "cloud.administrator")}
-        {...plainTextProps}
+        isVerbatim
         required
         withAsterisk={false}
       />
@@ -217,7 +208,7 @@ function ChoiceInput({ field, value, change }: ChoiceProps) {
       onChange={(event) => change(event.currentTarget.value.split("\n").flatMap((line) => line.trim() || []))}
       autosize
       maxRows={8}
-      {...plainTextProps}
+      {...verbatim}
     />
   );
 }

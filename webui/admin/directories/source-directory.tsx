@@ -1,5 +1,5 @@
 // Form fields for an LDAP directory, with a test that previews ten real users as they would be imported.
-import { Alert, Autocomplete, Button, Group, SimpleGrid, Stack, Text, Textarea } from "@mantine/core";
+import { Alert, Autocomplete, Button, Group, SimpleGrid, Stack, Text } from "@mantine/core";
 import { IconUsers } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
@@ -8,13 +8,16 @@ import { directoryPresets, freeTextFields } from "../../../daemon/words/person-f
 import { useApiAction } from "../../shared/actions.ts";
 import type { Answer } from "../../shared/api.ts";
 import { SelectField, SwitchField } from "../../shared/choices.tsx";
-import { PasswordField, TextField } from "../../shared/form.tsx";
+import { bindParts } from "../../shared/fields.ts";
+import { PasswordField, TextField, verbatim } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ErrorAlert, Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
+import { TextareaField } from "../parts/textarea-field.tsx";
 import { presetsQuery } from "./queries.ts";
+import { GroupNamesField } from "./source-fields.tsx";
 import {
   ClientCertificateField,
   type ClientKeyProps,
@@ -126,52 +129,40 @@ function ConnectionFields({
 }: Omit<Props, "source" | "domains">) {
   const { say } = useWords();
   const { address, startTls, preset, account = "", base } = directory;
+  const bind = bindParts(directory, change);
   return (
     <>
       <SelectField
         label={say("source.preset")}
         value={preset}
-        change={(value) =>
-          change({
-            ...directory,
-            attributes: {},
-            preset: directoryPresets.find((each) => each === value) ?? preset,
-          })
-        }
+        change={(value) => change({ ...directory, attributes: {}, preset: value })}
         data={directoryPresets.map((value) => ({ value, label: say(`source.preset.${value}`) }))}
       />
       <TextField
         label={say("source.address")}
         description={say("source.address.hint")}
-        value={address}
-        change={(address) => change({ ...directory, address })}
+        {...bind("address")}
         onBlur={() =>
           address !== "" &&
           !address.includes("://") &&
           change({ ...directory, address: `ldaps://${address.trim()}` })
         }
         maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "directory.address")}
-        {...plainTextProps}
+        isVerbatim
         required
         withAsterisk={false}
       />
       <FallbacksField directory={directory} change={change} />
       {[address, ...(directory.fallbacks ?? []).map((server) => server.address)].some((each) =>
         each.startsWith("ldap://"),
-      ) && (
-        <SwitchField
-          label={say("source.start-tls")}
-          value={startTls}
-          change={(startTls) => change({ ...directory, startTls })}
-        />
-      )}
+      ) && <SwitchField label={say("source.start-tls")} {...bind("startTls")} />}
       <SimpleGrid cols={{ base: 1, xs: 2 }}>
         <TextField
           label={say("source.account")}
           value={account}
           change={(account) => change({ ...directory, account })}
           maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "directory.account")}
-          {...plainTextProps}
+          isVerbatim
         />
         <PasswordField
           label={say("source.password")}
@@ -184,18 +175,15 @@ function ConnectionFields({
       <TextField
         label={say("source.base")}
         description={say("source.base.hint")}
-        value={base}
-        change={(base) => change({ ...directory, base })}
+        {...bind("base")}
         maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "directory.base")}
-        {...plainTextProps}
+        isVerbatim
         required
         withAsterisk={false}
       />
     </>
   );
 }
-
-export const plainTextProps = { autoComplete: "off", autoCapitalize: "none", spellCheck: false } as const;
 
 type Trust = (fingerprint: string, server?: string) => void;
 
@@ -276,29 +264,23 @@ export function ScheduleFields({
   change,
 }: {
   readonly schedule: Directory["schedule"];
-  readonly change: (buildSchedule: Directory["schedule"]) => void;
+  readonly change: (schedule: Directory["schedule"]) => void;
 }) {
   const { say } = useWords();
   const { at, everyHours: every } = schedule;
-  const buildSchedule = (values: {
-    readonly at?: string | undefined;
-    readonly everyHours?: number | undefined;
-  }): Directory["schedule"] => ({
-    ...(values.at ? { at: values.at } : {}),
-    ...(values.everyHours ? { everyHours: values.everyHours } : {}),
-  });
+
   return (
     <SimpleGrid cols={{ base: 1, xs: 2 }}>
       <TextField
         type="time"
         label={say("source.at")}
         value={at ?? ""}
-        change={(at) => change(buildSchedule({ at, everyHours: every }))}
+        change={(at) => change(omitUndefined({ at: at || undefined, everyHours: every }))}
       />
       <SelectField
         label={say("source.every")}
         value={String(every ?? "")}
-        change={(value) => change(buildSchedule({ at, everyHours: Number(value) }))}
+        change={(value) => change(omitUndefined({ at, everyHours: Number(value) || undefined }))}
         data={[
           { value: "", label: say("source.every.never") },
           ...intervalHours.map((n) => ({ value: String(n), label: say("source.every.hours", { n }) })),
@@ -330,7 +312,7 @@ function AttributeMapping({ directory, change, attributes }: AttributeMappingPro
         value={directory.filter ?? preset?.filter ?? ""}
         change={(text) => setField("filter", text)}
         maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "directory.filter")}
-        {...plainTextProps}
+        isVerbatim
       />
       <FieldMapping
         values={{ ...preset?.attributes, ...directory.attributes }}
@@ -339,28 +321,22 @@ function AttributeMapping({ directory, change, attributes }: AttributeMappingPro
         }
         suggestions={attributes}
       />
-      <TextField
-        label={say("source.group-names")}
-        description={say("source.group-names.hint")}
-        value={directory.groupNames ?? ""}
-        change={(text) => setField("groupNames", text)}
-        maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "directory.groupNames")}
-      />
+      <GroupNamesField value={directory.groupNames ?? ""} change={(text) => setField("groupNames", text)} />
       <TextField
         label={say("source.group-base")}
         description={say("source.group-base.hint")}
         value={directory.groupBase ?? ""}
         change={(text) => setField("groupBase", text)}
         maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "directory.groupBase")}
-        {...plainTextProps}
+        isVerbatim
       />
-      <Textarea
+      <TextareaField
         label={say("source.authority")}
         value={directory.authority ?? ""}
-        onChange={(event) => setField("authority", event.currentTarget.value)}
+        change={(text) => setField("authority", text)}
         autosize
         maxRows={6}
-        {...plainTextProps}
+        {...verbatim}
       />
     </>
   );
@@ -391,7 +367,7 @@ export function FieldMapping({ values, change, suggestions, without = [] }: Fiel
               onChange={(value) => change(field, value)}
               data={suggestions.map(({ name }) => name)}
               limit={20}
-              {...plainTextProps}
+              {...verbatim}
             />
           ))}
       </SimpleGrid>

@@ -1,16 +1,10 @@
 // Fields that the forms of several kinds of source share.
-import { SwitchField } from "../../shared/choices.tsx";
-import { TextField } from "../../shared/form.tsx";
+import { type Bound, TextField } from "../../shared/form.tsx";
 import { maxItemsOf, maxLengthOf } from "../../shared/limits.ts";
 import { useWords } from "../../shared/words.tsx";
+import { type NameAndTitle, TitledNameInput } from "../parts/name-input.tsx";
 
-export function DomainsField({
-  value,
-  change,
-}: {
-  readonly value: string;
-  readonly change: (value: string) => void;
-}) {
+export function DomainsField({ value, change }: Bound<string>) {
   const { say } = useWords();
   return (
     <TextField
@@ -26,41 +20,29 @@ export function DomainsField({
   );
 }
 
-export function TitleField({
-  value,
-  change,
-}: {
-  readonly value: string;
-  readonly change: (value: string) => void;
-}) {
+/** A new source gets its name from its title. Later only the title changes. */
+export function SourceNameField({ value, change, isNew }: Bound<NameAndTitle> & { readonly isNew: boolean }) {
   const { say } = useWords();
+  if (isNew) return <TitledNameInput value={value} change={change} hint={say("source.name.hint")} />;
   return (
     <TextField
       label={say("place.title")}
-      value={value}
-      change={change}
+      value={value.title}
+      change={(title) => change({ ...value, title })}
       maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "title")}
       autoComplete="off"
     />
   );
 }
 
-export function PauseSwitch({
-  value,
-  change,
-  hint,
-}: {
-  readonly value: boolean;
-  readonly hint?: string;
-  readonly change: (paused: boolean) => void;
-}) {
+export function GroupNamesField(field: Bound<string>) {
   const { say } = useWords();
   return (
-    <SwitchField
-      label={say("source.paused")}
-      description={hint ?? say("source.paused.hint")}
-      value={value}
-      change={change}
+    <TextField
+      label={say("source.group-names")}
+      description={say("source.group-names.hint")}
+      maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "directory.groupNames")}
+      {...field}
     />
   );
 }

@@ -1,8 +1,9 @@
 // Form for a source from which users are synchronised: an LDAP directory, a cloud, or a file that lists users. It sets
 // the connection, the mapping of the source's data to users, and the sync schedule.
 import { Button, FileButton, Group, SegmentedControl, Stack, Text } from "@mantine/core";
+import { SwitchField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, SubmitButton, TextField } from "../../shared/form.tsx";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { IconUpload } from "@tabler/icons-react";
 import { useState } from "react";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
@@ -11,32 +12,31 @@ import { callApi } from "../../shared/api.ts";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { ProblemOrConflict } from "../parts/conflict.tsx";
+import { VersionedForm } from "../parts/conflict.tsx";
 import { CreditOriginInput, listedCreditOrigins } from "../parts/credit-origin.tsx";
-import { TitledNameInput, titleToStore } from "../parts/name-input.tsx";
+import { titleToStore } from "../parts/name-input.tsx";
 import { RemoveButton } from "../parts/remove.tsx";
 import { GroupInput } from "../parts/unit-input.tsx";
 import { ModelListLink, peopleFileTypes } from "../lists/list-reading.tsx";
 import { CloudFields, newCloud } from "./source-cloud.tsx";
 import { type Directory, DirectoryFields, newDirectory } from "./source-directory.tsx";
-import { DomainsField, PauseSwitch, TitleField } from "./source-fields.tsx";
+import { DomainsField, SourceNameField } from "./source-fields.tsx";
 import { SourceListPreview } from "./source-list.tsx";
-import { type Scim, ScimFields } from "./source-scim.tsx";
+import { ScimFields } from "./source-scim.tsx";
 
 interface Props {
-  readonly source?: SourceView;
+  readonly source?: SourceView | undefined;
   /**
    * Called after saving. If a new user source was added, it receives that source's name, so that the caller
    * can open it.
    */
   readonly done: (name?: string) => void;
-  readonly anew?: () => void;
 }
 
 const kinds = ["directory", "entra", "google", "scim", "list"] as const;
 type Kind = (typeof kinds)[number];
 
-export function SourceForm({ source, done, anew }: Props) {
+export function SourceForm({ source, done }: Props) {
   const { say } = useWords();
   const [kind, setKind] = useState<Kind>(
     source?.cloud?.preset ?? (source?.kind === "list" || source?.kind === "scim" ? source.kind : "directory"),
@@ -51,51 +51,39 @@ export function SourceForm({ source, done, anew }: Props) {
           data={kinds.map((value) => ({ value, label: say(`source.kind.${value}`) }))}
         />
       )}
-      {kind === "scim" ? (
-        <ScimForm {...(source ? { source } : {})} done={done} {...(anew ? { anew } : {})} />
-      ) : kind !== "list" ? (
-        <DirectoryForm
-          key={kind}
-          kind={kind}
-          {...(source ? { source } : {})}
-          done={done}
-          {...(anew ? { anew } : {})}
-        />
+      {kind === "list" ? (
+        <ListForm source={source} done={done} />
       ) : (
-        <ListForm {...(source ? { source } : {})} done={done} />
+        <DirectoryForm key={kind} kind={kind} source={source} done={done} />
       )}
     </Stack>
   );
 }
 
-/** Form for a source that the box asks: an LDAP directory or a cloud. */
-function DirectoryForm({
-  kind,
-  source,
-  done,
-  anew,
-}: Props & { readonly kind: Exclude<Kind, "list" | "scim"> }) {
+/** Form for an LDAP directory, a cloud, or a source that pushes people by SCIM. */
+function DirectoryForm({ kind, source, done }: Props & { readonly kind: Exclude<Kind, "list"> }) {
   const { say } = useWords();
   const form = useFields({
     naming: { name: source?.name ?? "", title: source?.title ?? "" },
     directory: source?.directory ?? newDirectory,
-    cloud: source?.cloud ?? (kind === "directory" ? undefined : newCloud(kind)),
+    cloud: source?.cloud ?? (kind === "entra" || kind === "google" ? newCloud(kind) : undefined),
+    scim: source?.scim ?? { attributes: {} },
     password: "",
     clientKey: "",
     domains: source?.domains.join(", ") ?? "",
     paused: source?.paused ?? false,
   });
-  const { naming, directory, cloud, password, clientKey, domains, paused } = form.values;
-  const [version] = useState(source?.version ?? 0);
+  const { naming, directory, cloud, scim, password, clientKey, domains, paused } = form.values;
+  const isScim = kind === "scim";
   const save = useApiAction(
     "PUT /api/v1/sources/{source}",
-    (baseVersion: number) => ({
+    (version: number) => ({
       params: { source: naming.name },
       body: {
         title: titleToStore(naming),
-        ...(cloud ? { cloud } : { directory }),
+        ...(isScim ? { scim } : cloud ? { cloud } : { directory }),
         paused,
-        version: baseVersion,
+        version,
         domains: splitDomains(domains),
         ...(password === "" ? {} : { password }),
         ...(clientKey === "" ? {} : { clientKey }),
@@ -103,24 +91,34 @@ function DirectoryForm({
     }),
     () => done(source ? undefined : naming.name),
   );
+  const nameField = <SourceNameField {...form.bind("naming")} isNew={!source} />;
   const shared = {
     password,
-    setPassword: (value: string) => form.setValues({ password: value }),
+    setPassword: form.set("password"),
     source: source?.name,
     hasPassword: source?.password ?? false,
     domains: <DomainsField {...form.bind("domains")} />,
   };
   return (
-    <Form action={save} onSubmit={() => save.mutate(version)}>
-      {source ? (
-        <TitleField
-          value={naming.title}
-          change={(title) => form.setValues({ naming: { ...naming, title } })}
-        />
-      ) : (
-        <TitledNameInput {...form.bind("naming")} hint={say("source.name.hint")} />
+    <VersionedForm
+      action={save}
+      stored={source}
+      compared={isScim ? [] : listConflictFields(say, cloud ? { cloud } : { directory }, source)}
+    >
+      {isScim && !source && (
+        <Text size="sm">
+          {say("source.scim.hint")} {say("source.scim.next")}
+        </Text>
       )}
-      {cloud ? (
+      {!(isScim && source) && nameField}
+      {isScim ? (
+        source && (
+          <ScimFields source={source} scim={scim} change={form.set("scim")}>
+            {nameField}
+            {shared.domains}
+          </ScimFields>
+        )
+      ) : cloud ? (
         <CloudFields {...shared} cloud={cloud} change={form.set("cloud")} />
       ) : (
         <DirectoryFields
@@ -132,78 +130,17 @@ function DirectoryForm({
           change={form.set("directory")}
         />
       )}
-      {source && <PauseSwitch {...form.bind("paused")} />}
-      <ProblemOrConflict
-        error={save.error}
-        fields={listConflictFields(say, cloud ? { cloud } : { directory }, source)}
-        keep={() => source && save.mutate(source.version)}
-        take={() => anew?.()}
-      />
-      <Group justify="space-between">
-        <SubmitButton>{say(source ? "page.save" : "source.add")}</SubmitButton>
-        {source && <RemoveSourceButton source={source} done={done} />}
-      </Group>
-    </Form>
-  );
-}
-
-/** Form for a source that pushes people by SCIM. */
-function ScimForm({ source, done, anew }: Props) {
-  const { say } = useWords();
-  const form = useFields({
-    naming: { name: source?.name ?? "", title: source?.title ?? "" },
-    scim: (source?.scim ?? { attributes: {} }) as Scim,
-    domains: source?.domains.join(", ") ?? "",
-    paused: source?.paused ?? false,
-  });
-  const { naming, scim, domains, paused } = form.values;
-  const [version] = useState(source?.version ?? 0);
-  const save = useApiAction(
-    "PUT /api/v1/sources/{source}",
-    (baseVersion: number) => ({
-      params: { source: naming.name },
-      body: {
-        title: titleToStore(naming),
-        scim,
-        paused,
-        version: baseVersion,
-        domains: splitDomains(domains),
-      },
-    }),
-    () => done(source ? undefined : naming.name),
-  );
-  return (
-    <Form action={save} onSubmit={() => save.mutate(version)}>
-      {source ? (
-        <>
-          <ScimFields source={source} scim={scim} change={form.set("scim")}>
-            <TitleField
-              value={naming.title}
-              change={(title) => form.setValues({ naming: { ...naming, title } })}
-            />
-            <DomainsField {...form.bind("domains")} />
-          </ScimFields>
-          <PauseSwitch {...form.bind("paused")} hint={say("source.scim.paused.hint")} />
-        </>
-      ) : (
-        <>
-          <Text size="sm">
-            {say("source.scim.hint")} {say("source.scim.next")}
-          </Text>
-          <TitledNameInput {...form.bind("naming")} hint={say("source.name.hint")} />
-        </>
+      {source && (
+        <SwitchField
+          label={say("source.paused")}
+          description={say(isScim ? "source.scim.paused.hint" : "source.paused.hint")}
+          {...form.bind("paused")}
+        />
       )}
-      <ProblemOrConflict
-        error={save.error}
-        fields={[]}
-        keep={() => source && save.mutate(source.version)}
-        take={() => anew?.()}
-      />
-      <Group justify="space-between">
-        <SubmitButton>{say(source ? "page.save" : "source.add")}</SubmitButton>
+      <FormFoot label={say(source ? "page.save" : "source.add")} row={{ justify: "space-between" }}>
         {source && <RemoveSourceButton source={source} done={done} />}
-      </Group>
-    </Form>
+      </FormFoot>
+    </VersionedForm>
   );
 }
 
@@ -260,14 +197,7 @@ function ListForm({ source, done }: Props) {
   );
   return (
     <Form action={save}>
-      {source ? (
-        <TitleField
-          value={naming.title}
-          change={(title) => form.setValues({ naming: { ...naming, title } })}
-        />
-      ) : (
-        <TitledNameInput {...form.bind("naming")} hint={say("source.name.hint")} />
-      )}
+      <SourceNameField {...form.bind("naming")} isNew={!source} />
       <CreditOriginInput
         label={say("origin.source.question")}
         origins={listedCreditOrigins}

@@ -41,7 +41,12 @@ export function SourceListPreview({ source, stored, list, choices, back, done }:
       ...(headerRow === 0 ? { columns: columns.map(({ field = "" }) => field).join(",") } : {}),
       ...(loginsFrom ? { logins: loginsFrom } : {}),
     };
-    return uploadList(`/api/v1/sources/${source}/file`, list, { ...seen, ...query, ...choices });
+    return uploadList(
+      "POST /api/v1/sources/{source}/file",
+      list,
+      { ...seen, ...query, ...choices },
+      { source },
+    );
   }, done);
   return (
     <Stack>

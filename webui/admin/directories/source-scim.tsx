@@ -7,13 +7,12 @@ import type { SourceView } from "../../../daemon/features/directories/routes/sou
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
-import { TextField } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
 import { scimAttributesQuery } from "./queries.ts";
 import { FieldMapping, SampleUsers } from "./source-directory.tsx";
+import { GroupNamesField } from "./source-fields.tsx";
 import { Steps } from "./steps.tsx";
 
 export type Scim = NonNullable<SourceView["scim"]>;
@@ -69,12 +68,9 @@ export function ScimFields({ source, scim, change, children }: Props) {
           suggestions={attributes}
           without={["id"]}
         />
-        <TextField
-          label={say("source.group-names")}
-          description={say("source.group-names.hint")}
+        <GroupNamesField
           value={scim.groupNames ?? ""}
           change={(groupNames) => change({ ...scim, groupNames })}
-          maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "scim.groupNames")}
         />
         {children}
       </AdvancedSection>

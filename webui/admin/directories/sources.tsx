@@ -1,9 +1,7 @@
 // Page of user sources (directories and list files): shows each one's last sync, and its settings in a
 // drawer.
-import { Anchor, Group, Text } from "@mantine/core";
+import { Group, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useMemo } from "react";
-import { Link } from "wouter";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
 import { AddButton } from "../../shared/buttons.tsx";
 import { RelativeTime } from "../../shared/relative-time.tsx";
@@ -22,8 +20,6 @@ export function SourcesPage() {
   const { say } = words;
   const { data: sources, error } = useQuery(sourcesQuery);
   const aside = useAside();
-  const { addressOf } = aside;
-  const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
   const selected = sources?.find(({ name }) => name === aside.open);
   if (error && !sources) return <LoadError error={error} />;
   return (
@@ -33,7 +29,7 @@ export function SourcesPage() {
       </PageHead>
       <DataTable
         name={say("admin.page.sources")}
-        columns={columns}
+        columns={buildColumns(words, aside.addressOf)}
         rows={sources}
         keyOf={({ name }) => name}
         empty={{ title: say("source.none"), hint: say("source.none.hint") }}
@@ -41,17 +37,12 @@ export function SourcesPage() {
       <Aside title={say("source.add")} opened={aside.adding} close={aside.close} size={640}>
         <SourceForm done={(name) => (name === undefined ? aside.close() : aside.show(name))} />
       </Aside>
-      <Aside
-        title={selected?.title ?? selected?.name ?? ""}
-        opened={selected !== undefined}
-        close={aside.close}
-        size={640}
-      >
+      <Aside title={selected?.title ?? selected?.name ?? ""} close={aside.close} size={640}>
         {selected && (
           <>
             <SourceLastRun source={selected} />
             <ReloadableForm key={selected.name}>
-              {(reload) => <SourceForm source={selected} done={aside.close} anew={reload} />}
+              <SourceForm source={selected} done={aside.close} />
             </ReloadableForm>
           </>
         )}
@@ -62,16 +53,14 @@ export function SourcesPage() {
 
 function buildColumns(words: Words, addressOf: AsideControls["addressOf"]): Column<SourceView>[] {
   const { say } = words;
+  const describeCounts = ({ run }: SourceView): string =>
+    run?.problem?.sentence ?? (run?.counts ? say("source.people", { n: run.counts.read }) : "");
   return [
     {
       key: "name",
       head: say("admin.name"),
       text: ({ name, title = name }) => title,
-      show: ({ name, title = name }) => (
-        <Anchor component={Link} href={addressOf(name)} fw={550}>
-          {title}
-        </Anchor>
-      ),
+      link: ({ name }) => addressOf(name),
     },
     {
       key: "state",
@@ -87,17 +76,8 @@ function buildColumns(words: Words, addressOf: AsideControls["addressOf"]): Colu
     {
       key: "counts",
       head: say("admin.page.accounts"),
-      text: ({ run }) =>
-        run?.problem ? run.problem.sentence : run?.counts ? say("source.people", { n: run.counts.read }) : "",
-      show: ({ run }) => (
-        <Text size="sm">
-          {run?.problem
-            ? run.problem.sentence
-            : run?.counts
-              ? say("source.people", { n: run.counts.read })
-              : ""}
-        </Text>
-      ),
+      text: describeCounts,
+      show: (source) => <Text size="sm">{describeCounts(source)}</Text>,
     },
     {
       key: "address",

@@ -8,9 +8,7 @@ import { useWords } from "../../shared/words.tsx";
 
 export function AddedPrinter({ name, title }: { readonly name: string; readonly title: string }) {
   const { say } = useWords();
-  const action = useApiAction("POST /api/v1/printers/{printer}/calibration", {
-    params: { printer: name },
-  });
+  const action = useApiAction("POST /api/v1/printers/{printer}/calibration", { params: { printer: name } });
   return (
     <Stack gap={4} role="group" aria-label={title}>
       <Group justify="space-between" wrap="nowrap">

@@ -33,9 +33,7 @@ export function OnePersonForm({
   const { say } = useWords();
   const form = useFields<Values>(
     { name: "", login: undefined, credit: defaultCredit, origin: "offered", card: "" },
-    {
-      validate: { credit: (amount = -1) => (amount >= 0 ? null : say("first-run.amount.wrong")) },
-    },
+    { validate: { credit: (amount = -1) => (amount >= 0 ? null : say("first-run.amount.wrong")) } },
   );
   const { name, credit, origin, card, login = suggestLogin(name) } = form.values;
   const action = useAddPerson({ ...form.values, login }, done);

@@ -74,9 +74,7 @@ export function ReadyStep({ run, next, back }: StepProps) {
 function ClockQuestion({ now }: { readonly now: number }) {
   const { say, date } = useWords();
   const [isSetting, setSetting] = useState(false);
-  const action = useApiAction("POST /api/v1/clock/confirmation", () => ({
-    body: { now: Date.now() },
-  }));
+  const action = useApiAction("POST /api/v1/clock/confirmation", () => ({ body: { now: Date.now() } }));
   return (
     <Section isBare title={say("time.now")}>
       <Text>{say("first-run.ready.no-time", { time: date(now) })}</Text>

@@ -1,12 +1,12 @@
 // Creates the first administrator of a new box, using the setup code from the box's own console, then
 // continues to the setup wizard.
-import { Group, PasswordInput, TextInput } from "@mantine/core";
+import { Group } from "@mantine/core";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { useLocation } from "wouter";
 import { callApi, setCsrfToken } from "../../shared/api.ts";
 import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot } from "../../shared/form.tsx";
+import { Form, FormFoot, PasswordField, TextField } from "../../shared/form.tsx";
 import { LanguageChoice } from "../../shared/language-choice.tsx";
 import { apiQuery, refetchRoute } from "../../shared/queries.ts";
 import { sessionQuery } from "../../shared/session.tsx";
@@ -89,13 +89,13 @@ function FirstAdminForm({ done }: { readonly done: (recoveryKey: string | undefi
     },
   });
   const bindField = (field: keyof typeof form.values) => ({
-    ...form.getInputProps(field),
+    ...form.bind(field),
     required: true,
     withAsterisk: false,
   });
   return (
     <Form action={action}>
-      <TextInput
+      <TextField
         label={say("setup.code")}
         description={say("setup.code.where")}
         placeholder="ABCDE-FGHJK"
@@ -104,15 +104,9 @@ function FirstAdminForm({ done }: { readonly done: (recoveryKey: string | undefi
         spellCheck={false}
         {...bindField("code")}
       />
-      <TextInput label={say("setup.name")} autoComplete="name" {...bindField("name")} />
-      <TextInput
-        label={say("sign-in.login")}
-        autoComplete="username"
-        autoCapitalize="none"
-        spellCheck={false}
-        {...bindField("login")}
-      />
-      <PasswordInput label={say("setup.password")} {...newPasswordProps} {...bindField("password")} />
+      <TextField label={say("setup.name")} autoComplete="name" {...bindField("name")} />
+      <TextField label={say("sign-in.login")} autoComplete="username" isVerbatim {...bindField("login")} />
+      <PasswordField label={say("setup.password")} {...newPasswordProps} {...bindField("password")} />
       <FormFoot label={say("setup.begin")} w="fit-content" row={false} />
     </Form>
   );

@@ -2,6 +2,7 @@
 import { Button, Group, Radio, Text } from "@mantine/core";
 import { IconChevronLeft } from "@tabler/icons-react";
 import type { ReactNode } from "react";
+import type { Bound } from "../../shared/form.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
@@ -49,11 +50,9 @@ export function WizardStep({ title, hint, head, back, skip, actions, children }:
   );
 }
 
-interface ChoicesProps<Value extends string> {
+interface ChoicesProps<Value extends string> extends Bound<Value> {
   readonly label: string;
   readonly choices: readonly { readonly value: Value; readonly label: string; readonly hint: string }[];
-  readonly value: Value;
-  readonly change: (value: Value) => void;
 }
 
 /** Radio buttons drawn as cards, each with one line that says what it means. */

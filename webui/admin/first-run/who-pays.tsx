@@ -1,8 +1,8 @@
 // Setup wizard step that says who pays for pupils and for staff, and what a page costs.
-import { Button, NativeSelect, NumberInput, SimpleGrid, Skeleton, Stack } from "@mantine/core";
+import { Button, NumberInput, SimpleGrid, Skeleton, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useAction } from "../../shared/actions.ts";
-import { CheckboxField } from "../../shared/choices.tsx";
+import { CheckboxField, NativeSelectField } from "../../shared/choices.tsx";
 import { type Fields, useFields } from "../../shared/fields.ts";
 import { Form } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
@@ -181,10 +181,10 @@ function PupilFields({
               {...form.getInputProps(field)}
             />
           ))}
-          <NativeSelect
+          <NativeSelectField
             label={say("first-run.span")}
             data={quotaSpans.map((value) => ({ value, label: say(`budget.each.${value}`) }))}
-            {...form.getInputProps("span")}
+            {...form.bind("span")}
           />
         </SimpleGrid>
       )}

@@ -18,12 +18,7 @@ interface Props {
 
 export function ReasonForm({ label, submit, send, done }: Props) {
   const { say } = useWords();
-  const form = useFields(
-    { reason: "" },
-    {
-      validate: { reason: isNotEmpty(say("home.reason.missing")) },
-    },
-  );
+  const form = useFields({ reason: "" }, { validate: { reason: isNotEmpty(say("home.reason.missing")) } });
   const action = useAction(send, { toast: () => done });
   return (
     <Form action={action} onSubmit={form.onSubmit(({ reason }) => action.mutate(reason))} gap={0}>

@@ -71,7 +71,7 @@ function buildColumns(
 ): Column<ApiKeyView>[] {
   const { say, date } = words;
   return [
-    { key: "name", head: say("key.name"), text: ({ name }) => name },
+    { key: "name", head: say("key.name") },
     {
       key: "scopes",
       head: say("key.scopes"),
@@ -94,7 +94,6 @@ function buildColumns(
     {
       key: "remove",
       head: say("key.remove"),
-      text: () => "",
       act: true,
       show: ({ name, maker, state }) => (
         <Group gap="xs" wrap="nowrap" justify="flex-end">

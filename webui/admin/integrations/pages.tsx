@@ -2,11 +2,6 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const ApiPage = lazySection(() => import("./api-reference/page.tsx").then((file) => file.ApiPage), 640);
-const ApiKeysPage = lazySection(() => import("./api-keys.tsx").then((file) => file.ApiKeysPage));
-const WebhooksPage = lazySection(() => import("./webhooks.tsx").then((file) => file.WebhooksPage));
-const ApprovalsPage = lazySection(() => import("./approvals.tsx").then((file) => file.ApprovalsPage));
-
 export const approvalPages: readonly ConsolePage[] = [
   {
     at: "/admin/approvals",
@@ -15,7 +10,7 @@ export const approvalPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "roles#approvals",
     fixes: [{ codes: ["approvals-wait"], label: "admin.fix.approvals" }],
-    Page: ApprovalsPage,
+    Page: lazySection(() => import("./approvals.tsx").then((file) => file.ApprovalsPage)),
   },
 ];
 
@@ -27,7 +22,7 @@ export const apiPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "integrations#api",
     fixes: [],
-    Page: ApiPage,
+    Page: lazySection(() => import("./api-reference/page.tsx").then((file) => file.ApiPage), 640),
   },
   {
     at: "/admin/api/keys",
@@ -36,7 +31,7 @@ export const apiPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "integrations#keys",
     fixes: [{ codes: ["key-ended", "key-orphaned"], label: "admin.fix.api-keys" }],
-    Page: ApiKeysPage,
+    Page: lazySection(() => import("./api-keys.tsx").then((file) => file.ApiKeysPage)),
   },
   {
     at: "/admin/api/webhooks",
@@ -45,6 +40,6 @@ export const apiPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "integrations#webhooks",
     fixes: [],
-    Page: WebhooksPage,
+    Page: lazySection(() => import("./webhooks.tsx").then((file) => file.WebhooksPage)),
   },
 ];

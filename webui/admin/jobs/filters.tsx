@@ -1,8 +1,8 @@
 // Filters by state, printer and day, for a user's timeline and the job history. They are kept in the URL.
 import { Group, Select } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useSearchParams } from "wouter";
 import type { TimelineEntry } from "../../../daemon/http/schemas/timeline.ts";
+import { useAddressParams } from "../../shared/address.ts";
 import { TextField } from "../../shared/form.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { parseLocalTime, startOfNextDay } from "../../shared/time-zone.ts";
@@ -35,7 +35,7 @@ export interface FilterChoices<S extends State> {
 /** Reads state, printer and day from the URL; returns them with their setter and the API query. */
 export function useFilters<S extends State>(states: readonly S[]): FilterChoices<S> {
   const zone = useZone();
-  const [search, setSearch] = useSearchParams();
+  const { params: search, put } = useAddressParams();
   const state = states.find((each) => each === search.get("state"));
   const printer = search.get("printer") ?? undefined;
   const day = /^\d{4}-\d\d-\d\d$/.test(search.get("day") ?? "")
@@ -46,16 +46,7 @@ export function useFilters<S extends State>(states: readonly S[]): FilterChoices
     state,
     printer,
     day,
-    set: (name, value) =>
-      setSearch(
-        (previous) => {
-          const params = new URLSearchParams(previous);
-          if (value) params.set(name, value);
-          else params.delete(name);
-          return params;
-        },
-        { replace: true },
-      ),
+    set: (name, value) => put({ [name]: value }),
     query: {
       ...omitUndefined({ state, printer }),
       ...(day === undefined

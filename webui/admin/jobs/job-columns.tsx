@@ -115,18 +115,13 @@ function buildDetailColumns(words: Words, addressOf: (job: string) => string) {
         );
       },
     },
-    queue: { key: "queue", head: say("admin.job.queue"), text: ({ queue }) => queue },
+    queue: { key: "queue", head: say("admin.job.queue") },
     printer: {
       key: "printer",
       head: say("admin.job.printer"),
       text: ({ printer = "" }) => printerName(printer),
     },
-    activity: {
-      key: "activity",
-      head: say("admin.job.activity"),
-      text: ({ activity = "" }) => activity,
-      spare: true,
-    },
+    activity: { key: "activity", head: say("admin.job.activity"), spare: true },
   } satisfies Partial<Record<JobColumn, Column<JobView>>>;
 }
 

@@ -89,11 +89,7 @@ export function LiveJobsPage({ which }: { readonly which: "waiting" | "printing"
         })}
       />
       <JobAside number={aside.open} close={aside.close} />
-      <Aside
-        title={say("admin.jobs.delete", { n: 1 })}
-        opened={jobToDelete !== undefined}
-        close={() => setJobToDelete(undefined)}
-      >
+      <Aside title={say("admin.jobs.delete", { n: 1 })} close={() => setJobToDelete(undefined)}>
         {jobToDelete && (
           <DeleteJobForm
             key={jobToDelete.id}
@@ -112,7 +108,6 @@ const buildDeleteColumn = (words: Words, remove: (job: JobView) => void): Column
   key: "delete",
   act: true,
   head: words.say("portal.delete"),
-  text: () => "",
   show: (job) => (
     <ActionIcon
       variant="subtle"

@@ -2,7 +2,6 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const JobFieldsPage = lazySection(() => import("./job-fields.tsx").then((file) => file.JobFieldsPage));
 const EndedJobsPage = lazySection(() => import("./ended-jobs.tsx").then((file) => file.EndedJobsPage));
 const LiveJobsPage = lazySection(() => import("./live-jobs.tsx").then((file) => file.LiveJobsPage));
 
@@ -62,6 +61,6 @@ export const jobPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "jobs#fields",
     fixes: [],
-    Page: JobFieldsPage,
+    Page: lazySection(() => import("./job-fields.tsx").then((file) => file.JobFieldsPage)),
   },
 ];

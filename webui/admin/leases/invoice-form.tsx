@@ -96,12 +96,9 @@ export function InvoiceForm({
       ? null
       : say("lease.wrong", { example: format(language, example) });
   });
-  const form = useFields(toValues(language, {}), {
-    validate: { black: rules, color: rules, ...priceRules },
-  });
+  const form = useFields(toValues(language, {}), { validate: { black: rules, color: rules, ...priceRules } });
   const read = useAction(
-    (file: Blob) =>
-      uploadList(`/api/v1/leases/${printer}/invoices/preview`, file, {}) as Promise<InvoiceDraft>,
+    (file: Blob) => uploadList("POST /api/v1/leases/{printer}/invoices/preview", file, {}, { printer }),
     ({ invoice }) => Object.keys(invoice).length > 0 && form.setValues(toValues(language, invoice)),
   );
   const check = useApiAction(

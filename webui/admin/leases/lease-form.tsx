@@ -1,5 +1,5 @@
 // Form for the terms of a lease.
-import { Button, Fieldset, Group, NativeSelect, SimpleGrid, Stack, TextInput } from "@mantine/core";
+import { Button, Fieldset, NativeSelect, SimpleGrid, Stack, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { useSearchParams } from "wouter";
@@ -13,14 +13,14 @@ import {
   readPercent,
 } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
-import { CheckboxField } from "../../shared/choices.tsx";
+import { CheckboxField, NativeSelectField } from "../../shared/choices.tsx";
 import { type Fields, useFields } from "../../shared/fields.ts";
-import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
+import { FormFoot, TextField } from "../../shared/form.tsx";
 import { LongSelect } from "../../shared/long-select.tsx";
 import { dayMs } from "../../shared/time-units.ts";
 import { type Language, useWords, type Words } from "../../shared/words.tsx";
 import { copiersQuery } from "../copiers/queries.ts";
-import { ProblemOrConflict } from "../parts/conflict.tsx";
+import { VersionedForm } from "../parts/conflict.tsx";
 import { printersQuery } from "../parts/queries.ts";
 
 type Terms = LeaseView["terms"];
@@ -129,12 +129,11 @@ interface Props {
   readonly printer: string;
   readonly lease?: LeaseView;
   readonly done: (printer: string) => void;
-  readonly reload?: () => void;
   /** Further buttons. */
   readonly children?: ReactNode;
 }
 
-export function LeaseForm({ printer, lease, done, reload, children }: Props) {
+export function LeaseForm({ printer, lease, done, children }: Props) {
   const { say, language } = useWords();
   const stored = toDraft(language, lease?.terms);
   const rules = mapFigures((name) => (text: string) => {
@@ -146,7 +145,6 @@ export function LeaseForm({ printer, lease, done, reload, children }: Props) {
   const form = useFields<Draft>(stored, {
     validate: { ...rules, earlierPrices: mapPrices((name) => rules[name]) },
   });
-  const [seenVersion] = useState(lease?.version ?? 0);
   const { values } = form;
   const changesPrices =
     lease !== undefined &&
@@ -176,21 +174,18 @@ export function LeaseForm({ printer, lease, done, reload, children }: Props) {
     ...Object.values(mapFigures((name) => ({ name, label: say(figures[name].label) }))),
   ];
   return (
-    <Form action={save} isReady={printer !== ""} onSubmit={form.onSubmit(() => save.mutate(seenVersion))}>
+    <VersionedForm
+      action={save}
+      isReady={printer !== ""}
+      stored={lease}
+      compared={compared.map(({ name, label }) => ({ label, mine: values[name], theirs: stored[name] }))}
+      validate={form.validate}
+    >
       {maySettle && <CheckboxField label={say("lease.settled")} {...form.bind("endSettled")} />}
       <TermFields form={form} changesPrices={changesPrices} />
       <EarlierPrices form={form} />
-      <ProblemOrConflict
-        error={save.error}
-        fields={compared.map(({ name, label }) => ({ label, mine: values[name], theirs: stored[name] }))}
-        keep={() => lease && save.mutate(lease.version)}
-        take={() => reload?.()}
-      />
-      <Group>
-        <SubmitButton>{say("page.save")}</SubmitButton>
-        {children}
-      </Group>
-    </Form>
+      <FormFoot label={say("page.save")}>{children}</FormFoot>
+    </VersionedForm>
   );
 }
 
@@ -283,23 +278,23 @@ function TermFields({ form, changesPrices }: FieldsProps & { readonly changesPri
         )}
         {figure("blackIncluded")}
         {figure("colorIncluded")}
-        <NativeSelect
+        <NativeSelectField
           label={say("lease.included-period")}
           data={listPeriods(say)}
-          {...form.getInputProps("includedPeriod")}
+          {...form.bind("includedPeriod")}
         />
         {figure("noticeMonths")}
         {figure("ream")}
         {figure("vat")}
       </SimpleGrid>
-      <NativeSelect
+      <NativeSelectField
         label={say("lease.a3")}
         description={say("lease.a3.hint")}
         data={(["unstated", "one", "two", "two-in-counter"] as const).map((value) => ({
           value,
           label: say(`lease.a3.${value}`),
         }))}
-        {...form.getInputProps("a3")}
+        {...form.bind("a3")}
       />
       <TextField
         label={say("lease.machine")}

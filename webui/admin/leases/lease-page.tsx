@@ -89,11 +89,9 @@ function LeaseRecord({ lease, checks }: Props) {
       </Aside>
       <Aside title={say("lease.edit")} opened={aside.open === "terms"} close={aside.close}>
         <ReloadableForm>
-          {(reload) => (
-            <LeaseForm printer={printer} lease={lease} done={aside.close} reload={reload}>
-              <RemoveLease lease={lease} checks={checks} />
-            </LeaseForm>
-          )}
+          <LeaseForm printer={printer} lease={lease} done={aside.close}>
+            <RemoveLease lease={lease} checks={checks} />
+          </LeaseForm>
         </ReloadableForm>
       </Aside>
     </>

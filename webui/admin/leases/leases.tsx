@@ -1,8 +1,7 @@
 // The list of leases, which compares the true cost of a page with its price at each device.
-import { Anchor, Stack } from "@mantine/core";
+import { Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useMemo } from "react";
-import { Link, useLocation } from "wouter";
+import { useLocation } from "wouter";
 import type { LeaseView } from "../../../daemon/features/leases/routes.ts";
 import { formatIsoDay } from "../../../daemon/words/clicks.ts";
 import { describeOverbilled } from "../../../daemon/words/leases.ts";
@@ -19,12 +18,10 @@ import { NewLeaseForm } from "./lease-form.tsx";
 import { leasesQuery } from "./queries.ts";
 
 export function LeasesPage() {
-  const words = useWords();
-  const { say } = words;
+  const { say } = useWords();
   const { data, error } = useQuery(leasesQuery({}));
   const aside = useAside();
   const [, navigate] = useLocation();
-  const columns = useMemo(() => buildColumns(words), [words]);
   if (error && !data) return <LoadError error={error} />;
   return (
     <>
@@ -35,7 +32,7 @@ export function LeasesPage() {
       </PageHead>
       <DataTable
         name={say("admin.page.leases")}
-        columns={columns}
+        columns={buildColumns}
         rows={data?.leases}
         keyOf={({ printer }) => printer}
         empty={{ title: say("lease.none"), hint: say("lease.none.hint") }}
@@ -67,11 +64,7 @@ function buildColumns({ say, money, language, currency }: Words): Column<LeaseVi
       key: "device",
       head: say("lease.device"),
       text: ({ title }) => title,
-      show: ({ printer, title }) => (
-        <Anchor component={Link} href={leaseUrl(printer)} fw={550}>
-          {title}
-        </Anchor>
-      ),
+      link: ({ printer }) => leaseUrl(printer),
     },
     { key: "lessor", head: say("lease.lessor"), text: ({ terms }) => terms.lessor, seldom: true },
     {

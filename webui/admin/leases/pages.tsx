@@ -2,9 +2,6 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage, RecordPage } from "../parts/console-page.ts";
 
-const LeasesPage = lazySection(() => import("./leases.tsx").then((file) => file.LeasesPage));
-const LeasePage = lazySection(() => import("./lease-page.tsx").then((file) => file.LeasePage));
-
 export const leasePages: readonly ConsolePage[] = [
   {
     at: "/admin/leases",
@@ -13,10 +10,15 @@ export const leasePages: readonly ConsolePage[] = [
     permissions: ["prices.see"],
     help: "leases",
     fixes: [],
-    Page: LeasesPage,
+    Page: lazySection(() => import("./leases.tsx").then((file) => file.LeasesPage)),
   },
 ];
 
 export const leaseRecords: readonly RecordPage[] = [
-  { at: "/admin/leases/:name", permissions: ["prices.see"], help: "leases", Page: LeasePage },
+  {
+    at: "/admin/leases/:name",
+    permissions: ["prices.see"],
+    help: "leases",
+    Page: lazySection(() => import("./lease-page.tsx").then((file) => file.LeasePage)),
+  },
 ];

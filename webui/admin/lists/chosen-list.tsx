@@ -24,7 +24,7 @@ export function useListPreview(list: Blob, choices: Readonly<Record<string, stri
     async (query: PreviewedList["query"]): Promise<PreviewedList> => ({
       list,
       query,
-      preview: (await uploadList("/api/v1/imports/preview", list, query)) as ImportPreview,
+      preview: await uploadList("POST /api/v1/imports/preview", list, query),
     }),
     { refetch: false },
   );

@@ -14,17 +14,15 @@ import { ListColumns, RefusedRows } from "../parts/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/list-upload.tsx";
 
 const fields = [
-  ...([
-    "name",
-    "part",
-    "enabled",
-    "credit",
-    "limited",
-    "users",
-    "groups",
-    "comment",
-  ] as const satisfies readonly AccountFieldName[]),
-];
+  "name",
+  "part",
+  "enabled",
+  "credit",
+  "limited",
+  "users",
+  "groups",
+  "comment",
+] as const satisfies readonly AccountFieldName[];
 
 type Fields = readonly (AccountFieldName | undefined)[];
 type Span = (typeof quotaSpans)[number];
@@ -42,27 +40,22 @@ interface ImportProps {
   readonly close: () => void;
 }
 
-const uploadWithChoices = (
-  url: string,
-  kind: ImportProps["kind"],
-  { list, span, fields: mapping }: ListChoices,
-): Promise<unknown> =>
-  uploadList(url, list, {
-    kind,
-    ...(span ? { span } : {}),
-    ...(mapping ? { columns: mapping.map((each) => each ?? "").join(",") } : {}),
-  });
+const toQuery = (kind: ImportProps["kind"], { span, fields: mapping }: ListChoices) => ({
+  kind,
+  span,
+  columns: mapping?.join(","),
+});
 
 export function SharedAccountsImport({ kind, close }: ImportProps) {
   const { say } = useWords();
   const [choices, setChoices] = useState<ListChoices>();
   const { mutate, data, error } = useAction(
     async (next: ListChoices) => {
-      const preview = (await uploadWithChoices(
-        "/api/v1/imports/accounts/preview",
-        kind,
-        next,
-      )) as AccountsPreview;
+      const preview = await uploadList(
+        "POST /api/v1/imports/accounts/preview",
+        next.list,
+        toQuery(kind, next),
+      );
       setChoices(next);
       return preview;
     },
@@ -154,21 +147,15 @@ function useImport(choices: ListChoices, kind: ImportProps["kind"], close: () =>
   const { say } = useWords();
   const showToast = useToast();
 
-  return useAction(
-    async () =>
-      (await uploadWithChoices("/api/v1/imports/accounts", kind, choices)) as AccountsPreview & {
-        readonly id: string;
-      },
-    {
-      onSuccess: close,
-      toast: ({ id, added, members }) => ({
-        sentence: say("import.accounts.done", { added, n: members }),
-        undo: async () => {
-          const { kept } = await callApi("DELETE /api/v1/imports/{import}", { params: { import: id } });
+  return useAction(() => uploadList("POST /api/v1/imports/accounts", choices.list, toQuery(kind, choices)), {
+    onSuccess: close,
+    toast: ({ id, added, members }) => ({
+      sentence: say("import.accounts.done", { added, n: members }),
+      undo: async () => {
+        const { kept } = await callApi("DELETE /api/v1/imports/{import}", { params: { import: id } });
 
-          if (kept > 0) showToast({ sentence: say("import.accounts.undone", { n: kept }) });
-        },
-      }),
-    },
-  );
+        if (kept > 0) showToast({ sentence: say("import.accounts.undone", { n: kept }) });
+      },
+    }),
+  });
 }

@@ -10,7 +10,6 @@ import { useApi } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Aside } from "../parts/drawer.tsx";
 import { RefusedRows } from "../parts/list-preview.tsx";
 import { ListUpload } from "../parts/list-upload.tsx";
 import { SlipsForm } from "../parts/slips-form.tsx";
@@ -22,23 +21,7 @@ import { ModelListLink, peopleFileTypes } from "./list-reading.tsx";
 /** Ends an import. With `logins`, their slips come next. */
 type Finish = (logins?: readonly string[]) => void;
 
-/** Drawer that holds the user import. */
-export function UserImportDrawer({
-  opened,
-  close,
-}: {
-  readonly opened: boolean;
-  readonly close: () => void;
-}) {
-  const { say } = useWords();
-  return (
-    <Aside title={say("import.open")} opened={opened} close={close} size={720}>
-      <UserImport close={close} />
-    </Aside>
-  );
-}
-
-function UserImport({ close }: { readonly close: () => void }) {
+export function UserImport({ close }: { readonly close: () => void }) {
   const [list, setList] = useState<Blob>();
   const [slipsFor, setSlipsFor] = useState<readonly string[]>();
   const finish: Finish = (logins) => (logins ? setSlipsFor(logins) : close());

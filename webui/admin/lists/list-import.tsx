@@ -2,6 +2,7 @@
 import { Group, Stack, Text } from "@mantine/core";
 import type { ReactNode } from "react";
 import type { ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
+import type { Answer } from "../../shared/api.ts";
 import { SelectField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -15,11 +16,7 @@ import { ListedPeople } from "./listed-people.tsx";
 const products = ["gespage", "papercut", "list"] as const;
 type Product = (typeof products)[number];
 
-export interface ImportResult extends Pick<ImportPreview, "added" | "changed" | "credit" | "refused"> {
-  readonly id: string;
-  readonly pins: number;
-  readonly logins: readonly string[];
-}
+export type ImportResult = Answer<"POST /api/v1/imports">;
 
 /**
  * Previews a list with the operator's choices. The returned `run` imports the list as it was last previewed,
@@ -40,11 +37,11 @@ export function useListImport(list: Blob, group: string) {
     preview,
     error,
     isReady: isCurrent && (preview?.credit === undefined || credit.creditAs !== undefined),
-    run: async () =>
-      (await uploadList("/api/v1/imports", list, {
+    run: () =>
+      uploadList("POST /api/v1/imports", list, {
         ...previewed?.query,
         ...toCreditQuery(credit),
-      })) as ImportResult,
+      }),
   };
 }
 
@@ -102,7 +99,7 @@ function CreditTotals(props: {
         description={say("import.from.hint")}
         value={from}
         data={products.map((value) => ({ value, label: say(`import.from.${value}`) }))}
-        change={(value) => choose(products.find((each) => each === value) ?? "list")}
+        change={choose}
       />
       <Stack gap={4}>
         {(["listed", "before", "after"] as const).map((sum) => (

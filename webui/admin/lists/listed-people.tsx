@@ -1,7 +1,8 @@
 // Shows the people of a list before it is imported: namesakes and rows in doubt, the logins that are made, and the
 // accounts that end.
-import { Alert, NativeSelect, Stack, Table, Text } from "@mantine/core";
+import { Alert, Stack, Table, Text } from "@mantine/core";
 import type { ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
+import { NativeSelectField } from "../../shared/choices.tsx";
 import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import type { ReadingProps } from "./list-reading.tsx";
@@ -110,11 +111,11 @@ function RowsToCheck({
           );
         const chosen = answers.get(String(row)) ?? (isNew ? "" : (login ?? noAnswer));
         return (
-          <NativeSelect
+          <NativeSelectField
             key={row}
             label={label}
             value={chosen || newPerson}
-            onChange={(event) => answer(row, event.currentTarget.value)}
+            change={(chosen) => answer(row, chosen)}
             data={[
               ...(chosen === noAnswer
                 ? [{ value: noAnswer, label: say("import.check.choose"), disabled: true }]

@@ -2,8 +2,6 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const SchoolYearPage = lazySection(() => import("./school-year.tsx").then((file) => file.SchoolYearPage));
-
 export const listPages: readonly ConsolePage[] = [
   {
     at: "/admin/school-year",
@@ -12,6 +10,6 @@ export const listPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "directories#school-year",
     fixes: [],
-    Page: SchoolYearPage,
+    Page: lazySection(() => import("./school-year.tsx").then((file) => file.SchoolYearPage)),
   },
 ];

@@ -2,10 +2,7 @@
 // undo.
 import { Button, Group, Loader, NumberInput, SimpleGrid, Stack, Table, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
-import type {
-  SchoolYearPreview,
-  SchoolYearResult,
-} from "../../../daemon/features/lists/routes/school-year.ts";
+import type { SchoolYearPreview } from "../../../daemon/features/lists/routes/school-year.ts";
 import { useAction, useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";
@@ -52,11 +49,11 @@ export function SchoolYearPage() {
   const [reading, setReading] = useState<ReadingQuery>({});
   const [shown, setShown] = useState<SchoolYearPreview>();
   const preview = useAction(
-    async ({ file, query }: { readonly file: Blob; readonly query: ReadingQuery }) =>
-      (await uploadList("/api/v1/school-year/preview", file, {
+    ({ file, query }: { readonly file: Blob; readonly query: ReadingQuery }) =>
+      uploadList("POST /api/v1/school-year/preview", file, {
         ...query,
         ...toQuery(choices),
-      })) as SchoolYearPreview,
+      }),
     { refetch: false },
   );
   const read = (query: ReadingQuery): void => {
@@ -172,13 +169,12 @@ function ChangesPreview({ list, query, year, preview, change, isCurrent }: Chang
   const { say, count } = useWords();
   const form = useFields({ choice: {} as CreditChoice });
   const { choice } = form.values;
-  const begin = useAction(
-    async () =>
-      (await uploadList("/api/v1/school-year", list, {
-        ...query,
-        ...year,
-        ...toCreditQuery(choice),
-      })) as SchoolYearResult,
+  const begin = useAction(() =>
+    uploadList("POST /api/v1/school-year", list, {
+      ...query,
+      ...year,
+      ...toCreditQuery(choice),
+    }),
   );
   const undo = useApiAction("DELETE /api/v1/imports/{import}", (id: string) => ({ params: { import: id } }));
   const { before, after, refused } = begin.data ?? preview;

@@ -138,9 +138,7 @@ function NetworkFacts({ network }: { readonly network: NetworkView }) {
 function Clock({ network: { now, zone, clock, interfaces } }: { readonly network: NetworkView }) {
   const { say, date } = useWords();
   const address = interfaces.flatMap(({ addresses }) => addresses)[0]?.replace(/\/.*/, "");
-  const action = useApiAction("POST /api/v1/clock/confirmation", () => ({
-    body: { now: Date.now() },
-  }));
+  const action = useApiAction("POST /api/v1/clock/confirmation", () => ({ body: { now: Date.now() } }));
   return (
     <Stack gap="xs">
       <Facts

@@ -2,9 +2,6 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const CertificatePage = lazySection(() => import("./certificate.tsx").then((file) => file.CertificatePage));
-const NetworkPage = lazySection(() => import("./network.tsx").then((file) => file.NetworkPage));
-
 export const networkPages: readonly ConsolePage[] = [
   {
     at: "/admin/network",
@@ -13,7 +10,7 @@ export const networkPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "network#address",
     fixes: [{ codes: ["time-unset", "time-stepped", "time-back"], label: "admin.fix.clock" }],
-    Page: NetworkPage,
+    Page: lazySection(() => import("./network.tsx").then((file) => file.NetworkPage)),
   },
   {
     at: "/admin/certificate",
@@ -38,6 +35,6 @@ export const networkPages: readonly ConsolePage[] = [
         label: "admin.fix.certificate-page",
       },
     ],
-    Page: CertificatePage,
+    Page: lazySection(() => import("./certificate.tsx").then((file) => file.CertificatePage)),
   },
 ];

@@ -2,8 +2,6 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const MailPage = lazySection(() => import("./mail.tsx").then((file) => file.MailPage));
-
 export const mailPages: readonly ConsolePage[] = [
   {
     at: "/admin/mail",
@@ -26,6 +24,6 @@ export const mailPages: readonly ConsolePage[] = [
         label: "admin.fix.mail",
       },
     ],
-    Page: MailPage,
+    Page: lazySection(() => import("./mail.tsx").then((file) => file.MailPage)),
   },
 ];

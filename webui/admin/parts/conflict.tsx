@@ -3,8 +3,9 @@
 import { Alert, Button, Group, Stack, Table, Text } from "@mantine/core";
 import { IconUsers } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
-import { Fragment, type ReactNode, useState } from "react";
+import { createContext, type ReactNode, useContext, useState } from "react";
 import { Problem } from "../../shared/api.ts";
+import { Form, type FormAction } from "../../shared/form.tsx";
 import { refetchAll } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -27,15 +28,44 @@ interface Props {
   readonly take: () => void;
 }
 
-/**
- * Gives a form a `reload` function that refetches all data and remounts the form. Most forms call it after an
- * edit conflict, to accept the values that the other person saved.
- */
-export function ReloadableForm({ children }: { readonly children: (reload: () => void) => ReactNode }) {
+const ReloadContext = createContext<() => void>(() => undefined);
+
+/** Remounts its {@link VersionedForm} with fresh data when the user accepts what the other person saved. */
+export function ReloadableForm({ children }: { readonly children: ReactNode }) {
   const client = useQueryClient();
   const [formKey, setFormKey] = useState(0);
   const reload = (): void => void refetchAll(client).finally(() => setFormKey((previous) => previous + 1));
-  return <Fragment key={formKey}>{children(reload)}</Fragment>;
+  return (
+    <ReloadContext key={formKey} value={reload}>
+      {children}
+    </ReloadContext>
+  );
+}
+
+interface VersionedFormProps {
+  /** Saves over the version that it is given. */
+  readonly action: FormAction & { readonly mutate: (version: number) => void };
+  /** The record as the box has it now; undefined for a new one. */
+  readonly stored: { readonly version: number } | undefined;
+  readonly compared?: readonly ConflictField[];
+  readonly isReady?: boolean;
+  readonly validate?: () => { readonly hasErrors: boolean };
+  readonly children: ReactNode;
+}
+
+/** A form that saves over the version with which it opened, and offers the choice if that has changed. */
+export function VersionedForm({ action, stored, compared = [], validate, ...props }: VersionedFormProps) {
+  const [opened] = useState(stored?.version ?? 0);
+  const reload = useContext(ReloadContext);
+  const keep = (): void => stored && action.mutate(stored.version);
+  return (
+    <Form
+      action={action}
+      onSubmit={() => validate?.().hasErrors || action.mutate(opened)}
+      problem={<ProblemOrConflict error={action.error} fields={compared} keep={keep} take={reload} />}
+      {...props}
+    />
+  );
 }
 
 /** Shows an error from the box. For an edit conflict, shows both versions and lets the user choose. */

@@ -1,5 +1,6 @@
 // Asks whether credit is taken, offered or carried over, with a sentence on what each means.
-import { Radio, Stack, type TextInputProps } from "@mantine/core";
+import { Radio, Stack } from "@mantine/core";
+import type { ComponentProps } from "react";
 import type { ImportQuery } from "../../../daemon/features/lists/routes/imports.ts";
 import { callApi } from "../../shared/api.ts";
 import { TextField } from "../../shared/form.tsx";
@@ -52,22 +53,15 @@ export function CreditOriginInput<Origin extends CreditOrigin>({
   );
 }
 
-interface LastDayProps extends Pick<TextInputProps, "w" | "disabled"> {
-  readonly value: string;
-  readonly change: (day: string) => void;
-}
-
 /** Field for the last day of offered credit. The box chooses the day if the field stays empty. */
-export function LastDayInput({ value, change, ...inputProps }: LastDayProps) {
+export function LastDayInput(props: ComponentProps<typeof TextField>) {
   const { say } = useWords();
   return (
     <TextField
       type="date"
       label={say("admin.credit.grant.until")}
       description={say("origin.until.hint")}
-      value={value}
-      change={change}
-      {...inputProps}
+      {...props}
     />
   );
 }

@@ -1,6 +1,7 @@
 // Drawer that shows one item, such as a printer or a queue, beside the list of all such items. The URL names
 // the open item, so the link can be shared and survives a reload.
-import { Drawer, Group } from "@mantine/core";
+import { Button, type ButtonProps, Drawer, Group } from "@mantine/core";
+import { useDisclosure } from "@mantine/hooks";
 import type { ReactNode } from "react";
 import { useSearchParams } from "wouter";
 import { useWords } from "../../shared/words.tsx";
@@ -44,9 +45,12 @@ export function useAside({ keepsTab = false } = {}): AsideControls {
   };
 }
 
+const usualWidth = 520;
+
 interface Props {
   readonly title: string;
-  readonly opened: boolean;
+  /** By default, the drawer is open while it has content. */
+  readonly opened?: boolean;
   readonly close: () => void;
   readonly children: ReactNode;
   readonly side?: "left" | "right";
@@ -54,7 +58,14 @@ interface Props {
 }
 
 /** Drawer with a title, shown beside a list. It holds the details of one item of the list, or a form. */
-export function Aside({ title, opened, close, children, side = "right", size = 520 }: Props) {
+export function Aside({
+  title,
+  close,
+  children,
+  opened = Boolean(children),
+  side = "right",
+  size = usualWidth,
+}: Props) {
   const { say } = useWords();
   return (
     <Drawer.Root
@@ -76,5 +87,34 @@ export function Aside({ title, opened, close, children, side = "right", size = 5
         <Drawer.Body onSubmit={revealRefusal}>{children}</Drawer.Body>
       </Drawer.Content>
     </Drawer.Root>
+  );
+}
+
+interface AsideButtonProps extends Pick<ButtonProps, "variant" | "leftSection"> {
+  readonly label: string;
+  /** The drawer's title, if it differs from the label. */
+  readonly title?: string;
+  readonly width?: number;
+  readonly children: ReactNode | ((close: () => void) => ReactNode);
+}
+
+/** A button with the drawer that it opens. */
+export function AsideButton({
+  label,
+  title = label,
+  width = usualWidth,
+  children,
+  ...button
+}: AsideButtonProps) {
+  const [opened, { open, close }] = useDisclosure(false);
+  return (
+    <>
+      <Button variant="default" onClick={open} {...button}>
+        {label}
+      </Button>
+      <Aside title={title} opened={opened} close={close} size={width}>
+        {typeof children === "function" ? children(close) : children}
+      </Aside>
+    </>
   );
 }

@@ -1,13 +1,13 @@
 // Shows the fields of a record ("facts") as plain text. The user opens one at a time to edit it.
-import { Button, Group, UnstyledButton, VisuallyHidden } from "@mantine/core";
+import { Button, UnstyledButton, VisuallyHidden } from "@mantine/core";
 import type { UseFormInput } from "@mantine/form";
-import { IconPencil } from "@tabler/icons-react";
+import { , IconPencil } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { useAction } from "../../shared/actions.ts";
 import { type Fields, useFields } from "../../shared/fields.ts";
+import { Form, FormFoot } from "../../shared/form.tsx";
 import { refetchAll } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import classes from "./facts.module.css";
 
@@ -111,34 +111,35 @@ export function FactForm<Values extends Record<string, unknown>>(props: FactForm
   const client = useQueryClient();
   // The form closes only when the record is read anew. Otherwise the next edit would carry the old version, and
   // conflict with this one.
-  const { mutate, error, isPending } = useAction(async (values: Values) => {
+  const action = useAction(async (values: Values) => {
     await save(values);
     await refetchAll(client);
   }, close);
-  const element = useRef<HTMLFormElement>(null);
+  const element = useRef<HTMLDivElement>(null);
   useEffect(() => {
     element.current?.querySelector<HTMLElement>("input:not([type=hidden]), select, textarea")?.focus();
   }, []);
   return (
-    <form
+    <Form
+      action={action}
+      problem={showError?.(action.error, form.values, () => action.mutate(form.values))}
       ref={element}
-      className={classes.form}
-      onSubmit={form.onSubmit((values) => mutate(values))}
+      gap={8}
+      flex={1}
+      miw={0}
+      maw={480}
+      onSubmit={form.onSubmit((values) => action.mutate(values))}
       onKeyDown={({ key, target }) => {
         // In an open list of choices, Escape closes only the list.
         if (key === "Escape" && !(target as HTMLElement).hasAttribute("data-expanded")) close();
       }}
     >
       {children(form)}
-      {showError ? showError(error, form.values, () => mutate(form.values)) : <ProblemNotice error={error} />}
-      <Group gap="xs">
-        <Button type="submit" size="xs" loading={isPending}>
-          {say("page.save")}
-        </Button>
+      <FormFoot label={say("page.save")} size="xs" row={{ gap: "xs" }}>
         <Button variant="subtle" color="gray" size="xs" onClick={close}>
           {say("page.cancel")}
         </Button>
-      </Group>
-    </form>
+      </FormFoot>
+    </Form>
   );
 }

@@ -1,19 +1,23 @@
 // Input for a list to import: a dropped or chosen file, or rows pasted from a spreadsheet.
-import { Button, Card, FileButton, Group, Stack, Text, Textarea } from "@mantine/core";
+import { Button, Card, FileButton, Group, Stack, Text } from "@mantine/core";
 import { IconUpload } from "@tabler/icons-react";
 import { useState } from "react";
+import type { RouteName } from "../../../daemon/contract.ts";
+import { type Answer, apiUrl, type RequestParts } from "../../shared/api.ts";
 import { sendFile } from "../../shared/send-file.ts";
 import { useWords } from "../../shared/words.tsx";
+import { TextareaField } from "./textarea-field.tsx";
 
 /** Uploads a file to import as plain bytes, and returns the box's response. */
-export const uploadList = (
-  url: string,
+export const uploadList = <N extends RouteName>(
+  route: N,
   list: Blob,
-  query: Readonly<Record<string, string>>,
-): Promise<unknown> =>
-  sendFile(new XMLHttpRequest(), `${url}?${new URLSearchParams(query)}`, list, () => undefined, {
+  query?: RequestParts["query"],
+  params?: RequestParts["params"],
+) =>
+  sendFile(new XMLHttpRequest(), apiUrl(route, params, query), list, () => undefined, {
     "content-type": "application/octet-stream",
-  });
+  }) as Promise<Answer<N>>;
 
 interface Props {
   readonly bring: (list: Blob) => void;
@@ -66,11 +70,11 @@ function PastedList({ bring }: Pick<Props, "bring">) {
   const [pasted, setPasted] = useState("");
   return (
     <>
-      <Textarea
+      <TextareaField
         label={say("import.paste")}
         description={say("import.paste.hint")}
         value={pasted}
-        onChange={(event) => setPasted(event.currentTarget.value)}
+        change={setPasted}
         minRows={4}
         autosize
         maxRows={12}

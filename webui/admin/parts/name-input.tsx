@@ -1,6 +1,6 @@
 // Field for a name that is used in URLs: unaccented letters, digits, dot, dash and underscore. Other text is
 // converted.
-import { TextField } from "../../shared/form.tsx";
+import { type Bound, TextField } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { toUrlName } from "../../shared/names.ts";
 import { useWords } from "../../shared/words.tsx";
@@ -18,9 +18,7 @@ export interface NameAndTitle {
 export const titleToStore = ({ name, title }: NameAndTitle): string =>
   title.trim() === name ? "" : title.trim();
 
-interface Props {
-  readonly value: string;
-  readonly change: (value: string) => void;
+interface Props extends Bound<string> {
   readonly hint: string;
   /** Defaults to "Name". */
   readonly label?: string;
@@ -53,11 +51,9 @@ export function NameInput({ value, change, hint, label }: Props) {
   );
 }
 
-interface TitledProps {
+interface TitledProps extends Bound<NameAndTitle> {
   /** Whether people will type or see an address that contains the name. */
   readonly isInAddress?: boolean;
-  readonly value: NameAndTitle;
-  readonly change: (value: NameAndTitle) => void;
   readonly hint: string;
 }
 
@@ -87,18 +83,12 @@ export function TitledNameInput({ value: { name, title }, change, hint, isInAddr
 }
 
 /** Field for the title that users read in place of the name. */
-export function TitleInput({
-  value,
-  change,
-}: {
-  readonly value: string;
-  readonly change: (value: string) => void;
-}) {
+export function TitleInput({ value, change, hint }: Bound<string> & { readonly hint?: string }) {
   const { say } = useWords();
   return (
     <TextField
       label={say("place.title")}
-      description={say("place.title.hint")}
+      description={hint ?? say("place.title.hint")}
       value={value}
       change={change}
       maxLength={maxTitleLength}

@@ -2,6 +2,7 @@
 import { Select } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useState } from "react";
+import { toSearch } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
 import { useWords } from "../../shared/words.tsx";
 
@@ -16,13 +17,7 @@ interface Props {
 export function PersonSelect({ label, chosen, choose }: Props) {
   const { say } = useWords();
   const [typed, setTyped] = useState("");
-  const [search] = useDebouncedValue(
-    typed
-      .replace(/ \(.*$/, "")
-      .trim()
-      .slice(0, 64),
-    150,
-  );
+  const [search] = useDebouncedValue(toSearch(typed.replace(/ \(.*$/, "")), 150);
   const { data } = useApi("GET /api/v1/users", {
     query: { limit: maxResults, ...(search === "" ? {} : { search }) },
     isAbortable: true,

@@ -1,16 +1,15 @@
 // Renders the right input for a setting's type. Every value is edited as text, in the form that the API
 // accepts.
-import { NativeSelect, Textarea, TextInput } from "@mantine/core";
 import type { ReactNode } from "react";
 import type { SettingView } from "../../../daemon/features/settings/routes/settings.ts";
-import { SwitchField } from "../../shared/choices.tsx";
+import { NativeSelectField, SwitchField } from "../../shared/choices.tsx";
+import { type Bound, TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
 import classes from "./setting-list.module.css";
+import { TextareaField } from "./textarea-field.tsx";
 
-interface Props {
+interface Props extends Bound<string> {
   readonly setting: SettingView;
-  readonly value: string;
-  readonly change: (text: string) => void;
   readonly error: ReactNode;
   readonly autoFocus?: boolean;
 }
@@ -56,14 +55,10 @@ export function SettingInput({ setting, value, change, error, autoFocus = false 
   };
   if (kind === "yes")
     return <SwitchField {...common} value={value === "true"} change={(isOn) => change(String(isOn))} />;
-  const typed = {
-    ...common,
-    value,
-    onChange: (event: { currentTarget: { value: string } }) => change(event.currentTarget.value),
-  };
+  const typed = { ...common, value, change };
   if (kind === "choice")
     return (
-      <NativeSelect
+      <NativeSelectField
         {...typed}
         data={options.map((option, n) => ({ value: option, label: optionLabels[n] ?? option }))}
       />
@@ -71,9 +66,15 @@ export function SettingInput({ setting, value, change, error, autoFocus = false 
   const text = { ...typed, placeholder: secret ? "" : toFieldExample(example, language), spellCheck: false };
   if (kind === "list" || setting.name === "network.authority")
     return (
-      <Textarea {...text} autosize minRows={2} maxRows={16} styles={{ input: { fontFamily: "monospace" } }} />
+      <TextareaField
+        {...text}
+        autosize
+        minRows={2}
+        maxRows={16}
+        styles={{ input: { fontFamily: "monospace" } }}
+      />
     );
   return (
-    <TextInput {...text} type={secret ? "password" : "text"} autoComplete={secret ? "new-password" : "off"} />
+    <TextField {...text} type={secret ? "password" : "text"} autoComplete={secret ? "new-password" : "off"} />
   );
 }

@@ -5,11 +5,12 @@ import { useState } from "react";
 import type { SkippedSlip, SlipResult } from "../../../daemon/features/people/routes/slips.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { callApi, Problem } from "../../shared/api.ts";
+import { CheckboxField } from "../../shared/choices.tsx";
 import { downloadBlob } from "../../shared/download.ts";
 import { useApi } from "../../shared/queries.ts";
 import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Aside } from "./drawer.tsx";
+import { AsideButton } from "./drawer.tsx";
 import { useIsServiceOn } from "./services-on.ts";
 
 const maxShownNames = 8;
@@ -45,16 +46,10 @@ export function SlipsButton({
   readonly logins: readonly string[];
 }) {
   const { say } = useWords();
-  const [isOpen, setOpen] = useState(false);
   return (
-    <>
-      <Button variant="default" onClick={() => setOpen(true)}>
-        {label}
-      </Button>
-      <Aside title={say("slips.title")} opened={isOpen} close={() => setOpen(false)}>
-        {isOpen && <SlipsForm logins={logins} />}
-      </Aside>
-    </>
+    <AsideButton label={label} title={say("slips.title")}>
+      <SlipsForm logins={logins} />
+    </AsideButton>
   );
 }
 
@@ -100,15 +95,9 @@ export function SlipsForm({ logins }: { readonly logins: readonly string[] }) {
           data={(["paper", "mail"] as const).map((value) => ({ value, label: say(`slips.by.${value}`) }))}
         />
       )}
-      {by === "paper" && (
-        <Checkbox label={say("slips.codes")} checked={codes} onChange={() => setCodes(!codes)} />
-      )}
+      {by === "paper" && <CheckboxField label={say("slips.codes")} value={codes} change={setCodes} />}
       {unused.length > 0 && (
-        <Checkbox
-          label={say("slips.again", { n: unused.length })}
-          checked={again}
-          onChange={() => setAgain(!again)}
-        />
+        <CheckboxField label={say("slips.again", { n: unused.length })} value={again} change={setAgain} />
       )}
       {resettable.length > 0 && <ResetChoice people={resettable} chosen={reset} choose={setReset} />}
       <SkippedPeople

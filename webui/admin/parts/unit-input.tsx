@@ -3,6 +3,7 @@
 import { Autocomplete, type AutocompleteProps, TagsInput } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { useState } from "react";
+import type { Bound } from "../../shared/form.tsx";
 import { maxItemsOf, maxLengthOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -17,10 +18,8 @@ interface FieldState {
   readonly description?: string;
 }
 
-interface UnitInputProps extends FieldState {
+interface UnitInputProps extends FieldState, Bound<string> {
   readonly kind: Extract<UnitKind, "department" | "site">;
-  readonly value: string;
-  readonly change: (unitName: string) => void;
 }
 
 /**

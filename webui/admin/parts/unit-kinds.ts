@@ -4,6 +4,7 @@ import type { UnitChange, UnitView } from "../../../daemon/features/people/route
 import { callApi } from "../../shared/api.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { apiQuery, derivedKey } from "../../shared/queries.ts";
+import { fetchAllPages } from "./paging.ts";
 
 export type UnitKind = UnitView["kind"];
 
@@ -18,6 +19,7 @@ const pathSegments = {
  * Returns the URL of the page that lists all sites, groups, departments or activities, depending on `kind`.
  */
 export const unitListUrl = (kind: UnitKind): string => `/admin/${pathSegments[kind]}`;
+export const unitListTitle = (kind: UnitKind) => `admin.page.${pathSegments[kind]}` as const;
 /** Returns the URL of the page of one site, group, department or activity. */
 export const unitUrl = (kind: UnitKind, name: string): string =>
   `${unitListUrl(kind)}/${encodeURIComponent(name)}`;
@@ -33,13 +35,10 @@ export const unitsQuery = (kind: UnitKind) =>
   queryOptions({
     queryKey: derivedKey(unitsRoute(kind)),
     queryFn: async () => {
-      const units: UnitView[] = [];
-      for (let after: string | undefined, isFirst = true; isFirst || after !== undefined; isFirst = false) {
-        const page = await callApi(unitsRoute(kind), { query: { limit: 1000, ...omitUndefined({ after }) } });
-        units.push(...page.units);
-        after = page.next;
-      }
-      return { units };
+      const pages = await fetchAllPages((after?: string) =>
+        callApi(unitsRoute(kind), { query: { limit: 1000, ...omitUndefined({ after }) } }),
+      );
+      return { units: pages.flatMap(({ units }) => units) };
     },
   });
 

@@ -2,6 +2,7 @@
 import { Input } from "@mantine/core";
 import { type ReactNode, useRef, useState } from "react";
 import { useSearchParams } from "wouter";
+import type { Bound } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { ProblemOrConflict } from "./conflict.tsx";
 import { EditableFact, FactForm } from "./facts.tsx";
@@ -19,7 +20,7 @@ interface Props<Value> {
   /** Opens the form at once if the address has this value in `?edit=`. */
   readonly editKey?: string;
   readonly isValid?: (value: Value) => boolean;
-  readonly children: (value: Value, change: (value: Value) => void) => ReactNode;
+  readonly children: (bound: Bound<Value>) => ReactNode;
 }
 
 export function ValueFact<Value>(props: Props<Value>) {
@@ -65,7 +66,7 @@ function ValueForm<Value>(props: Props<Value> & { readonly close: () => void }) 
     >
       {(form) => (
         <>
-          {children(form.values.value as Value, form.set("value"))}
+          {children({ value: form.values.value as Value, change: form.set("value") })}
           {form.errors["value"] && <Input.Error role="alert">{form.errors["value"]}</Input.Error>}
         </>
       )}

@@ -3,12 +3,11 @@
 import { Alert, Group, PasswordInput, Stack, Text, TextInput } from "@mantine/core";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { SelectField, SwitchField } from "../../shared/choices.tsx";
-import { type Fields, useFields } from "../../shared/fields.ts";
-import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
+import { bindParts, type Fields, useFields } from "../../shared/fields.ts";
+import { type Bound, FormFoot, TextField } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
 import { IconAddressBook } from "@tabler/icons-react";
-import { useState } from "react";
 import type {
   PaymentContractView,
   PaymentProviderView,
@@ -18,8 +17,8 @@ import { useApiAction } from "../../shared/actions.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { ProblemOrConflict } from "../parts/conflict.tsx";
-import { type NameAndTitle, TitledNameInput, titleToStore } from "../parts/name-input.tsx";
+import { VersionedForm } from "../parts/conflict.tsx";
+import { type NameAndTitle, TitledNameInput, TitleInput, titleToStore } from "../parts/name-input.tsx";
 import { TrialChecks } from "./trial-checks.tsx";
 
 interface Props {
@@ -28,8 +27,6 @@ interface Props {
   readonly done: () => void;
   /** Called with a newly added payment provider contract, so that the caller can open it for testing. */
   readonly added?: (contract: PaymentContractView) => void;
-  /** Reloads the form with the data now stored on the box. */
-  readonly anew?: () => void;
 }
 
 /** Parses typed amounts separated by spaces or semicolons. An invalid amount becomes undefined. */
@@ -48,7 +45,7 @@ interface ContractValues {
   offered: boolean;
 }
 
-export function ContractForm({ contract, providers, done, added, anew }: Props) {
+export function ContractForm({ contract, providers, done, added }: Props) {
   const { say, money, language } = useWords();
   const form = useFields<ContractValues>({
     naming: { name: contract?.name ?? "", title: contract?.title ?? "" },
@@ -59,12 +56,11 @@ export function ContractForm({ contract, providers, done, added, anew }: Props) 
     offered: contract?.offered ?? false,
   });
   const { naming, providerName, fields, amounts, site, offered } = form.values;
-  const [version] = useState(contract?.version ?? 0);
   const provider = providers.find(({ name }) => name === providerName);
   const parsedAmounts = parseAmounts(amounts);
   const save = useApiAction(
     "PUT /api/v1/payment-contracts/{contract}",
-    (baseVersion: number) => ({
+    (version: number) => ({
       params: { contract: naming.name },
       body: {
         provider: providerName,
@@ -72,14 +68,14 @@ export function ContractForm({ contract, providers, done, added, anew }: Props) 
         fields,
         site,
         offered,
-        version: baseVersion,
+        version,
         amounts: parsedAmounts.flatMap((amount) => amount ?? []),
       },
     }),
     (saved) => (added ? added(saved) : done()),
   );
   return (
-    <Form action={save} isReady={!parsedAmounts.includes(undefined)} onSubmit={() => save.mutate(version)}>
+    <VersionedForm action={save} isReady={!parsedAmounts.includes(undefined)} stored={contract}>
       <ContractNameFields contract={contract} providers={providers} form={form} />
       {provider && (
         <ProviderFields provider={provider} contract={contract} fields={fields} set={form.set("fields")} />
@@ -95,17 +91,9 @@ export function ContractForm({ contract, providers, done, added, anew }: Props) 
       <SiteSelect {...form.bind("site")} />
       {contract && <RegistrationUrls contract={contract} isNeeded={provider?.registersAddress ?? false} />}
       <SwitchField label={say("contracts.offered")} {...form.bind("offered")} />
-      <ProblemOrConflict
-        error={save.error}
-        fields={[]}
-        keep={() => save.mutate(contract?.version ?? 0)}
-        take={() => anew?.()}
-      />
-      <Group>
-        <SubmitButton>{say(contract ? "page.save" : "contracts.add")}</SubmitButton>
-      </Group>
+      <FormFoot label={say(contract ? "page.save" : "contracts.add")} />
       {contract && <ContractActions contract={contract} done={done} />}
-    </Form>
+    </VersionedForm>
   );
 }
 
@@ -121,12 +109,9 @@ function ContractNameFields({ contract, providers, form }: ContractNameFieldsPro
   const { say } = useWords();
   if (contract)
     return (
-      <TextInput
-        label={say("place.title")}
-        description={say("contracts.title.hint")}
-        {...form.getInputProps("naming.title")}
-        maxLength={maxLengthOf("PUT /api/v1/payment-contracts/{contract}", "title")}
-        autoComplete="off"
+      <TitleInput
+        hint={say("contracts.title.hint")}
+        {...bindParts(form.values.naming, form.set("naming"))("title")}
       />
     );
   return (
@@ -184,7 +169,7 @@ function ProviderFields({ provider, contract, fields, set }: ProviderFieldsProps
 }
 
 /** Site picker, hidden if no sites are defined. */
-function SiteSelect({ value, change }: { readonly value: string; readonly change: (site: string) => void }) {
+function SiteSelect({ value, change }: Bound<string>) {
   const { say } = useWords();
   const { data } = useApi("GET /api/v1/sites");
   const sites = data?.units ?? [];

@@ -1,8 +1,6 @@
 // Page of the contracts with payment providers.
-import { Anchor, Text } from "@mantine/core";
+import { Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useMemo } from "react";
-import { Link } from "wouter";
 import type {
   PaymentContractView,
   PaymentProviderView,
@@ -24,9 +22,7 @@ export function PaymentContractsPage() {
   const { say } = words;
   const { data, error } = useQuery(contractsQuery);
   const aside = useAside();
-  const { addressOf } = aside;
   const { contracts, providers = [] } = data ?? {};
-  const columns = useMemo(() => buildColumns(words, providers, addressOf), [words, providers, addressOf]);
   const selected = contracts?.find(({ name }) => name === aside.open);
   if (error && !data) return <LoadError error={error} />;
   return (
@@ -38,7 +34,7 @@ export function PaymentContractsPage() {
       </PageHead>
       <DataTable
         name={say("admin.page.payment-contracts")}
-        columns={columns}
+        columns={buildColumns(words, providers, aside.addressOf)}
         rows={contracts}
         keyOf={({ name }) => name}
         empty={{ title: say("contracts.none"), hint: say("contracts.none.hint") }}
@@ -51,17 +47,10 @@ export function PaymentContractsPage() {
       >
         <ContractForm providers={providers} done={aside.close} added={({ name }) => aside.show(name)} />
       </Aside>
-      <Aside
-        title={selected?.title ?? selected?.name ?? ""}
-        opened={selected !== undefined}
-        close={aside.close}
-        size={600}
-      >
+      <Aside title={selected?.title ?? selected?.name ?? ""} close={aside.close} size={600}>
         {selected && (
           <ReloadableForm key={selected.name}>
-            {(reload) => (
-              <ContractForm contract={selected} providers={providers} done={aside.close} anew={reload} />
-            )}
+            <ContractForm contract={selected} providers={providers} done={aside.close} />
           </ReloadableForm>
         )}
       </Aside>
@@ -78,11 +67,7 @@ const buildColumns = (
     key: "name",
     head: say("admin.name"),
     text: ({ name, title = name }) => title,
-    show: ({ name, title = name }) => (
-      <Anchor component={Link} href={addressOf(name)} fw={550}>
-        {title}
-      </Anchor>
-    ),
+    link: ({ name }) => addressOf(name),
   },
   {
     key: "provider",

@@ -72,11 +72,7 @@ export function PaymentFindings() {
           </Table>
         </Stack>
       )}
-      <Aside
-        title={selected ? say(`payments.finding.${selected.kind}`) : ""}
-        opened={selected !== undefined}
-        close={aside.close}
-      >
+      <Aside title={selected ? say(`payments.finding.${selected.kind}`) : ""} close={aside.close}>
         {selected && <FindingDetails key={selected.id} finding={selected} onSettled={showOutcome} />}
       </Aside>
     </>

@@ -2,11 +2,6 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const PaymentContractsPage = lazySection(() =>
-  import("./contracts.tsx").then((file) => file.PaymentContractsPage),
-);
-const PaymentsPage = lazySection(() => import("./payments.tsx").then((file) => file.PaymentsPage));
-
 export const paymentPages: readonly ConsolePage[] = [
   {
     at: "/admin/payments",
@@ -21,7 +16,7 @@ export const paymentPages: readonly ConsolePage[] = [
         label: "admin.fix.payments",
       },
     ],
-    Page: PaymentsPage,
+    Page: lazySection(() => import("./payments.tsx").then((file) => file.PaymentsPage)),
   },
   {
     at: "/admin/payments/contracts",
@@ -31,6 +26,6 @@ export const paymentPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "online-payments#contract",
     fixes: [],
-    Page: PaymentContractsPage,
+    Page: lazySection(() => import("./contracts.tsx").then((file) => file.PaymentContractsPage)),
   },
 ];

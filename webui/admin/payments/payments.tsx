@@ -7,7 +7,7 @@ import type { PaymentView } from "../../../daemon/features/payments/routes/payme
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useTableView } from "../../shared/table-view.ts";
 import type { Tone } from "../../shared/theme.ts";
@@ -50,8 +50,6 @@ export function PaymentsPage() {
   const searchedPayment = usePaymentById(useTableView().filter.trim());
   const openedPayment = usePaymentById(aside.open ?? "");
   const rows = useMemo(() => (searchedPayment ? [searchedPayment] : data?.payments), [searchedPayment, data]);
-  const { addressOf } = aside;
-  const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
   const selected = rows?.find(({ id }) => id === aside.open) ?? openedPayment;
   if (error && !data) return <LoadError error={error} />;
   return (
@@ -61,7 +59,7 @@ export function PaymentsPage() {
       <StatementReconciliation />
       <DataTable
         name={say("admin.page.payments")}
-        columns={columns}
+        columns={buildColumns(words, aside.addressOf)}
         rows={rows}
         total={searchedPayment ? 1 : data?.total}
         keyOf={({ id }) => id}
@@ -79,11 +77,7 @@ export function PaymentsPage() {
           </Button>
         )}
       </Group>
-      <Aside
-        title={selected ? words.money(selected.amount) : ""}
-        opened={selected !== undefined}
-        close={aside.close}
-      >
+      <Aside title={selected ? words.money(selected.amount) : ""} close={aside.close}>
         {selected && <PaymentDetails key={selected.id} payment={selected} />}
       </Aside>
     </Stack>
@@ -113,7 +107,7 @@ export function describePaymentState(
 }
 
 const buildColumns = (words: Words, addressOf: AsideControls["addressOf"]): Column<PaymentView>[] => {
-  const { say, money, date, when } = words;
+  const { say, date, when } = words;
   return [
     {
       key: "at",
@@ -135,11 +129,9 @@ const buildColumns = (words: Words, addressOf: AsideControls["addressOf"]): Colu
       key: "state",
       head: say("payments.state"),
       text: (payment) => describePaymentState(words, payment),
-      show: (payment) => (
-        <StatusBadge tone={paymentTones[payment.state]}>{describePaymentState(words, payment)}</StatusBadge>
-      ),
+      tone: (payment) => paymentTones[payment.state],
     },
-    { key: "provider", head: say("contracts.provider"), text: ({ provider }) => provider },
+    { key: "provider", head: say("contracts.provider") },
     {
       key: "id",
       head: say("payments.reference"),
@@ -147,14 +139,7 @@ const buildColumns = (words: Words, addressOf: AsideControls["addressOf"]): Colu
       show: ({ id }) => id,
       cell: ({ id }) => id,
     },
-    {
-      key: "amount",
-      head: say("payments.amount"),
-      text: ({ amount }) => money(amount),
-      sort: ({ amount }) => amount,
-      cell: ({ amount }) => amount / 10_000,
-      figures: true,
-    },
+    { key: "amount", head: say("payments.amount"), amount: ({ amount }) => amount },
   ];
 };
 

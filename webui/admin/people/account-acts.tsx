@@ -1,9 +1,9 @@
 // The buttons in the header of a user's page, and the menu of rare or destructive actions.
 import { Button, Menu } from "@mantine/core";
 import { IconCashRegister, IconGift } from "@tabler/icons-react";
-import { useSearchParams } from "wouter";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { useAction } from "../../shared/actions.ts";
+import { useAddressParams } from "../../shared/address.ts";
 import { callApi } from "../../shared/api.ts";
 import { useSession } from "../../shared/session.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -67,12 +67,9 @@ function RareActs({ user, changeCredit }: Props) {
   const { say } = useWords();
   const may = usePermissions();
   const session = useSession();
-  const [search, setSearch] = useSearchParams();
-  const isClosing = search.get("edit") === "close";
-  const setClosing = (isOpen: boolean): void =>
-    setSearch([...[...search].filter(([key]) => key !== "edit"), ...(isOpen ? [["edit", "close"]] : [])], {
-      replace: true,
-    });
+  const { params, put } = useAddressParams();
+  const isClosing = params.get("edit") === "close";
+  const setClosing = (isOpen: boolean): void => put({ edit: isOpen ? "close" : "" });
   const { login } = user;
   const { mutate, error } = useAction(
     ({ what }: { what: "browsers" | "second-factor" | "sign-in-services"; sentence: string }) =>

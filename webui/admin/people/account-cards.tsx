@@ -59,23 +59,15 @@ export function CardsFact({ user }: { readonly user: UserView }) {
 function AddCardForm({ login, close }: { readonly login: string; readonly close: () => void }) {
   const { say } = useWords();
   const form = useFields({ number: "", endsAt: 0 });
+  const { number, endsAt } = form.values;
   const action = useApiAction(
     "POST /api/v1/users/{login}/cards",
-    ({ number, endsAt }: typeof form.values) => ({
-      params: { login },
-      body: { number, ...(endsAt === 0 ? {} : { endsAt }) },
-    }),
+    { params: { login }, body: { number, ...(endsAt === 0 ? {} : { endsAt }) } },
     close,
   );
-  const isReady =
-    form.values.number.trim().length >= minLengthOf("POST /api/v1/users/{login}/cards", "number");
+  const isReady = number.trim().length >= minLengthOf("POST /api/v1/users/{login}/cards", "number");
   return (
-    <Form
-      action={action}
-      isReady={isReady}
-      onSubmit={form.onSubmit((values) => (isReady ? action.mutate(values) : undefined))}
-      gap="xs"
-    >
+    <Form action={action} isReady={isReady} gap="xs">
       <TextField
         label={say("admin.secrets.card")}
         {...form.bind("number")}

@@ -7,7 +7,6 @@ import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { EndingKeys } from "../parts/ending-keys.tsx";
-import { LoginConfirmation } from "../parts/typed-login.tsx";
 import { accountUrl } from "../parts/urls.ts";
 
 export function CloseAccountForm({ user }: { readonly user: UserView }) {
@@ -34,11 +33,7 @@ export function CloseAccountForm({ user }: { readonly user: UserView }) {
       </List>
       {typed !== "" && <EndingKeys logins={[user.login]} />}
       <TextField label={say("admin.close.reason")} {...form.bind("reason")} />
-      <LoginConfirmation
-        label={say("admin.close.typed", { login: user.login })}
-        typed={typed}
-        type={form.set("typed")}
-      />
+      <TextField label={say("admin.close.typed", { login: user.login })} {...form.bind("typed")} isVerbatim />
       <FormFoot
         label={say("admin.close.act", { login: user.name })}
         variant="default"

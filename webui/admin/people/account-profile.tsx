@@ -1,9 +1,11 @@
 // The fields of a user's profile. Each is shown as text, and is edited and saved separately.
-import { NativeSelect, Switch, TagsInput, Text, Textarea, TextInput, VisuallyHidden } from "@mantine/core";
+import { TagsInput, Text, VisuallyHidden } from "@mantine/core";
 import { IconLock } from "@tabler/icons-react";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { freeTextFields, personFields } from "../../../daemon/words/person-fields.ts";
 import { callApi } from "../../shared/api.ts";
+import { NativeSelectField, SwitchField } from "../../shared/choices.tsx";
+import { TextField } from "../../shared/form.tsx";
 import { maxItemsOf, maxLengthOf } from "../../shared/limits.ts";
 import { useWords } from "../../shared/words.tsx";
 import { ExpiryInput } from "../parts/expiry-input.tsx";
@@ -11,6 +13,7 @@ import { EditableFact, Facts } from "../parts/facts.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { useSchoolGroups } from "../parts/school-groups.ts";
 import { Section } from "../parts/section.tsx";
+import { TextareaField } from "../parts/textarea-field.tsx";
 import { UnitInput, UnitsInput } from "../parts/unit-input.tsx";
 import { useUnitNames } from "../parts/unit-names.ts";
 import { ValueFact } from "../parts/value-fact.tsx";
@@ -129,14 +132,13 @@ function TextFact({
 }: Props & { readonly field: "name" | "email" | (typeof freeTextFields)[number] }) {
   const label = useWords().say(`admin.account.${field}`);
   const fact = useField(user, field)<string>(user[field] ?? "", String);
-  const Input = field !== "name" && personFields[field].kind === "paragraph" ? Textarea : TextInput;
+  const Input = field !== "name" && personFields[field].kind === "paragraph" ? TextareaField : TextField;
   return (
     <ValueFact label={label} {...fact} isValid={(text) => field !== "name" || text.trim() !== ""}>
-      {(text, change) => (
+      {(bound) => (
         <Input
           aria-label={label}
-          value={text}
-          onChange={(event: { currentTarget: { value: string } }) => change(event.currentTarget.value)}
+          {...bound}
           maxLength={field === "name" ? maxNameLength : personFields[field].maxLength}
           autoComplete="off"
         />
@@ -156,7 +158,7 @@ function UnitFact({ user, kind }: Props & { readonly kind: "department" | "site"
   const label = say(isClass ? "admin.account.class" : `admin.account.${kind}`);
   return (
     <ValueFact label={label} {...useField(user, kind)<string>(user[kind] ?? "", titleOf)}>
-      {(name, change) => <UnitInput kind={kind} label={label} value={name} change={change} />}
+      {(bound) => <UnitInput kind={kind} label={label} {...bound} />}
     </ValueFact>
   );
 }
@@ -174,7 +176,7 @@ function UnitsFact({ user, kind }: Props & { readonly kind: "group" | "activity"
       label={say(`admin.account.${field}`)}
       {...useField(user, field)(user[field] ?? [], format, note)}
     >
-      {(names, change) => <UnitsInput kind={kind} words={names} change={change} />}
+      {({ value: names, change }) => <UnitsInput kind={kind} words={names} change={change} />}
     </ValueFact>
   );
 }
@@ -184,7 +186,7 @@ function LoginsFact({ user }: Props) {
   const label = say("admin.account.logins");
   return (
     <ValueFact label={label} {...useField(user, "logins")(user.logins ?? [], (logins) => logins.join(", "))}>
-      {(logins, change) => (
+      {({ value: logins, change }) => (
         <TagsInput
           aria-label={label}
           description={say("admin.account.logins.hint")}
@@ -206,7 +208,7 @@ function ExpiryFact({ user }: Props) {
   const format = (end: number): string => (end === 0 ? say("person.no-end") : when(end));
   return (
     <ValueFact label={label} {...useField(user, "endsAt")(user.endsAt ?? 0, format)}>
-      {(_, change) => (
+      {({ change }) => (
         <ExpiryInput
           label={label}
           description={say("admin.account.endsAt.hint")}
@@ -224,12 +226,11 @@ function ReleaseFact({ user }: Props) {
   const format = (mode: UserView["release"]): string => say(`admin.account.release.${mode}`);
   return (
     <ValueFact label={label} {...useField(user, "release")(user.release, format)}>
-      {(mode, change) => (
-        <NativeSelect
+      {(bound) => (
+        <NativeSelectField
           aria-label={label}
-          value={mode}
+          {...bound}
           data={releaseModes.map((value) => ({ value, label: format(value) }))}
-          onChange={(event) => change(event.currentTarget.value as typeof mode)}
         />
       )}
     </ValueFact>
@@ -247,7 +248,7 @@ function SwitchFact({ user, field, label, note }: SwitchProps) {
   const format = (isOn: boolean): string => say(isOn ? "fact.yes" : "fact.no");
   return (
     <ValueFact label={label} {...useField(user, field)(user[field] ?? false, format, note)}>
-      {(isOn, change) => <Switch label={label} checked={isOn} onChange={() => change(!isOn)} />}
+      {(bound) => <SwitchField label={label} {...bound} />}
     </ValueFact>
   );
 }

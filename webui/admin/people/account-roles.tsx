@@ -64,7 +64,7 @@ export function RolesFact({ user }: { readonly user: UserView }) {
       version={user.version}
       save={mayGive && !isMe ? save : undefined}
     >
-      {(choice, change) => <RoleFields choice={choice} change={change} />}
+      {({ value: choice, change }) => <RoleFields choice={choice} change={change} />}
     </ValueFact>
   );
 }

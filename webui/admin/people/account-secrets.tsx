@@ -7,7 +7,7 @@ import { useAction, useToast } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { PasswordField, TextField } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
+import { maxLengthOf, minLengthOf, newPasswordProps } from "../../shared/limits.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
@@ -50,9 +50,7 @@ export function AccountSecrets({ user }: Props) {
 function UnusedSlip({ user: { login, name }, endsAt }: Props & { readonly endsAt: number }) {
   const { say, language } = useWords();
   const zone = useZone();
-  const action = useAction(() => giveOneSlip(login), {
-    toast: () => say("slips.renewed", { name }),
-  });
+  const action = useAction(() => giveOneSlip(login), { toast: () => say("slips.renewed", { name }) });
   return (
     <Stack gap={4} align="flex-start">
       {endsAt <= Date.now()
@@ -88,19 +86,24 @@ function SecretFact({ user, kind }: Props & { readonly kind: SecretKind }) {
       format={() => state}
       shown={slipEnd === undefined ? undefined : <UnusedSlip user={user} endsAt={slipEnd} />}
       version={user.version}
-      isValid={(secret) => secret.length >= (kind === "password" ? 8 : 4)}
+      isValid={(secret) =>
+        secret.length >=
+        (kind === "password"
+          ? newPasswordProps.minLength
+          : minLengthOf("PUT /api/v1/users/{login}/code", "code"))
+      }
       save={async (secret) => {
         await saveSecret(user.login, kind, secret);
         showToast({ sentence: say("page.saved") });
       }}
     >
-      {(secret, change) =>
+      {({ value: secret, change }) =>
         kind === "password" ? (
           <PasswordField
             label={say("portal.mine.password.new")}
             value={secret}
             change={change}
-            maxLength={maxLengthOf("PUT /api/v1/users/{login}/password", "password")}
+            maxLength={newPasswordProps.maxLength}
             autoComplete="new-password"
             visibilityToggleButtonProps={{ "aria-label": say("admin.secrets.look"), tabIndex: 0 }}
           />

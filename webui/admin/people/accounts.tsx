@@ -6,11 +6,11 @@ import { IconTableImport, IconUserPlus } from "@tabler/icons-react";
 import { useSearchParams } from "wouter";
 import { AddButton } from "../../shared/buttons.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { UserImportDrawer } from "../lists/import-people.tsx";
-import { useAside } from "../parts/drawer.tsx";
+import { UserImport } from "../lists/import-people.tsx";
+import { Aside, AsideButton, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { AddAccountDrawer } from "./add-account.tsx";
+import { AddAccountForm } from "./add-account.tsx";
 import { AddGuestDrawer } from "./add-guest.tsx";
 import { PeopleList } from "./people-list.tsx";
 
@@ -49,7 +49,13 @@ export function AccountsPage() {
     <>
       <PageHead title={say("admin.page.accounts")} hint={say("admin.accounts.hint")}>
         <Allowed to="people.import">
-          <ImportButton />
+          <AsideButton
+            label={say("import.open")}
+            leftSection={<IconTableImport size={18} aria-hidden />}
+            width={720}
+          >
+            {(close) => <UserImport close={close} />}
+          </AsideButton>
         </Allowed>
         <Allowed to="people.change">
           <Button
@@ -68,21 +74,10 @@ export function AccountsPage() {
         empty={{ title: say(emptyTextKeys[group]), hint: say(`${emptyTextKeys[group]}.hint`) }}
         tools={<GroupSwitch show={group} />}
       />
-      <AddAccountDrawer opened={aside.adding} close={aside.close} />
+      <Aside title={say("admin.accounts.add")} opened={aside.adding} close={aside.close}>
+        <AddAccountForm />
+      </Aside>
       <AddGuestDrawer opened={isGuestFormOpen} close={guestForm.close} />
-    </>
-  );
-}
-
-function ImportButton() {
-  const { say } = useWords();
-  const [opened, { open, close }] = useDisclosure(false);
-  return (
-    <>
-      <Button variant="default" leftSection={<IconTableImport size={18} aria-hidden />} onClick={open}>
-        {say("import.open")}
-      </Button>
-      <UserImportDrawer opened={opened} close={close} />
     </>
   );
 }

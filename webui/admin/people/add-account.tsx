@@ -1,39 +1,23 @@
-// Drawer that adds one person as a list would: with a login made of their name, their class's groups, and a
+// Form that adds one person as a list would: with a login made of their name, their class's groups, and a
 // slip.
-import { Button, Group, Stack, Text } from "@mantine/core";
+import { Button, Text } from "@mantine/core";
 import { useRef, useState } from "react";
 import { useLocation } from "wouter";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { useAction, useToast } from "../../shared/actions.ts";
 import { callApi, newIdempotencyKey } from "../../shared/api.ts";
 import { useFields } from "../../shared/fields.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Form, FormFoot } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
 import { bookFirstCredit } from "../parts/credit-origin.tsx";
-import { Aside } from "../parts/drawer.tsx";
 import { useSchoolGroups } from "../parts/school-groups.ts";
 import { giveOneSlip } from "../parts/slips-form.tsx";
 import { accountUrl } from "../parts/urls.ts";
 import { IdentityFields, RareFields } from "./newcomer-fields.tsx";
 import { addNewcomer, emptyNewcomer } from "./newcomer.ts";
 
-export function AddAccountDrawer({
-  opened,
-  close,
-}: {
-  readonly opened: boolean;
-  readonly close: () => void;
-}) {
-  const { say } = useWords();
-  return (
-    <Aside title={say("admin.accounts.add")} opened={opened} close={close}>
-      <AddAccountForm />
-    </Aside>
-  );
-}
-
-function AddAccountForm() {
+export function AddAccountForm() {
   const { say } = useWords();
   const [, navigate] = useLocation();
   const showToast = useToast();
@@ -57,42 +41,38 @@ function AddAccountForm() {
     if (withSlip) await giveOneSlip(user.login);
     return user;
   };
-  const { mutate, error, isPending, variables } = useAction(add, (user, withSlip) => {
+  const create = useAction(add, (user, withSlip) => {
     if (!user) return form.setFieldError("last", say("admin.accounts.add.no-login"));
     navigate(accountUrl(user.login));
     if (withSlip) showToast({ sentence: say("admin.accounts.add.slip", { name: user.name }) });
   });
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate(event.nativeEvent.submitter?.getAttribute("name") !== "without-slip");
-      }}
+    <Form
+      action={create}
+      isReady={school !== undefined && !create.isPending}
+      onSubmit={() => create.mutate(true)}
     >
-      <Stack>
-        <IdentityFields form={form} isAdded={added !== undefined} />
-        <AdvancedSection>
-          <RareFields form={form} isAdded={added !== undefined} />
-        </AdvancedSection>
-        {error && added && (
-          <Text role="status">{say("admin.accounts.added-partly", { login: added.name })}</Text>
-        )}
-        <ProblemNotice error={error} />
-        <Group gap="xs">
-          <Button type="submit" disabled={!school || isPending} loading={isPending && variables}>
-            {say("admin.accounts.add.with-slip")}
-          </Button>
-          <Button
-            type="submit"
-            name="without-slip"
-            variant="default"
-            disabled={!school || isPending}
-            loading={isPending && !variables}
-          >
-            {say("admin.accounts.add.without")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+      <IdentityFields form={form} isAdded={added !== undefined} />
+      <AdvancedSection>
+        <RareFields form={form} isAdded={added !== undefined} />
+      </AdvancedSection>
+      {create.error && added && (
+        <Text role="status">{say("admin.accounts.added-partly", { login: added.name })}</Text>
+      )}
+      <FormFoot
+        label={say("admin.accounts.add.with-slip")}
+        loading={create.isPending && create.variables}
+        row={{ gap: "xs" }}
+      >
+        <Button
+          variant="default"
+          disabled={!school || create.isPending}
+          loading={create.isPending && !create.variables}
+          onClick={({ currentTarget }) => currentTarget.form?.reportValidity() && create.mutate(false)}
+        >
+          {say("admin.accounts.add.without")}
+        </Button>
+      </FormFoot>
+    </Form>
   );
 }

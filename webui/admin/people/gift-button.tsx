@@ -4,8 +4,9 @@ import { IconGift } from "@tabler/icons-react";
 import { useState } from "react";
 import type { Gift } from "../../../daemon/features/credit/routes/gifts.ts";
 import { useWords } from "../../shared/words.tsx";
+import { Aside } from "../parts/drawer.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { GiftDrawer } from "./gift-drawer.tsx";
+import { GiftForm } from "./gift-form.tsx";
 
 interface Props {
   readonly to: Gift["to"];
@@ -27,16 +28,19 @@ export function GiftButton({ to, done }: Props) {
           {say(isSelection ? "origin.offered" : "gift.everyone")}
         </Button>
       )}
-      <GiftDrawer
+      <Aside
         title={isSelection ? say("gift.title", { n: to.users.length }) : say("gift.everyone")}
         opened={isOpen}
         close={() => setOpen(false)}
-        to={to}
-        done={() => {
-          setOpen(false);
-          done?.();
-        }}
-      />
+      >
+        <GiftForm
+          to={to}
+          done={() => {
+            setOpen(false);
+            done?.();
+          }}
+        />
+      </Aside>
     </Allowed>
   );
 }

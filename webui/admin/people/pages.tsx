@@ -1,12 +1,13 @@
 // Console pages for users, groups, departments, activities and sites.
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage, RecordPage } from "../parts/console-page.ts";
+import { unitListTitle, unitListUrl } from "../parts/unit-kinds.ts";
 import { accountUrl } from "../parts/urls.ts";
 
-const AccountPage = lazySection(() => import("./account.tsx").then((file) => file.AccountPage));
-const AccountsPage = lazySection(() => import("./accounts.tsx").then((file) => file.AccountsPage));
 const UnitPage = lazySection(() => import("./unit.tsx").then((file) => file.UnitPage));
 const UnitsPage = lazySection(() => import("./units.tsx").then((file) => file.UnitsPage));
+
+const unitKinds = ["group", "department", "activity", "site"] as const;
 
 export const peoplePages: readonly ConsolePage[] = [
   {
@@ -20,70 +21,34 @@ export const peoplePages: readonly ConsolePage[] = [
       { codes: ["credentials-untrusted", "delegate-untrusted"], label: "admin.fix.person", at: accountUrl },
       { codes: ["card-claimed"], label: "admin.fix.card", at: accountUrl },
     ],
-    Page: AccountsPage,
+    Page: lazySection(() => import("./accounts.tsx").then((file) => file.AccountsPage)),
   },
-  {
-    at: "/admin/groups",
-    title: "admin.page.groups",
-    label: "admin.page.groups",
-    permissions: ["people.see"],
-    help: "people#units",
-    fixes: [],
-    Page: () => <UnitsPage key="group" kind="group" />,
-  },
-  {
-    at: "/admin/departments",
-    title: "admin.page.departments",
-    label: "admin.page.departments",
-    permissions: ["people.see"],
-    help: "people#units",
-    fixes: [],
-    Page: () => <UnitsPage key="department" kind="department" />,
-  },
-  {
-    at: "/admin/activities",
-    title: "admin.page.activities",
-    label: "admin.page.activities",
-    permissions: ["people.see"],
-    help: "people#units",
-    fixes: [],
-    Page: () => <UnitsPage key="activity" kind="activity" />,
-  },
-  {
-    at: "/admin/sites",
-    title: "admin.page.sites",
-    label: "admin.page.sites",
-    permissions: ["people.see"],
-    help: "people#units",
-    fixes: [],
-    Page: () => <UnitsPage key="site" kind="site" />,
-  },
+  ...unitKinds.map(
+    (kind): ConsolePage => ({
+      at: unitListUrl(kind),
+      title: unitListTitle(kind),
+      label: unitListTitle(kind),
+      permissions: ["people.see"],
+      help: "people#units",
+      fixes: [],
+      Page: () => <UnitsPage key={kind} kind={kind} />,
+    }),
+  ),
 ];
 
 export const peopleRecords: readonly RecordPage[] = [
-  { at: "/admin/accounts/:login", permissions: ["people.see"], help: "people#record", Page: AccountPage },
   {
-    at: "/admin/groups/:name",
+    at: "/admin/accounts/:login",
     permissions: ["people.see"],
-    help: "people#units",
-    Page: () => <UnitPage kind="group" />,
+    help: "people#record",
+    Page: lazySection(() => import("./account.tsx").then((file) => file.AccountPage)),
   },
-  {
-    at: "/admin/departments/:name",
-    permissions: ["people.see"],
-    help: "people#units",
-    Page: () => <UnitPage kind="department" />,
-  },
-  {
-    at: "/admin/activities/:name",
-    permissions: ["people.see"],
-    help: "people#units",
-    Page: () => <UnitPage kind="activity" />,
-  },
-  {
-    at: "/admin/sites/:name",
-    permissions: ["people.see"],
-    help: "people#units",
-    Page: () => <UnitPage kind="site" />,
-  },
+  ...unitKinds.map(
+    (kind): RecordPage => ({
+      at: `${unitListUrl(kind)}/:name`,
+      permissions: ["people.see"],
+      help: "people#units",
+      Page: () => <UnitPage kind={kind} />,
+    }),
+  ),
 ];

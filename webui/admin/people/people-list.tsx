@@ -1,11 +1,10 @@
 // Table of users. It stays fast with 100,000 of them because the box does the searching and paging.
 import { Box, Group } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
-import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
 import { type ReactNode, useMemo, useState } from "react";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { type ApiInput, callApi } from "../../shared/api.ts";
-import { maxItemsOf, toSearch } from "../../shared/limits.ts";
+import { maximumOf, maxItemsOf, toSearch } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { derivedKey } from "../../shared/queries.ts";
 import { LoadError } from "../../shared/states.tsx";
@@ -13,6 +12,7 @@ import { type Column, DataTable, RowLink, type TableProps } from "../../shared/t
 import { useTableView } from "../../shared/table-view.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { QuotaLeftBar } from "../../shared/quota-bar.tsx";
+import { fetchAllPages, usePages } from "../parts/paging.ts";
 import { usePermissions } from "../parts/permissions.tsx";
 import { slowPollMs } from "../parts/queries.ts";
 import { useSchoolGroups } from "../parts/school-groups.ts";
@@ -27,10 +27,8 @@ const pageSize = 50;
  * request.
  */
 const debounceMs = 20;
-/** The API's limit on rows per request. */
-const maxPageSize = 1000;
+const maxPageSize = maximumOf("GET /api/v1/users", "limit");
 
-/** The API's limit on users credited or changed in one bulk action. */
 const maxSelected = maxItemsOf("POST /api/v1/users/acts", "users");
 
 type Sort = NonNullable<NonNullable<ApiInput<"GET /api/v1/users">["query"]>["sort"]>;
@@ -119,17 +117,14 @@ export function PeopleList({ name, empty, narrow, seldom = [], tools, actions }:
     sort: `${column.down ? "-" : ""}${column.key}` as Sort,
     narrow,
   };
-  const { data, error, fetchNextPage, hasNextPage } = useInfiniteQuery({
-    queryKey: derivedKey("GET /api/v1/users", userFilter),
-    queryFn: ({ pageParam, signal }) => fetchUserPage(userFilter, pageParam, pageSize, signal),
-    initialPageParam: undefined as string | undefined,
-    getNextPageParam: ({ next }) => next,
-    placeholderData: keepPreviousData,
+  const { data, error, fetchNextPage, hasNextPage } = usePages(
+    derivedKey("GET /api/v1/users", userFilter),
+    (after: string | undefined, signal: AbortSignal) => fetchUserPage(userFilter, after, pageSize, signal),
     // The box tests every person for these two filters, which is too much work to repeat after every print.
-    ...(narrow.cannotPrint || narrow.quotaUsedUp
+    narrow.cannotPrint || narrow.quotaUsedUp
       ? { meta: { isCostly: () => true }, refetchInterval: slowPollMs }
-      : {}),
-  });
+      : {},
+  );
   const rows = useMemo(() => data?.pages.flatMap(({ users }) => users), [data]);
   const columns = useColumns(seldom);
   const partial = {
@@ -185,13 +180,8 @@ function describeSelection({ say, language }: Words, chosen: readonly UserView[]
 }
 
 async function fetchAllUsers(userFilter: AccountFilter): Promise<UserView[]> {
-  const allUsers: UserView[] = [];
-  for (let after: string | undefined; ; ) {
-    const { users, next } = await fetchUserPage(userFilter, after, maxPageSize);
-    allUsers.push(...users);
-    if (next === undefined) return allUsers;
-    after = next;
-  }
+  const pages = await fetchAllPages((after?: string) => fetchUserPage(userFilter, after, maxPageSize));
+  return pages.flatMap(({ users }) => users);
 }
 
 /** URL of a user's page. A closed account is addressed by id, because its login may have been reused. */
@@ -226,7 +216,6 @@ function buildColumns(
     {
       key: "name",
       head: say("admin.account.name"),
-      text: ({ name }) => name,
       show: (user) => <RowLink to={userUrl(user)}>{user.name}</RowLink>,
     },
     {
@@ -256,7 +245,7 @@ function buildColumns(
         ),
       figures: true,
     },
-    { key: "login", head: say("sign-in.login"), text: ({ login }) => login, spare: true },
+    { key: "login", head: say("sign-in.login"), spare: true },
     {
       key: "department",
       head: say(isSchool ? "import.field.department" : "admin.account.department"),
@@ -280,10 +269,8 @@ function buildColumns(
       key: "reserved",
       head: say("admin.account.reserved"),
       text: ({ reserved }) => (reserved === 0 ? "" : money(reserved)),
-      sort: ({ reserved }) => reserved,
-      cell: ({ reserved }) => reserved / 10_000,
+      amount: ({ reserved }) => reserved,
       seldom: true,
-      figures: true,
     },
     {
       key: "cards",

@@ -9,9 +9,7 @@ import { Allowed } from "../parts/permissions.tsx";
 
 export function RightsOnHold({ user: { login, untrusted } }: { readonly user: UserView }) {
   const { say } = useWords();
-  const action = useApiAction("POST /api/v1/users/{login}/confirmation", {
-    params: { login },
-  });
+  const action = useApiAction("POST /api/v1/users/{login}/confirmation", { params: { login } });
   if (!untrusted) return null;
   return (
     <Alert color="yellow">

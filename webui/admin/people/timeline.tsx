@@ -13,7 +13,6 @@ import {
   IconTrash,
   IconX,
 } from "@tabler/icons-react";
-import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import type { TimelineEntry } from "../../../daemon/http/schemas/timeline.ts";
@@ -24,6 +23,7 @@ import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import type { CreditAct } from "../credit/account-credit.tsx";
 import { Filters, useFilters } from "../jobs/filters.tsx";
+import { usePages } from "../parts/paging.ts";
 import { Timeline, TimelineItem } from "../parts/timeline.tsx";
 import { foldParts, JobParts } from "./timeline-parts.tsx";
 import { jobUrlOf, Remedies } from "./timeline-remedies.tsx";
@@ -55,23 +55,20 @@ const states = Object.keys(marks) as TimelineEntry["state"][];
 type Query = ReturnType<typeof useFilters<TimelineEntry["state"]>>["query"];
 
 const useTimeline = (login: string, query: Query) =>
-  useInfiniteQuery({
-    queryKey: derivedKey("GET /api/v1/users/{login}/timeline", login, query),
-    queryFn: ({ pageParam, signal }) =>
+  usePages(
+    derivedKey("GET /api/v1/users/{login}/timeline", login, query),
+    (before: number | undefined, signal: AbortSignal) =>
       callApi("GET /api/v1/users/{login}/timeline", {
         params: { login },
         query: {
           ...query,
-          limit: pageParam === undefined && query.state === undefined ? firstPageSize : pageSize,
+          limit: before === undefined && query.state === undefined ? firstPageSize : pageSize,
           live: maxLiveJobs,
-          ...omitUndefined({ before: pageParam }),
+          ...omitUndefined({ before }),
         },
         signal,
       }),
-    initialPageParam: undefined as number | undefined,
-    getNextPageParam: ({ next }) => next,
-    placeholderData: keepPreviousData,
-  });
+  );
 
 const waitingQuery = { state: "waiting" } as const;
 

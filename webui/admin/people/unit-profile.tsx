@@ -1,5 +1,5 @@
 // The editable fields of a site, group, department or activity, and the menu that closes or deletes it.
-import { Menu, MultiSelect, Textarea } from "@mantine/core";
+import { Menu, MultiSelect } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useLocation } from "wouter";
 import type { UnitChange, UnitDetails, UnitView } from "../../../daemon/features/people/routes/units.ts";
@@ -14,6 +14,7 @@ import { MoreMenu } from "../parts/record.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
 import { Section } from "../parts/section.tsx";
+import { TextareaField } from "../parts/textarea-field.tsx";
 import { UnitInput, UnitsInput } from "../parts/unit-input.tsx";
 import { useUnitNames } from "../parts/unit-names.ts";
 import { deleteUnit, saveUnit, unitListUrl, unitTitle } from "../parts/unit-kinds.ts";
@@ -47,12 +48,11 @@ export function UnitProfile({ unit }: Props) {
           format={(text) => text || unit.name}
           {...saving("title")}
         >
-          {(text, change) => (
+          {(bound) => (
             <TextField
               aria-label={say("unit.title")}
-              value={text}
+              {...bound}
               placeholder={unit.name}
-              change={change}
               maxLength={maxLengthOf("PUT /api/v1/sites/{name}", "title")}
               autoComplete="off"
             />
@@ -65,7 +65,7 @@ export function UnitProfile({ unit }: Props) {
           format={(login) => (login === manager?.login ? manager.name : login)}
           {...saving("manager")}
         >
-          {(login, change) => (
+          {({ value: login, change }) => (
             <PersonSelect
               label={say("unit.manager")}
               chosen={login || undefined}
@@ -76,11 +76,10 @@ export function UnitProfile({ unit }: Props) {
         {unit.kind === "site" && <SiteFacts unit={unit} />}
         {unit.kind === "group" && <GroupFacts unit={unit} />}
         <ValueFact<string> label={say("unit.comment")} value={comment} format={String} {...saving("comment")}>
-          {(text, change) => (
-            <Textarea
+          {(bound) => (
+            <TextareaField
               aria-label={say("unit.comment")}
-              value={text}
-              onChange={(event) => change(event.currentTarget.value)}
+              {...bound}
               maxLength={maxLengthOf("PUT /api/v1/sites/{name}", "comment")}
               autosize
               minRows={2}
@@ -106,7 +105,7 @@ function GroupFacts({ unit }: Props) {
         format={(names) => names.map(groups.titleOf).join(", ")}
         {...saving("parents")}
       >
-        {(names, change) => (
+        {({ value: names, change }) => (
           <UnitsInput
             kind="group"
             label={say("group.parents")}
@@ -122,13 +121,12 @@ function GroupFacts({ unit }: Props) {
         format={departments.titleOf}
         {...saving("department")}
       >
-        {(name, change) => (
+        {(bound) => (
           <UnitInput
             kind="department"
             label={say("group.department")}
             description={say("group.department.hint")}
-            value={name}
-            change={change}
+            {...bound}
           />
         )}
       </ValueFact>
@@ -146,12 +144,11 @@ function SiteFacts({ unit }: Props) {
   return (
     <>
       <ValueFact<string> label={say("unit.zone")} value={unit.zone ?? ""} format={String} {...saving("zone")}>
-        {(zone, change) => (
+        {(bound) => (
           <TextField
             aria-label={say("unit.zone")}
             description={say("unit.zone.hint")}
-            value={zone}
-            change={change}
+            {...bound}
             maxLength={maxLengthOf("PUT /api/v1/sites/{name}", "zone")}
             autoComplete="off"
           />
@@ -164,7 +161,7 @@ function SiteFacts({ unit }: Props) {
           format={(ids) => ids.map(nameOf).join(", ")}
           {...saving("boxes")}
         >
-          {(ids, change) => (
+          {({ value: ids, change }) => (
             <MultiSelect
               aria-label={say("unit.boxes")}
               value={ids}

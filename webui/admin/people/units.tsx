@@ -1,7 +1,7 @@
 // Lists of groups, departments, activities and sites, each with its number of members.
-import { Button, Group } from "@mantine/core";
+import { Group } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useMemo, useState } from "react";
+import { useMemo } from "react";
 import { useLocation } from "wouter";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
 import { useAction } from "../../shared/actions.ts";
@@ -13,24 +13,24 @@ import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable, RowLink } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { SharedAccountsImport } from "../lists/import-accounts.tsx";
-import { Aside, useAside } from "../parts/drawer.tsx";
+import { Aside, AsideButton, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { saveUnit, type UnitKind, unitsQuery, unitTitle, unitUrl } from "../parts/unit-kinds.ts";
-
-const titles = {
-  group: "admin.page.groups",
-  department: "admin.page.departments",
-  activity: "admin.page.activities",
-  site: "admin.page.sites",
-} as const;
+import {
+  saveUnit,
+  type UnitKind,
+  unitListTitle,
+  unitsQuery,
+  unitTitle,
+  unitUrl,
+} from "../parts/unit-kinds.ts";
 
 export function UnitsPage({ kind }: { readonly kind: UnitKind }) {
   const words = useWords();
   const { say } = words;
   const { data, error } = useQuery(unitsQuery(kind));
   const aside = useAside();
-  const [isImporting, setImporting] = useState(false);
+
   const columns = useMemo(
     () => buildColumns(words, kind === "group" ? (data?.units ?? []) : undefined),
     [words, kind, data],
@@ -38,33 +38,24 @@ export function UnitsPage({ kind }: { readonly kind: UnitKind }) {
   if (error && !data) return <LoadError error={error} />;
   return (
     <>
-      <PageHead title={say(titles[kind])} hint={say(`units.hint.${kind}`)}>
+      <PageHead title={say(unitListTitle(kind))} hint={say(`units.hint.${kind}`)}>
         <Allowed to="settings.change">
           {(kind === "activity" || kind === "department") && (
-            <Button variant="default" onClick={() => setImporting(true)}>
-              {say("import.accounts")}
-            </Button>
+            <AsideButton label={say("import.accounts")} width={560}>
+              {(close) => <SharedAccountsImport kind={kind} close={close} />}
+            </AsideButton>
           )}
           <AddButton onClick={aside.add}>{say(`units.add.${kind}`)}</AddButton>
         </Allowed>
       </PageHead>
       <DataTable
-        name={say(titles[kind])}
+        name={say(unitListTitle(kind))}
         columns={columns}
         rows={data?.units}
         keyOf={({ name }) => name}
         empty={{ title: say(`units.none.${kind}`), hint: say("units.none.hint") }}
       />
-      {(kind === "activity" || kind === "department") && (
-        <Aside
-          title={say("import.accounts")}
-          opened={isImporting}
-          close={() => setImporting(false)}
-          size={560}
-        >
-          <SharedAccountsImport kind={kind} close={() => setImporting(false)} />
-        </Aside>
-      )}
+
       <Aside title={say(`units.add.${kind}`)} opened={aside.adding} close={aside.close}>
         <AddUnitForm kind={kind} />
       </Aside>
@@ -102,8 +93,8 @@ function buildColumns({ say, count }: Words, groups: readonly UnitView[] | undef
     },
     ...(groups ? [parentsColumn] : []),
     { key: "manager", head: say("unit.manager"), text: ({ manager }) => manager?.name ?? "" },
-    { key: "comment", head: say("unit.comment"), text: ({ comment = "" }) => comment },
-    { key: "source", head: say("unit.source"), text: ({ source = "" }) => source },
+    { key: "comment", head: say("unit.comment") },
+    { key: "source", head: say("unit.source") },
   ];
 }
 

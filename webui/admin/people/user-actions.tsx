@@ -87,7 +87,7 @@ export function UserActions({ chosen, done, children }: Props) {
           ))}
         </MoreMenu>
       )}
-      <Aside title={say("slips.title")} opened={slipsFor !== undefined} close={() => setSlipsFor(undefined)}>
+      <Aside title={say("slips.title")} close={() => setSlipsFor(undefined)}>
         {slipsFor && <SlipsForm logins={slipsFor} />}
       </Aside>
       <Aside

@@ -1,7 +1,6 @@
 // Print room page. It lists the orders that staff must price, print or hand over. It also has the form for
 // the papers and bindings that the print room offers.
-import { Anchor, Button, Group, Stack, Text, Textarea } from "@mantine/core";
-import { useMemo } from "react";
+import { Anchor, Button, Group, Stack, Text } from "@mantine/core";
 import { Link } from "wouter";
 import type { OrderView } from "../../../daemon/features/print-room/routes.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
@@ -12,7 +11,7 @@ import { maxLengthOf } from "../../shared/limits.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useApi } from "../../shared/queries.ts";
-import { Hint, LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { Hint, LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -20,6 +19,7 @@ import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
+import { TextareaField } from "../parts/textarea-field.tsx";
 import { PrintRoomForm } from "./print-room-form.tsx";
 
 export function OrdersPage() {
@@ -27,8 +27,6 @@ export function OrdersPage() {
   const { say } = words;
   const aside = useAside();
   const { data, error } = useApi("GET /api/v1/orders");
-  const { addressOf } = aside;
-  const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
   const selected = data?.orders.find(({ id }) => id === aside.open);
   if (error && !data) return <LoadError error={error} />;
   return (
@@ -42,12 +40,12 @@ export function OrdersPage() {
       </PageHead>
       <DataTable
         name={say("admin.page.orders")}
-        columns={columns}
+        columns={buildColumns(words, aside.addressOf)}
         rows={data?.orders}
         keyOf={({ id }) => id}
         empty={{ title: say("orders.none"), hint: say("orders.none.hint") }}
       />
-      <Aside title={selected?.title ?? ""} opened={selected !== undefined} close={aside.close}>
+      <Aside title={selected?.title ?? ""} close={aside.close}>
         {selected && <OrderDetails key={`${selected.id} ${selected.state}`} order={selected} />}
       </Aside>
       <Aside title={say("orders.offer")} opened={aside.adding} close={aside.close}>
@@ -74,14 +72,13 @@ const buildColumns = (
   {
     key: "title",
     head: say("orders.document"),
-    text: ({ title }) => title,
     show: ({ id, title }) => (
       <Anchor component={Link} href={addressOf(id)} fw={550}>
         {title || say("portal.untitled")}
       </Anchor>
     ),
   },
-  { key: "name", head: say("payments.person"), text: ({ name }) => name },
+  { key: "name", head: say("payments.person") },
   {
     key: "copies",
     head: say("portal.copies"),
@@ -107,7 +104,7 @@ const buildColumns = (
     key: "state",
     head: say("payments.state"),
     text: ({ state }) => say(`order.state.${state}`),
-    show: ({ state }) => <StatusBadge tone={tones[state]}>{say(`order.state.${state}`)}</StatusBadge>,
+    tone: ({ state }) => tones[state],
   },
   {
     key: "price",
@@ -168,9 +165,9 @@ function QuoteForm({ order: { id, price, estimate } }: { readonly order: OrderVi
         {...omitUndefined({ first: amount })}
         onAmount={form.set("amount")}
       />
-      <Textarea
+      <TextareaField
         label={say("orders.answer")}
-        {...form.getInputProps("answer")}
+        {...form.bind("answer")}
         maxLength={maxLengthOf("PUT /api/v1/orders/{order}/quote", "answer")}
         autosize
       />

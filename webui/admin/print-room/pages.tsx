@@ -2,8 +2,6 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const OrdersPage = lazySection(() => import("./orders.tsx").then((file) => file.OrdersPage));
-
 export const printRoomPages: readonly ConsolePage[] = [
   {
     at: "/admin/orders",
@@ -13,6 +11,6 @@ export const printRoomPages: readonly ConsolePage[] = [
     permissions: ["jobs.see"],
     help: "print-room",
     fixes: [],
-    Page: OrdersPage,
+    Page: lazySection(() => import("./orders.tsx").then((file) => file.OrdersPage)),
   },
 ];

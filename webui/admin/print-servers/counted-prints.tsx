@@ -20,9 +20,7 @@ const pageLogFormat =
  */
 export function CountedPrints() {
   const { say } = useWords();
-  const { mutate, data, error } = useAction(
-    async (log: Blob) => (await uploadList("/api/v1/print-logs", log, {})) as PrintLogAnswer,
-  );
+  const { mutate, data, error } = useAction((log: Blob) => uploadList("POST /api/v1/print-logs", log));
   const script = useApiAction(
     "POST /api/v1/print-logs/script",
     (_system: "windows" | "linux") => ({ body: { address: location.origin } }),

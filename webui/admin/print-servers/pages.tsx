@@ -2,10 +2,6 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const PrintServersPage = lazySection(() =>
-  import("./print-servers.tsx").then((file) => file.PrintServersPage),
-);
-
 export const printServerPages: readonly ConsolePage[] = [
   {
     at: "/admin/queues/servers",
@@ -14,6 +10,6 @@ export const printServerPages: readonly ConsolePage[] = [
     permissions: ["queues.change"],
     help: "print-servers",
     fixes: [],
-    Page: PrintServersPage,
+    Page: lazySection(() => import("./print-servers.tsx").then((file) => file.PrintServersPage)),
   },
 ];

@@ -1,14 +1,15 @@
 // Takes over a Windows print server's queues. It reads the server's list of printers, creates matching queues
 // on the box, and generates a script that redirects the server's queues to the box.
-import { Alert, Anchor, Button, Group, List, NativeSelect, Stack, Text } from "@mantine/core";
+import { Alert, Anchor, Button, Group, List, Stack, Text } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
-import { useMemo, useState } from "react";
+import { useState } from "react";
 import { Link } from "wouter";
 import type { WindowsQueueView } from "../../../daemon/features/print-servers/routes/print-servers.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
+import { NativeSelectField } from "../../shared/choices.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { downloadBlob } from "../../shared/download.ts";
 import { useFields } from "../../shared/fields.ts";
@@ -39,7 +40,7 @@ const exportCommand = [
 export function WindowsServer() {
   const { say } = useWords();
   const { mutate, data, error } = useAction(
-    async (list: Blob) => (await uploadList("/api/v1/print-servers/windows/preview", list, {})) as Preview,
+    (list: Blob) => uploadList("POST /api/v1/print-servers/windows/preview", list),
     { refetch: false },
   );
   return (
@@ -58,8 +59,7 @@ export function WindowsServer() {
 }
 
 function QueueSelection({ preview: { queues, lpdPort } }: { readonly preview: Preview }) {
-  const words = useWords();
-  const { say } = words;
+  const { say } = useWords();
   const [selected, setSelected] = useState<ReadonlySet<string>>(
     () => new Set(queues.flatMap(({ name, uri }) => (uri === undefined ? [] : [name]))),
   );
@@ -67,7 +67,6 @@ function QueueSelection({ preview: { queues, lpdPort } }: { readonly preview: Pr
   const { mode, server } = form.values;
   const trustedComputers = server.split(/[\s,;]+/).filter((address) => address !== "");
   const areAddressesValid = trustedComputers.every(isIpAddress);
-  const columns = useMemo(() => buildColumns(words), [words]);
   const selectedQueues = queues.filter(({ name, uri }) => uri !== undefined && selected.has(name));
   const action = useAction(() => importQueues(selectedQueues, { mode, trustedComputers }));
   const { data: scripts } = action;
@@ -75,7 +74,7 @@ function QueueSelection({ preview: { queues, lpdPort } }: { readonly preview: Pr
     <>
       <DataTable
         name={say("print-servers.windows")}
-        columns={columns}
+        columns={buildColumns}
         rows={queues}
         keyOf={({ name }) => name}
         empty={{ title: say("admin.queues.none"), hint: "" }}
@@ -99,10 +98,10 @@ function QueueSelection({ preview: { queues, lpdPort } }: { readonly preview: Pr
         error={areAddressesValid ? undefined : say("print-servers.windows.address.bad")}
       />
       <Group align="flex-end">
-        <NativeSelect
+        <NativeSelectField
           label={say("admin.queue.mode")}
           description={say(`admin.queue.mode.${mode}`)}
-          {...form.getInputProps("mode")}
+          {...form.bind("mode")}
           data={queueModes.map((value) => ({ value, label: say(`mode.${value}`) }))}
         />
         <ActionButton
@@ -210,9 +209,9 @@ async function addQueue(
 }
 
 const buildColumns = ({ say }: Words): Column<WindowsQueueView>[] => [
-  { key: "name", head: say("admin.name"), text: ({ name }) => name },
+  { key: "name", head: say("admin.name") },
   { key: "uri", head: say("admin.printer.uri"), text: ({ uri, sentence = "" }) => uri ?? sentence },
-  { key: "driver", head: say("print-servers.driver"), text: ({ driver }) => driver },
+  { key: "driver", head: say("print-servers.driver") },
   {
     key: "suggested",
     head: say("admin.printer.queue"),

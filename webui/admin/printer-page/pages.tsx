@@ -2,8 +2,11 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { RecordPage } from "../parts/console-page.ts";
 
-const PrinterPage = lazySection(() => import("./printer-page.tsx").then((file) => file.PrinterPage));
-
 export const printerRecords: readonly RecordPage[] = [
-  { at: "/admin/printers/:name", permissions: ["printers.see"], help: "printers", Page: PrinterPage },
+  {
+    at: "/admin/printers/:name",
+    permissions: ["printers.see"],
+    help: "printers",
+    Page: lazySection(() => import("./printer-page.tsx").then((file) => file.PrinterPage)),
+  },
 ];

@@ -1,5 +1,5 @@
 // The message that asks for a printer's repair, with what a technician needs already written.
-import { Button, Group, Skeleton, Stack, Text, Textarea } from "@mantine/core";
+import { Button, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { ReadingView } from "../../../daemon/features/meters/routes.ts";
@@ -9,6 +9,7 @@ import { establishmentQuery } from "../../shared/establishment-mark.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { readingsQuery } from "../meters/queries.ts";
+import { TextareaField } from "../parts/textarea-field.tsx";
 import { mailUrl } from "../parts/urls.ts";
 import { describeAlert, describeStopReasons } from "../printers/printer-state.tsx";
 import { printerHistoryQuery } from "../printers/queries.ts";
@@ -54,12 +55,7 @@ export function RepairRequest({
   return (
     <Stack>
       <ProblemNotice error={readings.error ?? history.error} />
-      <Textarea
-        label={say("repair.message")}
-        rows={16}
-        value={message}
-        onChange={(event) => setTyped(event.currentTarget.value)}
-      />
+      <TextareaField label={say("repair.message")} rows={16} value={message} change={setTyped} />
       <Text fz={13} c="dimmed">
         {say("repair.hint")}
       </Text>

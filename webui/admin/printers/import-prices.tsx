@@ -31,13 +31,9 @@ export function PriceImport({ close }: { readonly close: () => void }) {
   const { mutate, data, error } = useAction(
     async ({ file, chosen }: { readonly file: Blob; readonly chosen?: Fields }) => {
       const columns = chosen?.map((each) => each ?? "").join(",");
-      const preview = await uploadList(
-        "/api/v1/prices/preview",
-        file,
-        columns === undefined ? {} : { columns },
-      );
+      const preview = await uploadList("POST /api/v1/prices/preview", file, { columns });
       setList(file);
-      return preview as PriceListPreview;
+      return preview;
     },
     { refetch: false },
   );

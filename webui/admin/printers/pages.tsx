@@ -3,10 +3,6 @@ import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 import { printerUrl, queueUrl } from "../parts/urls.ts";
 
-const PricesPage = lazySection(() => import("./prices.tsx").then((file) => file.PricesPage));
-const PrintersPage = lazySection(() => import("./printers.tsx").then((file) => file.PrintersPage));
-const QueuesPage = lazySection(() => import("./queues.tsx").then((file) => file.QueuesPage));
-
 export const printerPages: readonly ConsolePage[] = [
   {
     at: "/admin/printers",
@@ -30,7 +26,7 @@ export const printerPages: readonly ConsolePage[] = [
         at: printerUrl,
       },
     ],
-    Page: PrintersPage,
+    Page: lazySection(() => import("./printers.tsx").then((file) => file.PrintersPage)),
   },
 ];
 
@@ -48,7 +44,7 @@ export const queuePages: readonly ConsolePage[] = [
       { codes: ["overrun", "overrun-unowned"], label: "admin.fix.overrun" },
       { codes: ["printer-without-queue"], label: "admin.fix.choose-queue" },
     ],
-    Page: QueuesPage,
+    Page: lazySection(() => import("./queues.tsx").then((file) => file.QueuesPage)),
   },
 ];
 
@@ -60,6 +56,6 @@ export const pricePages: readonly ConsolePage[] = [
     permissions: ["prices.change"],
     help: "prices",
     fixes: [{ codes: ["no-price"], label: "admin.fix.price", at: () => "/admin/prices?add=1" }],
-    Page: PricesPage,
+    Page: lazySection(() => import("./prices.tsx").then((file) => file.PricesPage)),
   },
 ];

@@ -1,8 +1,8 @@
 // Form for a price profile, with a live example that prices a sample document.
-import { Alert, Group, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core";
+import { Alert, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";
-import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
+import { FormFoot, TextField } from "../../shared/form.tsx";
 import { IconCalendarEvent } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -16,7 +16,7 @@ import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { nextMonday } from "../../shared/time-zone.ts";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { CopierPrices } from "../copiers/copier-prices.tsx";
-import { ProblemOrConflict } from "../parts/conflict.tsx";
+import { VersionedForm } from "../parts/conflict.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { NameInput } from "../parts/name-input.tsx";
 import { printersQuery } from "../parts/queries.ts";
@@ -31,8 +31,6 @@ interface Props {
   readonly price?: PriceView;
   readonly name?: string;
   readonly done: () => void;
-  /** Reloads the form with the data now stored on the box. */
-  readonly anew?: () => void;
 }
 
 /** The form's values. A field is undefined until it holds a valid number. */
@@ -106,24 +104,28 @@ function toPrices({
   };
 }
 
-export function PriceForm({ price, name: initialName = "", done, anew }: Props) {
+export function PriceForm({ price, name: initialName = "", done }: Props) {
   const words = useWords();
   const { say, language } = words;
   const form = useFields({ name: price?.name ?? initialName, from: "", ...toDraft(price) });
   const { name, from, ...draft } = form.values;
   const prices = toPrices(draft);
-  const [version] = useState(price?.version ?? 0);
   const savedPrices = toPrices(toDraft(price));
   const changes =
     prices && savedPrices && from !== "" ? { ...findChangedPrices(prices, savedPrices), from } : prices;
   const save = useApiAction(
     "PUT /api/v1/prices/{price}",
-    (baseVersion: number) => ({ params: { price: name }, body: { ...changes, version: baseVersion } }),
+    (version: number) => ({ params: { price: name }, body: { ...changes, version } }),
     done,
   );
   const canSchedule = price !== undefined && from === "" && prices !== undefined && savedPrices !== undefined;
   return (
-    <Form action={save} isReady={prices !== undefined} onSubmit={() => save.mutate(version)}>
+    <VersionedForm
+      action={save}
+      isReady={prices !== undefined}
+      stored={price}
+      compared={prices && price ? comparePrices(words, prices, price) : []}
+    >
       <SimpleGrid cols={{ base: 1, sm: 2 }} spacing="lg">
         <Stack>
           {!price && initialName === "" && (
@@ -148,23 +150,16 @@ export function PriceForm({ price, name: initialName = "", done, anew }: Props) 
             suffix=" %"
           />
           {price && <StartDateField price={price} from={from} change={form.set("from")} done={done} />}
-          <ProblemOrConflict
-            error={save.error}
-            fields={prices && price ? comparePrices(words, prices, price) : []}
-            keep={() => price && save.mutate(price.version)}
-            take={() => anew?.()}
-          />
-          <Group>
-            <SubmitButton>{say(price ? "page.save" : "admin.prices.add")}</SubmitButton>
+          <FormFoot label={say(price ? "page.save" : "admin.prices.add")}>
             {canSchedule && (
               <NextMondayButton price={price} change={findChangedPrices(prices, savedPrices)} done={done} />
             )}
             {price && <RemovePriceButton price={price} done={done} />}
-          </Group>
+          </FormFoot>
         </Stack>
         <PriceExample {...draft} />
       </SimpleGrid>
-    </Form>
+    </VersionedForm>
   );
 }
 

@@ -2,7 +2,7 @@
 // printed.
 import { Anchor, Badge, Button, Group } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useMemo, useState } from "react";
+import { useState } from "react";
 import { Link } from "wouter";
 import { defaultPriceName, priceTitle } from "../../../daemon/words/price-names.ts";
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
@@ -31,8 +31,6 @@ export function PricesPage() {
   // Refetch before closing, so that a form opened right afterwards shows the saved values.
   const close = (): void => void refetch().then(aside.close);
   const [isImporting, setImporting] = useState(false);
-  const { addressOf } = aside;
-  const columns = useMemo(() => buildColumns(words, printers ?? [], addressOf), [words, printers, addressOf]);
   const selected = prices?.find(({ name }) => name === aside.open);
   if (error && !prices) return <LoadError error={error} />;
   return (
@@ -47,7 +45,7 @@ export function PricesPage() {
       </PageHead>
       <DataTable
         name={say("admin.page.prices")}
-        columns={columns}
+        columns={buildColumns(words, printers ?? [], aside.addressOf)}
         rows={prices}
         keyOf={({ name }) => name}
         empty={{ title: say("admin.prices.none"), hint: say("admin.prices.none.hint") }}
@@ -58,15 +56,10 @@ export function PricesPage() {
       <Aside title={say("admin.prices.add")} opened={aside.adding} close={aside.close} size={720}>
         {prices && <PriceForm done={close} {...(prices.length === 0 ? { name: defaultPriceName } : {})} />}
       </Aside>
-      <Aside
-        title={priceTitle(language, selected?.name ?? "")}
-        opened={selected !== undefined}
-        close={aside.close}
-        size={720}
-      >
+      <Aside title={priceTitle(language, selected?.name ?? "")} close={aside.close} size={720}>
         {selected && (
           <ReloadableForm key={selected.name}>
-            {(reload) => <PriceForm price={selected} done={close} anew={reload} />}
+            <PriceForm price={selected} done={close} />
           </ReloadableForm>
         )}
       </Aside>
@@ -135,7 +128,6 @@ function buildColumns(
       key: "edit",
       act: true,
       head: say("page.edit"),
-      text: () => "",
       show: ({ name }) => (
         <Button component={Link} href={addressOf(name)} variant="default" size="xs">
           {say("page.edit")}

@@ -1,8 +1,8 @@
 // Fields for the accounting code that a printer requires with each job. Once saved, the code is never shown
 // again.
-import { NativeSelect, Stack } from "@mantine/core";
+import { Stack } from "@mantine/core";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
-import { SwitchField } from "../../shared/choices.tsx";
+import { NativeSelectField, SwitchField } from "../../shared/choices.tsx";
 import { PasswordField, TextField } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { useWords } from "../../shared/words.tsx";
@@ -39,7 +39,7 @@ export function PrinterAccounting({ saved, fields = { make: saved?.make ?? "none
   const storedPlaceholder = saved ? say("printer.accounting.kept") : undefined;
   return (
     <Stack gap="xs">
-      <NativeSelect
+      <NativeSelectField
         label={say("printer.accounting")}
         description={say("printer.accounting.hint")}
         data={[
@@ -48,9 +48,7 @@ export function PrinterAccounting({ saved, fields = { make: saved?.make ?? "none
           { value: "other", label: say("printer.accounting.other") },
         ]}
         value={fields.make}
-        onChange={(event) =>
-          change({ ...fields, make: event.currentTarget.value as AccountingFields["make"] })
-        }
+        change={(chosen) => change({ ...fields, make: chosen })}
       />
       {fields.make !== "none" && (
         <>

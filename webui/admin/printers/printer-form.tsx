@@ -7,7 +7,7 @@ import type { QueueView } from "../../../daemon/features/printers/routes/queues.
 import { useAction } from "../../shared/actions.ts";
 import { type Answer, callApi, Problem } from "../../shared/api.ts";
 import { useFields } from "../../shared/fields.ts";
-import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
+import { type Bound, Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { toPrinterUri } from "../../shared/names.ts";
 import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
@@ -42,13 +42,7 @@ interface PrinterValues {
   accounting?: AccountingFields;
 }
 
-function PriceProfileSelect({
-  value,
-  change,
-}: {
-  readonly value: string | null;
-  readonly change: (value: string | null) => void;
-}) {
+function PriceProfileSelect({ value, change }: Bound<string | null>) {
   const { say, language } = useWords();
   const { data: prices = [] } = useQuery(pricesQuery);
   return (

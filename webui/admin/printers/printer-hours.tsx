@@ -3,6 +3,7 @@
 import { Chip, Group, Input, Stack } from "@mantine/core";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { SwitchField } from "../../shared/choices.tsx";
+import { bindParts } from "../../shared/fields.ts";
 import { TextField } from "../../shared/form.tsx";
 import { dayMs } from "../../shared/time-units.ts";
 import { useWords } from "../../shared/words.tsx";
@@ -69,6 +70,7 @@ export function HoursAndClearance({
       change={(text) => updateHours({ [field]: text })}
     />
   );
+  const bind = bindParts(rules, change);
   return (
     <Stack gap="xs">
       <Group align="flex-end">
@@ -98,14 +100,12 @@ export function HoursAndClearance({
       <SwitchField
         label={say("printer.pin-needed")}
         description={say("printer.pin-needed.hint")}
-        value={pinNeeded}
-        change={(pinNeeded) => change({ ...rules, pinNeeded })}
+        {...bind("pinNeeded")}
       />
       <SwitchField
         label={say("printer.cleared")}
         description={say("printer.cleared.hint")}
-        value={cleared}
-        change={(cleared) => change({ ...rules, cleared })}
+        {...bind("cleared")}
       />
     </Stack>
   );

@@ -1,6 +1,8 @@
 // Fields for a printer's SNMPv3 user. Once saved, the passwords are never shown again.
-import { Button, Fieldset, Group, NativeSelect, Stack, Text } from "@mantine/core";
+import { Button, Fieldset, Group, Stack, Text } from "@mantine/core";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
+import { NativeSelectField } from "../../shared/choices.tsx";
+import { bindParts } from "../../shared/fields.ts";
 import { PasswordField, TextField } from "../../shared/form.tsx";
 import { maxLengthOf, minLengthOf } from "../../shared/limits.ts";
 import { useWords } from "../../shared/words.tsx";
@@ -42,36 +44,27 @@ export function PrinterSnmp({ known, typed, type }: Props) {
     maxLength: maxLengthOf("PUT /api/v1/printers/{printer}", "snmp.password"),
     autoComplete: "new-password",
   } as const;
+  const bind = bindParts(typed, type);
   return (
     <Fieldset legend={say("admin.printer.snmp")}>
       <Stack gap="sm">
         <TextField
           label={say("admin.printer.snmp.user")}
           description={say("admin.printer.snmp.user.hint")}
-          value={user}
-          change={(user) => type({ ...typed, user })}
+          {...bind("user")}
           maxLength={maxLengthOf("PUT /api/v1/printers/{printer}", "snmp.user")}
           isVerbatim
         />
-        <NativeSelect
+        <NativeSelectField
           label={say("admin.printer.snmp.authentication")}
           data={[...authentications]}
-          value={authentication}
-          onChange={(event) =>
-            type({ ...typed, authentication: event.currentTarget.value as SnmpAuthentication })
-          }
+          {...bind("authentication")}
         />
-        <PasswordField
-          label={say("admin.printer.snmp.password")}
-          value={password}
-          change={(password) => type({ ...typed, password })}
-          {...secretProps}
-        />
+        <PasswordField label={say("admin.printer.snmp.password")} {...bind("password")} {...secretProps} />
         <PasswordField
           label={say("admin.printer.snmp.encryption")}
           description={say("admin.printer.snmp.encryption.hint")}
-          value={encryption}
-          change={(encryption) => type({ ...typed, encryption })}
+          {...bind("encryption")}
           disabled={password === ""}
           {...secretProps}
         />

@@ -141,7 +141,7 @@ function buildColumns({
       show: (printer) => <LowestSupply printer={printer} />,
     },
     { key: "model", head: say("admin.printer.model"), text: ({ makeModel = "" }) => makeModel },
-    { key: "comment", head: say("admin.printer.comment"), text: ({ comment = "" }) => comment },
+    { key: "comment", head: say("admin.printer.comment") },
     {
       key: "cost",
       head: say("admin.printer.cost"),
@@ -197,6 +197,6 @@ function buildColumns({
         ].join(", "),
     },
     { key: "computer", seldom: true, head: say("admin.printer.computer"), text: () => computer },
-    { key: "uri", seldom: true, head: say("admin.printer.uri"), text: ({ uri }) => uri },
+    { key: "uri", seldom: true, head: say("admin.printer.uri") },
   ];
 }

@@ -7,7 +7,7 @@ import type { QueueDriverView } from "../../../daemon/features/printers/routes/d
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { SelectField } from "../../shared/choices.tsx";
-import { TextField } from "../../shared/form.tsx";
+import { type Bound, TextField } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -49,9 +49,7 @@ export function driverFieldsOf(
   };
 }
 
-interface Props {
-  readonly value: DriverChoice;
-  readonly change: (value: DriverChoice) => void;
+interface Props extends Bound<DriverChoice> {
   /** Printers of the queue. */
   readonly printers: string[];
 }

@@ -1,5 +1,5 @@
 // Form for a queue: when and where its jobs print, and how reliably their senders must be identified.
-import { Group, Radio, Stack } from "@mantine/core";
+import { Radio, Stack } from "@mantine/core";
 import type { ReactNode } from "react";
 import type { QueueDriverView } from "../../../daemon/features/printers/routes/drivers.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
@@ -8,12 +8,12 @@ import { callApi } from "../../shared/api.ts";
 import { SelectField, SwitchField } from "../../shared/choices.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { useFields } from "../../shared/fields.ts";
-import { Form, SubmitButton } from "../../shared/form.tsx";
+import { FormFoot } from "../../shared/form.tsx";
 import { maxItemsOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
-import { type ConflictField, ProblemOrConflict } from "../parts/conflict.tsx";
+import { type ConflictField, VersionedForm } from "../parts/conflict.tsx";
 import { TitledNameInput, TitleInput, titleToStore } from "../parts/name-input.tsx";
 import { RemoveButton } from "../parts/remove.tsx";
 import { PrintersSelect } from "./printers-select.tsx";
@@ -28,8 +28,6 @@ interface Props {
   /** This is the first queue, so it starts as the default queue, which receives jobs that name no queue. */
   readonly first?: boolean;
   readonly done: () => void;
-  /** Reloads the form with the data now stored on the box. */
-  readonly anew?: () => void;
 }
 
 /** Saves a queue on the box. */
@@ -107,17 +105,16 @@ const initialValuesOf = (queue: QueueView | undefined, first: boolean) => ({
   paused: queue?.paused ?? false,
   defaults: queue?.defaults ?? {},
   driverChoice: driverChoiceOf(queue),
-  version: queue?.version ?? 0,
 });
 
 /** Form that adds a queue, or changes the given one. */
-export function QueueForm({ queue, first = false, done, anew }: Props) {
+export function QueueForm({ queue, first = false, done }: Props) {
   const words = useWords();
   const { say } = words;
   const form = useFields(initialValuesOf(queue, first));
   const { naming, mode, release, printers, minStrength, trustedComputers } = form.values;
   const { isDefault, closed, paused, defaults, driverChoice } = form.values;
-  const action = useAction((baseVersion: number) => {
+  const save = useAction((version: number) => {
     const accessFields = {
       name: naming.name,
       title: titleToStore(naming),
@@ -137,14 +134,19 @@ export function QueueForm({ queue, first = false, done, anew }: Props) {
       default: isDefault,
       closed,
       paused,
-      version: baseVersion,
+      version,
     });
   }, done);
   return (
-    <Form
-      action={action}
+    <VersionedForm
+      action={save}
       isReady={printers.length > 0}
-      onSubmit={form.onSubmit(({ version }) => action.mutate(version))}
+      stored={queue}
+      compared={compareQueues(
+        words,
+        { mode, release, printers, least: minStrength, trustedComputers, title: naming.title, defaults },
+        queue,
+      )}
     >
       {queue ? (
         <>
@@ -188,21 +190,10 @@ export function QueueForm({ queue, first = false, done, anew }: Props) {
           setPaused={form.set("paused")}
         />
       )}
-      <ProblemOrConflict
-        error={action.error}
-        fields={compareQueues(
-          words,
-          { mode, release, printers, least: minStrength, trustedComputers, title: naming.title, defaults },
-          queue,
-        )}
-        keep={() => queue && action.mutate(queue.version)}
-        take={() => anew?.()}
-      />
-      <Group justify="space-between">
-        <SubmitButton>{say(queue ? "page.save" : "admin.queues.add")}</SubmitButton>
+      <FormFoot label={say(queue ? "page.save" : "admin.queues.add")} row={{ justify: "space-between" }}>
         {queue && <RemoveQueueButton queue={queue} done={done} />}
-      </Group>
-    </Form>
+      </FormFoot>
+    </VersionedForm>
   );
 }
 

@@ -2,7 +2,7 @@
 import { Anchor, Badge, Button, Group, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle, IconCircleCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { useMemo, useState } from "react";
+import { useState } from "react";
 import { Link } from "wouter";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useApiAction } from "../../shared/actions.ts";
@@ -31,8 +31,6 @@ export function QueuesPage() {
   const { data: queues, error } = useQuery(queuesQuery);
   const aside = useAside();
   const [isZoneOpen, setZoneOpen] = useState(false);
-  const { addressOf } = aside;
-  const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
   const selected = queues?.find(({ name }) => name === aside.open);
   if (error && !queues) return <LoadError error={error} />;
   return (
@@ -48,7 +46,7 @@ export function QueuesPage() {
       <Overruns />
       <DataTable
         name={say("admin.page.queues")}
-        columns={columns}
+        columns={buildColumns(words, aside.addressOf)}
         rows={queues}
         keyOf={({ name }) => name}
         empty={{ title: say("admin.queues.none"), hint: say("admin.queues.none.hint") }}
@@ -62,14 +60,10 @@ export function QueuesPage() {
       <Aside title={say("admin.queues.add")} opened={aside.adding} close={aside.close}>
         {queues && <QueueForm first={queues.length === 0} done={aside.close} />}
       </Aside>
-      <Aside
-        title={selected?.title ?? selected?.name ?? ""}
-        opened={selected !== undefined}
-        close={aside.close}
-      >
+      <Aside title={selected?.title ?? selected?.name ?? ""} close={aside.close}>
         {selected && (
           <ReloadableForm key={selected.name}>
-            {(reload) => <QueueForm queue={selected} done={aside.close} anew={reload} />}
+            <QueueForm queue={selected} done={aside.close} />
           </ReloadableForm>
         )}
       </Aside>

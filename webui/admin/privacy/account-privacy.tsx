@@ -8,12 +8,11 @@ import { useApiAction } from "../../shared/actions.ts";
 import { apiUrl } from "../../shared/api.ts";
 import { DownloadLink } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot } from "../../shared/form.tsx";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { useSession } from "../../shared/session.tsx";
 import { dayMs } from "../../shared/time-units.ts";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
-import { LoginConfirmation } from "../parts/typed-login.tsx";
 import { privacyQuery } from "./privacy.tsx";
 
 export function AccountPrivacy({ user }: { readonly user: UserView }) {
@@ -70,10 +69,10 @@ function ErasureForm({ user }: { readonly user: UserView }) {
           </List.Item>
         )}
       </List>
-      <LoginConfirmation
+      <TextField
         label={say("privacy.erase.typed", { login: user.login })}
-        typed={typed}
-        type={form.set("typed")}
+        {...form.bind("typed")}
+        isVerbatim
       />
       <FormFoot
         label={say("privacy.erase.act", { login: user.name || user.login })}

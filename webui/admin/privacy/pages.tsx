@@ -2,8 +2,6 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const PrivacyPage = lazySection(() => import("./privacy.tsx").then((file) => file.PrivacyPage));
-
 export const privacyPages: readonly ConsolePage[] = [
   {
     at: "/admin/privacy",
@@ -12,6 +10,6 @@ export const privacyPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "personal-data#privacy",
     fixes: [],
-    Page: PrivacyPage,
+    Page: lazySection(() => import("./privacy.tsx").then((file) => file.PrivacyPage)),
   },
 ];

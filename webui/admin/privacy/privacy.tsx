@@ -7,6 +7,7 @@ import { formatDay } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot } from "../../shared/form.tsx";
+import { maximumOf } from "../../shared/limits.ts";
 import { apiQuery } from "../../shared/queries.ts";
 import { Hint, LoadError } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -15,7 +16,7 @@ import { Section } from "../parts/section.tsx";
 
 const kinds = ["titles", "history", "log", "money", "backups"] as const;
 type Days = Partial<Record<(typeof kinds)[number], number>>;
-const maxDays = 36_525;
+const maxDays = maximumOf("PATCH /api/v1/privacy", "history");
 
 export const privacyQuery = apiQuery("GET /api/v1/privacy");
 

@@ -1,13 +1,15 @@
 // The auditor's pages: who changed what, and who tried to get in. The filters are kept in the URL.
-import { Button, Group, NativeSelect, Stack, Text, TextInput } from "@mantine/core";
+import { Button, Group, Stack, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconSearch } from "@tabler/icons-react";
-import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
 import { useSearchParams } from "wouter";
 import type { AuditEntry, AuditPage } from "../../../daemon/features/reports/routes/audit.ts";
+import { useAddressParams } from "../../shared/address.ts";
 import { callApi } from "../../shared/api.ts";
 import { DownloadLink } from "../../shared/buttons.tsx";
+import { NativeSelectField } from "../../shared/choices.tsx";
 import { EmptyState } from "../../shared/empty.tsx";
+import { TextField } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { derivedKey } from "../../shared/queries.ts";
@@ -15,6 +17,7 @@ import { Hint, LoadError, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { ChangeDetails } from "../parts/change-details.tsx";
 import { PageHead } from "../parts/page-head.tsx";
+import { usePages } from "../parts/paging.ts";
 import { PersonSelect } from "../parts/person-select.tsx";
 import classes from "./audit.module.css";
 
@@ -54,14 +57,11 @@ function AuditList({ list, onlyLimits = false }: ListProps) {
     200,
   );
   const filter: Filter = Object.fromEntries(new URLSearchParams(address));
-  const { data, error, fetchNextPage, hasNextPage, isFetchingNextPage } = useInfiniteQuery({
-    queryKey: derivedKey(`GET /api/v1/audit/${list}`, address),
-    queryFn: ({ pageParam: before, signal }): Promise<AuditPage> =>
+  const { data, error, fetchNextPage, hasNextPage, isFetchingNextPage } = usePages(
+    derivedKey(`GET /api/v1/audit/${list}`, address),
+    (before: number | undefined, signal: AbortSignal): Promise<AuditPage> =>
       callApi(`GET /api/v1/audit/${list}`, { query: { ...filter, ...omitUndefined({ before }) }, signal }),
-    initialPageParam: undefined as number | undefined,
-    getNextPageParam: ({ next }) => next,
-    placeholderData: keepPreviousData,
-  });
+  );
   const entries = data?.pages.flatMap((page) => page.entries);
   return (
     <>
@@ -106,27 +106,12 @@ function AuditList({ list, onlyLimits = false }: ListProps) {
 
 function AuditFilters({ list, onlyLimits }: ListProps) {
   const { say } = useWords();
-  const [params, setParams] = useSearchParams();
-  const choose = (name: string, value: string | undefined): void =>
-    setParams(
-      (previous) => {
-        const next = new URLSearchParams(previous);
-        if (value) next.set(name, value);
-        else next.delete(name);
-        return next;
-      },
-      { replace: true },
-    );
-  const bind = (name: string) => ({
-    value: params.get(name) ?? "",
-    onChange: (event: { readonly currentTarget: { readonly value: string } }) =>
-      choose(name, event.currentTarget.value),
-  });
+  const { params, put, bind } = useAddressParams();
   const renderPerson = (name: "by" | "about") => (
     <PersonSelect
       label={say(`audit.column.${name}`)}
       chosen={params.get(name) ?? undefined}
-      choose={(login) => choose(name, login)}
+      choose={(login) => put({ [name]: login })}
     />
   );
   const all = { value: "", label: say("audit.all") };
@@ -135,22 +120,22 @@ function AuditFilters({ list, onlyLimits }: ListProps) {
       {renderPerson("by")}
       {list === "changes" && renderPerson("about")}
       {list === "changes" && !onlyLimits && (
-        <NativeSelect
+        <NativeSelectField
           label={say("audit.thing")}
           data={[all, ...things.map((value) => ({ value, label: say(`audit.thing.${value}`) }))]}
           {...bind("thing")}
         />
       )}
       {list === "sign-ins" && (
-        <NativeSelect
+        <NativeSelectField
           label={say("audit.outcome")}
           data={[all, ...outcomes.map((value) => ({ value, label: say(`audit.outcome.${value}`) }))]}
           {...bind("outcome")}
         />
       )}
-      <TextInput type="date" label={say("entries.from")} {...bind("from")} />
-      <TextInput type="date" label={say("entries.to")} {...bind("to")} />
-      <TextInput
+      <TextField type="date" label={say("entries.from")} {...bind("from")} />
+      <TextField type="date" label={say("entries.to")} {...bind("to")} />
+      <TextField
         type="search"
         label={say("audit.search")}
         leftSection={<IconSearch size={18} aria-hidden />}

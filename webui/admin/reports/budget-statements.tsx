@@ -1,6 +1,6 @@
 // Closed months: closes the next one, and offers each budget's statement and the journal as files.
 import { Alert, Button, Stack, Text } from "@mantine/core";
-import { useMemo, useState } from "react";
+import { useState } from "react";
 import { useSearchParams } from "wouter";
 import type { BudgetStatementView } from "../../../daemon/features/reports/routes/budget-statements.ts";
 import { formatMonth } from "../../../daemon/words/format.ts";
@@ -17,12 +17,10 @@ import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 
 export function BudgetStatementsPage() {
-  const words = useWords();
-  const { say, language } = words;
+  const { say, language } = useWords();
   const [search, setSearch] = useSearchParams();
   const chosen = search.get("month");
   const { data, error } = useApi("GET /api/v1/budget-statements", { query: chosen ? { month: chosen } : {} });
-  const columns = useMemo(() => buildColumns(words), [words]);
   if (error && !data) return <LoadError error={error} />;
   const { month, months = [], closable, silentBoxes = [] } = data ?? {};
   const empty = month === undefined ? "statement.none" : "statement.no-budget";
@@ -43,7 +41,7 @@ export function BudgetStatementsPage() {
       ))}
       <DataTable
         name={`${say("admin.page.budget-statements")} ${month ?? ""}`}
-        columns={columns}
+        columns={buildColumns}
         rows={data?.statements}
         keyOf={({ number }) => number}
         empty={{ title: say(empty), hint: say(`${empty}.hint`) }}
@@ -54,7 +52,7 @@ export function BudgetStatementsPage() {
               aria-label={say("statement.month")}
               value={month}
               data={months.map((value) => ({ value, label: formatMonth(language, value) }))}
-              change={(value) => setSearch({ month: String(value) })}
+              change={(value) => setSearch({ month: value })}
             />
           )
         }
@@ -103,26 +101,22 @@ function CloseMonthButton({ month, onClosed }: { readonly month: string; readonl
   );
 }
 
-function buildColumns({ say, money }: Words): Column<BudgetStatementView>[] {
+function buildColumns({ say }: Words): Column<BudgetStatementView>[] {
   const amounts = (["opening", "allocated", "charged", "refunded", "closing"] as const).map(
     (key): Column<BudgetStatementView> => ({
       key,
       head: say(`statement.column.${key}`),
-      text: (statement) => money(statement[key]),
-      sort: (statement) => statement[key],
-      cell: (statement) => statement[key] / 10_000,
-      figures: true,
+      amount: (statement) => statement[key],
     }),
   );
   return [
     { key: "budget", head: say("statement.column.budget"), text: ({ title }) => title, strong: true },
-    { key: "number", head: say("statement.column.number"), text: ({ number }) => number },
-    { key: "code", head: say("statement.column.code"), text: ({ code = "" }) => code },
+    { key: "number", head: say("statement.column.number") },
+    { key: "code", head: say("statement.column.code") },
     ...amounts,
     {
       key: "files",
       head: say("statement.column.files"),
-      text: () => "",
       show: (statement) => <StatementLinks statement={statement} path="/api/v1/budget-statements" />,
       act: true,
     },

@@ -49,7 +49,7 @@ export function ReportOptions({ name, query, put }: Props) {
         <SelectField
           label={say("report.by")}
           value={query["by"] ?? "department"}
-          change={(by) => put({ by: by })}
+          change={(by) => put({ by })}
           data={subjects.map((value) => ({ value, label: say(`report.column.${value}`) }))}
         />
       )}

@@ -1,10 +1,10 @@
 // The page of scheduled mails: every report that is mailed, with a form that adds one.
-import { Group, NativeSelect, SimpleGrid, Stack, TagsInput, Text } from "@mantine/core";
+import { Group, SimpleGrid, Stack, TagsInput, Text } from "@mantine/core";
 import { useSearchParams } from "wouter";
 import type { ReportMailView } from "../../../daemon/features/reports/routes/report-mails.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
-import { SwitchField } from "../../shared/choices.tsx";
+import { NativeSelectField, SwitchField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { Form, SubmitButton } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
@@ -129,22 +129,22 @@ function MailForm() {
       maw={760}
     >
       <SimpleGrid cols={{ base: 1, sm: 3 }}>
-        <NativeSelect
+        <NativeSelectField
           label={say("report.choose")}
           data={mailedReports.map((value) => ({ value, label: say(`report.${value}`) }))}
-          {...form.getInputProps("report")}
+          {...form.bind("report")}
         />
-        <NativeSelect
+        <NativeSelectField
           label={say("report.mail.span")}
           description={say("report.mail.hint")}
           inputWrapperOrder={["label", "input", "description"]}
           data={spans.map((value) => ({ value, label: say(`report.mail.span.${value}`) }))}
-          {...form.getInputProps("span")}
+          {...form.bind("span")}
         />
-        <NativeSelect
+        <NativeSelectField
           label={say("report.mail.as")}
           data={formats.map((value) => ({ value, label: say(`report.file.${value}`) }))}
-          {...form.getInputProps("as")}
+          {...form.bind("as")}
         />
       </SimpleGrid>
       <TagsInput

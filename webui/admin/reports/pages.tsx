@@ -14,12 +14,8 @@ import {
 } from "./report-address.ts";
 
 const ReportPage = lazySection(() => import("./report.tsx").then((file) => file.ReportPage));
-const ScheduledMailsPage = lazySection(() => import("./mails.tsx").then((file) => file.ScheduledMailsPage));
 const ChangesPage = lazySection(() => import("./audit.tsx").then((file) => file.ChangesPage));
 const SignInsPage = lazySection(() => import("./audit.tsx").then((file) => file.SignInsPage));
-const BudgetStatementsPage = lazySection(() =>
-  import("./budget-statements.tsx").then((file) => file.BudgetStatementsPage),
-);
 
 export const closedMonthPages: readonly ConsolePage[] = [
   {
@@ -29,7 +25,7 @@ export const closedMonthPages: readonly ConsolePage[] = [
     permissions: ["ledger.see"],
     help: "closed-months",
     fixes: [],
-    Page: BudgetStatementsPage,
+    Page: lazySection(() => import("./budget-statements.tsx").then((file) => file.BudgetStatementsPage)),
   },
 ];
 
@@ -61,7 +57,7 @@ const scheduledMailsPage: ConsolePage = {
   service: "mail",
   help: "reports#mail",
   fixes: [],
-  Page: ScheduledMailsPage,
+  Page: lazySection(() => import("./mails.tsx").then((file) => file.ScheduledMailsPage)),
 };
 
 export const reportEntries: readonly MenuTab[] = [

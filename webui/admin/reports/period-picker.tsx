@@ -1,10 +1,10 @@
 // Chooses a report's period: a month, a term, a year, or any two dates.
-import { Button, Popover, SegmentedControl, TextInput } from "@mantine/core";
+import { Button, Popover, SegmentedControl } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { IconCalendar, IconChevronDown } from "@tabler/icons-react";
 import { dateFormat } from "../../../daemon/words/format.ts";
 import { useFields } from "../../shared/fields.ts";
-import { Form, SubmitButton } from "../../shared/form.tsx";
+import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { type DayRange, listPeriodPresets } from "./periods.ts";
 import classes from "./report.module.css";
@@ -81,14 +81,12 @@ function DatesForm({
   const { say } = useWords();
   const form = useFields(
     { from: period.from, to: period.to },
-    {
-      validate: { to: (to, { from }) => (to < from ? say("costs.period.reversed") : null) },
-    },
+    { validate: { to: (to, { from }) => (to < from ? say("costs.period.reversed") : null) } },
   );
   return (
     <Form onSubmit={form.onSubmit(choose)} gap="xs">
       {(["from", "to"] as const).map((end) => (
-        <TextInput
+        <TextField
           key={end}
           type="date"
           label={say(`report.${end}`)}
@@ -96,7 +94,7 @@ function DatesForm({
           withAsterisk={false}
           min="1971-01-01"
           max="2999-12-31"
-          {...form.getInputProps(end)}
+          {...form.bind(end)}
         />
       ))}
       <SubmitButton>{say("costs.period.show")}</SubmitButton>

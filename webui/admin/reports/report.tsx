@@ -1,11 +1,12 @@
 // A tab of the reports: its costs or savings against last year, or one of its detailed reports. The report, the
 // period and the filters are in the URL.
-import { Box, Button, NativeSelect, SegmentedControl, Skeleton, Text } from "@mantine/core";
+import { Box, Button, SegmentedControl, Skeleton, Text } from "@mantine/core";
 import { IconMail } from "@tabler/icons-react";
 import { Link, useLocation, useSearchParams } from "wouter";
 import type { ReportView } from "../../../daemon/features/reports/routes/reports.ts";
 import { costColumnAt } from "../../../daemon/words/costs.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
+import { NativeSelectField } from "../../shared/choices.tsx";
 import { EmptyState } from "../../shared/empty.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { Hint, LoadError } from "../../shared/states.tsx";
@@ -173,10 +174,10 @@ function ReportActions({ tab, name, allowed, query, data }: ReportActionsProps) 
   return (
     <div className={classes.actions}>
       {allowed.length > 1 && (
-        <NativeSelect
+        <NativeSelectField
           aria-label={say("report.choose")}
           value={name}
-          onChange={(event) => switchReport(event.currentTarget.value)}
+          change={switchReport}
           data={allowed.map((value) => ({ value, label: say(`report.${value}`) }))}
         />
       )}

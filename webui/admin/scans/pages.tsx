@@ -2,8 +2,6 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const ScansPage = lazySection(() => import("./scans.tsx").then((file) => file.ScansPage));
-
 export const scanPages: readonly ConsolePage[] = [
   {
     at: "/admin/scans",
@@ -14,6 +12,6 @@ export const scanPages: readonly ConsolePage[] = [
     permissions: ["queues.change"],
     help: "scans",
     fixes: [],
-    Page: ScansPage,
+    Page: lazySection(() => import("./scans.tsx").then((file) => file.ScansPage)),
   },
 ];

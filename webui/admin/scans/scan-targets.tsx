@@ -5,7 +5,6 @@ import {
   Button,
   Fieldset,
   Group,
-  NativeSelect,
   NumberInput,
   PasswordInput,
   Stack,
@@ -13,8 +12,9 @@ import {
   TextInput,
 } from "@mantine/core";
 import { ActionButton } from "../../shared/buttons.tsx";
+import { NativeSelectField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
+import { type Bound, Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { IconTrash } from "@tabler/icons-react";
 import type { ScanningView } from "../../../daemon/features/scans/routes.ts";
 import { useAction, useApiAction } from "../../shared/actions.ts";
@@ -126,11 +126,9 @@ export function ScanTargets({ scanning }: { readonly scanning: ScanningView }) {
   );
 }
 
-interface TargetSelectProps {
+interface TargetSelectProps extends Bound<Target> {
   readonly label: string;
   readonly hidden?: boolean;
-  readonly value: Target;
-  readonly change: (target: Target) => void;
 }
 
 function TargetSelect({ label, hidden = false, value, change }: TargetSelectProps) {
@@ -140,11 +138,11 @@ function TargetSelect({ label, hidden = false, value, change }: TargetSelectProp
     label: say(`admin.scans.to.${target}`),
   }));
   return (
-    <NativeSelect
+    <NativeSelectField
       {...(hidden ? { "aria-label": label, flex: 1 } : { label })}
       data={data}
       value={value}
-      onChange={(event) => change(event.currentTarget.value as Target)}
+      change={change}
     />
   );
 }

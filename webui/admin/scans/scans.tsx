@@ -1,7 +1,6 @@
 // Scans page: the scanners, where scans are delivered, and the latest scans.
 import { Anchor, Button, Stack, Title } from "@mantine/core";
 import { useMemo, useState } from "react";
-import { Link } from "wouter";
 import type { ScannerView } from "../../../daemon/features/scans/routes.ts";
 import { formatBytes } from "../../../daemon/words/format.ts";
 import type { Answer } from "../../shared/api.ts";
@@ -27,9 +26,7 @@ export function ScansPage() {
   const { say } = words;
   const { data, error } = useApi("GET /api/v1/scanning");
   const aside = useAside();
-  const { addressOf } = aside;
   const [isEditingTargets, setEditingTargets] = useState(false);
-  const columns = useMemo(() => buildScannerColumns(words, addressOf), [words, addressOf]);
   const selected = data?.scanners.find(({ name }) => name === aside.open);
   if (error && !data) return <LoadError error={error} />;
   return (
@@ -44,7 +41,7 @@ export function ScansPage() {
       </PageHead>
       <DataTable
         name={say("admin.scanners")}
-        columns={columns}
+        columns={buildScannerColumns(words, aside.addressOf)}
         rows={data?.scanners}
         keyOf={({ name }) => name}
         empty={{ title: say("admin.scanners.none"), hint: null }}
@@ -62,11 +59,7 @@ export function ScansPage() {
       <Aside title={say("admin.scanner.add")} opened={aside.adding} close={aside.close}>
         <ScannerForm done={aside.close} />
       </Aside>
-      <Aside
-        title={selected?.title ?? selected?.name ?? ""}
-        opened={selected !== undefined}
-        close={aside.close}
-      >
+      <Aside title={selected?.title ?? selected?.name ?? ""} close={aside.close}>
         {selected && <ScannerForm key={selected.name} scanner={selected} done={aside.close} />}
       </Aside>
       <Aside title={say("admin.scans.to")} opened={isEditingTargets} close={() => setEditingTargets(false)}>
@@ -84,14 +77,10 @@ const buildScannerColumns = (
     key: "name",
     head: say("admin.scanner.name"),
     text: ({ name, title }) => title ?? name,
-    show: ({ name, title }) => (
-      <Anchor component={Link} href={addressOf(name)} fw={550}>
-        {title ?? name}
-      </Anchor>
-    ),
+    link: ({ name }) => addressOf(name),
   },
-  { key: "address", head: say("admin.scanner.address"), text: ({ address = "" }) => address },
-  { key: "terminal", head: say("admin.scanner.terminal"), text: ({ terminal = "" }) => terminal },
+  { key: "address", head: say("admin.scanner.address") },
+  { key: "terminal", head: say("admin.scanner.terminal") },
 ];
 
 /** Polling interval, because the box sends live events for settings but not for scans. */
@@ -116,11 +105,7 @@ function LatestScans() {
         keyOf={({ id }) => id}
         empty={{ title: say("admin.scans.list.none"), hint: null }}
       />
-      <Aside
-        title={say("admin.scans.assign")}
-        opened={scanToAssign !== undefined}
-        close={() => setScanToAssign(undefined)}
-      >
+      <Aside title={say("admin.scans.assign")} close={() => setScanToAssign(undefined)}>
         {scanToAssign && <AssignScanForm scan={scanToAssign.id} done={() => setScanToAssign(undefined)} />}
       </Aside>
     </Stack>
@@ -141,7 +126,7 @@ function stateOf({
 
 const buildScanColumns = ({ say, when, language }: Words, assign?: (scan: Scan) => void): Column<Scan>[] => [
   { key: "at", head: say("payments.at"), text: ({ at }) => when(at), sort: ({ at }) => at },
-  { key: "scanner", head: say("admin.scans.scanner"), text: ({ scanner }) => scanner },
+  { key: "scanner", head: say("admin.scans.scanner") },
   {
     key: "owner",
     head: say("admin.scans.owner"),

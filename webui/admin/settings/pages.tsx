@@ -2,14 +2,6 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const EstablishmentPage = lazySection(() =>
-  import("./establishment.tsx").then((file) => file.EstablishmentPage),
-);
-const AdvancedSettingsPage = lazySection(
-  () => import("./advanced-settings.tsx").then((file) => file.AdvancedSettingsPage),
-  640,
-);
-
 export const establishmentPages: readonly ConsolePage[] = [
   {
     at: "/admin/establishment",
@@ -18,7 +10,7 @@ export const establishmentPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "settings#establishment",
     fixes: [],
-    Page: EstablishmentPage,
+    Page: lazySection(() => import("./establishment.tsx").then((file) => file.EstablishmentPage)),
   },
 ];
 
@@ -30,6 +22,6 @@ export const advancedPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "settings#change",
     fixes: [],
-    Page: AdvancedSettingsPage,
+    Page: lazySection(() => import("./advanced-settings.tsx").then((file) => file.AdvancedSettingsPage), 640),
   },
 ];

@@ -1,7 +1,6 @@
 // Page of what wrong tries have locked, and the same for one user on their page.
 import { Anchor, Group, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useMemo } from "react";
 import { Link } from "wouter";
 import type { LockView } from "../../../daemon/features/sign-in/routes/locks.ts";
 import { useAction } from "../../shared/actions.ts";
@@ -16,17 +15,15 @@ import { PageHead } from "../parts/page-head.tsx";
 const locksQuery = apiQuery("GET /api/v1/locks", { select: ({ locks }) => locks, refetchInterval: 15_000 });
 
 export function LocksPage() {
-  const words = useWords();
-  const { say } = words;
+  const { say } = useWords();
   const { data: locks, error } = useQuery(locksQuery);
-  const columns = useMemo(() => buildColumns(words), [words]);
   if (error && !locks) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.locks")} hint={say("locks.hint")} />
       <DataTable
         name={say("admin.page.locks")}
-        columns={columns}
+        columns={buildColumns}
         rows={locks}
         keyOf={({ kind, name }) => `${kind} ${name}`}
         empty={{ title: say("locks.none"), hint: say("locks.none.hint") }}
@@ -51,13 +48,7 @@ const buildColumns = ({ say, moment }: Words): Column<LockView>[] => [
   },
   { key: "kind", head: say("locks.what"), text: ({ kind }) => say(`locks.kind.${kind}`) },
   { key: "until", head: say("locks.until"), text: ({ until }) => moment(until) },
-  {
-    key: "lift",
-    head: say("locks.lift"),
-    act: true,
-    text: () => "",
-    show: (lock) => <UnlockButton lock={lock} />,
-  },
+  { key: "lift", head: say("locks.lift"), act: true, show: (lock) => <UnlockButton lock={lock} /> },
 ];
 
 /** Shows a user's locks, if there are any. */

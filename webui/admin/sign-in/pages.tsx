@@ -2,12 +2,6 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const SignInServicesPage = lazySection(() =>
-  import("./sign-in-services.tsx").then((file) => file.SignInServicesPage),
-);
-
-const LocksPage = lazySection(() => import("./locks.tsx").then((file) => file.LocksPage));
-
 export const signInPages: readonly ConsolePage[] = [
   {
     at: "/admin/sign-in",
@@ -21,7 +15,7 @@ export const signInPages: readonly ConsolePage[] = [
         label: "admin.fix.sign-in",
       },
     ],
-    Page: SignInServicesPage,
+    Page: lazySection(() => import("./sign-in-services.tsx").then((file) => file.SignInServicesPage)),
   },
   {
     at: "/admin/locks",
@@ -30,6 +24,6 @@ export const signInPages: readonly ConsolePage[] = [
     permissions: ["people.change"],
     help: "people#locks",
     fixes: [],
-    Page: LocksPage,
+    Page: lazySection(() => import("./locks.tsx").then((file) => file.LocksPage)),
   },
 ];

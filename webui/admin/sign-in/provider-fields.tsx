@@ -1,12 +1,14 @@
 // Fields that say where a sign-in service is, and where a SAML provider's keys come from.
-import { Group, SegmentedControl, Text, Textarea } from "@mantine/core";
+import { Group, SegmentedControl, Text } from "@mantine/core";
 import type { SignInServiceView } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
+import { bindParts } from "../../shared/fields.ts";
 import { TextField } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { TextareaField } from "../parts/textarea-field.tsx";
 import { type Draft, metadataSources, type PartProps, plainTextProps } from "./service-draft.ts";
 
 const urlProps = {
@@ -65,21 +67,20 @@ export function SamlFields({
 
 function FederationFields({ draft, put }: PartProps) {
   const { say } = useWords();
+  const bind = bindParts(draft, put);
   return (
     <>
-      <Textarea
+      <TextareaField
         label={say("field.metadataCertificate")}
         description={say("services.metadata.certificate.hint")}
-        value={draft.metadataCertificate}
-        onChange={(event) => put({ metadataCertificate: event.currentTarget.value })}
+        {...bind("metadataCertificate")}
         required
         {...longTextProps}
       />
       <TextField
         label={say("services.issuer")}
         description={say("services.issuer.hint")}
-        value={draft.issuer}
-        change={(issuer) => put({ issuer })}
+        {...bind("issuer")}
         maxLength={maxLengthOf("PUT /api/v1/sign-in-services/{service}", "issuer")}
         {...plainTextProps}
       />
@@ -90,31 +91,25 @@ function FederationFields({ draft, put }: PartProps) {
 /** Pasted metadata, or else the provider's addresses and certificate. */
 function PastedFields({ draft, put }: PartProps) {
   const { say } = useWords();
+  const bind = bindParts(draft, put);
   return (
     <>
-      <Textarea
+      <TextareaField
         label={say("services.metadata")}
         description={say("services.metadata.hint")}
-        value={draft.metadata}
-        onChange={(event) => put({ metadata: event.currentTarget.value })}
+        {...bind("metadata")}
         {...longTextProps}
       />
       {draft.metadata === "" && (
         <>
           <AddressField draft={draft} put={put} />
-          <Textarea
+          <TextareaField
             label={say("services.certificate")}
-            value={draft.certificate}
-            onChange={(event) => put({ certificate: event.currentTarget.value })}
+            {...bind("certificate")}
             required
             {...longTextProps}
           />
-          <TextField
-            label={say("services.sign-out")}
-            value={draft.signOut}
-            change={(signOut) => put({ signOut })}
-            {...urlProps}
-          />
+          <TextField label={say("services.sign-out")} {...bind("signOut")} {...urlProps} />
         </>
       )}
     </>

@@ -1,21 +1,20 @@
 // Form for a single sign-on service (CAS, OIDC or SAML): how to reach it, how its users map to Quoin's, and
 // the URLs to register with it.
-import { Alert, Button, Group, SegmentedControl, Stack } from "@mantine/core";
+import { Alert, Button, SegmentedControl, Stack } from "@mantine/core";
 import { IconAddressBook } from "@tabler/icons-react";
-import { useState } from "react";
 import type { SignInServiceView } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { SelectField, SwitchField } from "../../shared/choices.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { Form, PasswordField, SubmitButton, TextField } from "../../shared/form.tsx";
+import { bindParts, useFields } from "../../shared/fields.ts";
+import { FormFoot, PasswordField, TextField } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
-import { ProblemOrConflict } from "../parts/conflict.tsx";
-import { type NameAndTitle, TitledNameInput, titleToStore } from "../parts/name-input.tsx";
+import { VersionedForm } from "../parts/conflict.tsx";
+import { type NameAndTitle, TitledNameInput, TitleInput, titleToStore } from "../parts/name-input.tsx";
 import { RemoveButton } from "../parts/remove.tsx";
 import { AddressField, SamlFields } from "./provider-fields.tsx";
 import { type Draft, type PartProps, plainTextProps, toDraft, toRequestBody } from "./service-draft.ts";
@@ -31,11 +30,9 @@ interface Props {
    * testing.
    */
   readonly added?: (service: SignInServiceView) => void;
-  /** Reloads the form with the data now stored on the box. */
-  readonly anew?: () => void;
 }
 
-export function SignInServiceForm({ service, done, added, anew }: Props) {
+export function SignInServiceForm({ service, done, added }: Props) {
   const { say } = useWords();
   const form = useFields<{ naming: NameAndTitle; draft: Draft }>({
     naming: { name: service?.name ?? "", title: service?.title ?? "" },
@@ -45,51 +42,39 @@ export function SignInServiceForm({ service, done, added, anew }: Props) {
   const setNaming = (typed: NameAndTitle): void => form.setFieldValue("naming", typed);
   const put = (part: Partial<Draft>): void =>
     form.setFieldValue("draft", (previous) => ({ ...previous, ...part }));
-  const [version] = useState(service?.version ?? 0);
   const save = useApiAction(
     "PUT /api/v1/sign-in-services/{service}",
-    (baseVersion: number) => ({
+    (version: number) => ({
       params: { service: naming.name },
-      body: { ...toRequestBody(draft), title: titleToStore(naming), version: baseVersion },
+      body: { ...toRequestBody(draft), title: titleToStore(naming), version },
     }),
     (saved) => (added ? added(saved) : done()),
   );
   return (
-    <Form action={save} onSubmit={() => save.mutate(version)}>
+    <VersionedForm action={save} stored={service}>
       <ServiceNameFields naming={naming} setNaming={setNaming} draft={draft} put={put} isNew={!service} />
       <ConnectionFields draft={draft} put={put} service={service} />
       {service && <RegistrationUrls service={service} />}
       <UserMatchingFields draft={draft} put={put} />
       {service && <AudienceSwitches draft={draft} put={put} />}
-      <ProblemOrConflict
-        error={save.error}
-        fields={[]}
-        keep={() => save.mutate(service?.version ?? 0)}
-        take={() => anew?.()}
-      />
-      <Group>
-        <SubmitButton>{say(service ? "page.save" : "services.add")}</SubmitButton>
+      <FormFoot label={say(service ? "page.save" : "services.add")}>
         {service && <ServiceActions service={service} done={done} />}
-      </Group>
-    </Form>
+      </FormFoot>
+    </VersionedForm>
   );
 }
 
 /** Switches that say whether the service is offered, and whether it signs in people who have a role. */
 function AudienceSwitches({ draft, put }: PartProps) {
   const { say } = useWords();
+  const bind = bindParts(draft, put);
   return (
     <>
-      <SwitchField
-        label={say("services.offered")}
-        value={draft.offered}
-        change={(offered) => put({ offered })}
-      />
+      <SwitchField label={say("services.offered")} {...bind("offered")} />
       <SwitchField
         label={say("services.operators")}
         description={say("services.operators.hint")}
-        value={draft.forOperators}
-        change={(forOperators) => put({ forOperators })}
+        {...bind("forOperators")}
       />
     </>
   );
@@ -108,13 +93,10 @@ function ServiceNameFields({ naming, setNaming, draft, put, isNew }: ServiceName
   const { say } = useWords();
   if (!isNew)
     return (
-      <TextField
-        label={say("place.title")}
-        description={say("services.name.hint")}
+      <TitleInput
+        hint={say("services.name.hint")}
         value={naming.title}
         change={(title) => setNaming({ ...naming, title })}
-        maxLength={maxLengthOf("PUT /api/v1/sign-in-services/{service}", "title")}
-        autoComplete="off"
       />
     );
   return (
@@ -152,12 +134,12 @@ function ConnectionFields({
 /** Fields for Quoin's client id and secret at an OpenID provider. */
 function OidcClientFields({ draft, put, hasSecret }: PartProps & { readonly hasSecret: boolean }) {
   const { say } = useWords();
+  const bind = bindParts(draft, put);
   return (
     <>
       <TextField
         label={say("services.client")}
-        value={draft.client}
-        change={(client) => put({ client })}
+        {...bind("client")}
         maxLength={maxLengthOf("PUT /api/v1/sign-in-services/{service}", "client")}
         required
         {...plainTextProps}
@@ -165,8 +147,7 @@ function OidcClientFields({ draft, put, hasSecret }: PartProps & { readonly hasS
       <PasswordField
         label={say("services.secret")}
         {...(hasSecret ? { description: say("services.secret.kept") } : {})}
-        value={draft.secret}
-        change={(secret) => put({ secret })}
+        {...bind("secret")}
         maxLength={maxLengthOf("PUT /api/v1/sign-in-services/{service}", "secret")}
         autoComplete="new-password"
       />
@@ -204,12 +185,12 @@ function RegistrationUrls({ service: { kind, register } }: { readonly service: S
  */
 function UserMatchingFields({ draft, put }: PartProps) {
   const { say } = useWords();
+  const bind = bindParts(draft, put);
   return (
     <AdvancedSection>
       <SelectField
         label={say("services.finds")}
-        value={draft.finds}
-        change={(finds) => put({ finds: finds })}
+        {...bind("finds")}
         data={(["login", "email"] as const).map((value) => ({
           value,
           label: say(`services.finds.${value}`),
@@ -218,17 +199,12 @@ function UserMatchingFields({ draft, put }: PartProps) {
       <TextField
         label={say("services.attribute")}
         description={say("services.attribute.hint")}
-        value={draft.attribute}
-        change={(attribute) => put({ attribute })}
+        {...bind("attribute")}
         maxLength={maxLengthOf("PUT /api/v1/sign-in-services/{service}", "attribute")}
         spellCheck={false}
       />
       <DomainFields draft={draft} put={put} />
-      <SwitchField
-        label={say("services.adds")}
-        value={draft.addsPeople}
-        change={(addsPeople) => put({ addsPeople })}
-      />
+      <SwitchField label={say("services.adds")} {...bind("addsPeople")} />
       {(["groups", "department"] as const).map((field) => (
         <TextField
           key={field}
@@ -244,8 +220,7 @@ function UserMatchingFields({ draft, put }: PartProps) {
         <SwitchField
           label={say("services.signs")}
           description={say("services.signs.hint")}
-          value={draft.signsRequests}
-          change={(signsRequests) => put({ signsRequests })}
+          {...bind("signsRequests")}
         />
       )}
     </AdvancedSection>
@@ -256,13 +231,13 @@ function UserMatchingFields({ draft, put }: PartProps) {
 function DomainFields({ draft, put }: PartProps) {
   const { say } = useWords();
   const isFenced = draft.fenced ?? draft.domain !== draft.savedDomain;
+  const bind = bindParts(draft, put);
   return (
     <>
       <TextField
         label={say("services.domain")}
         description={draft.finds === "login" && say("services.domain.hint")}
-        value={draft.domain}
-        change={(domain) => put({ domain })}
+        {...bind("domain")}
         maxLength={maxLengthOf("PUT /api/v1/sign-in-services/{service}", "domain")}
         spellCheck={false}
       />
@@ -273,8 +248,7 @@ function DomainFields({ draft, put }: PartProps) {
         <TextField
           label={say("services.other-domains")}
           description={say("services.other-domains.hint")}
-          value={draft.otherDomains}
-          change={(otherDomains) => put({ otherDomains })}
+          {...bind("otherDomains")}
           spellCheck={false}
         />
       )}

@@ -1,12 +1,11 @@
 // Page of single sign-on services, through which users sign in with an account that they have elsewhere.
-import { Anchor, Button, Stack } from "@mantine/core";
+import { Button, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useMemo } from "react";
 import { Link } from "wouter";
 import type { SignInServiceView } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
 import { AddButton } from "../../shared/buttons.tsx";
 import { apiQuery } from "../../shared/queries.ts";
-import { LoadError, StatusBadge } from "../../shared/states.tsx";
+import { LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
@@ -26,8 +25,6 @@ export function SignInServicesPage() {
   const { say } = words;
   const { data: services, error } = useQuery(servicesQuery);
   const aside = useAside();
-  const { addressOf } = aside;
-  const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
   const selected = services?.find(({ name }) => name === aside.open);
   if (error && !services) return <LoadError error={error} />;
   return (
@@ -44,7 +41,7 @@ export function SignInServicesPage() {
       <Stack>
         <DataTable
           name={say("admin.page.sign-in")}
-          columns={columns}
+          columns={buildColumns(words, aside.addressOf)}
           rows={services}
           keyOf={({ name }) => name}
           empty={{ title: say("services.none"), hint: say("services.none.hint") }}
@@ -56,15 +53,10 @@ export function SignInServicesPage() {
       <Aside title={say("services.add")} opened={aside.adding} close={aside.close} size={600}>
         <SignInServiceForm done={aside.close} added={({ name }) => aside.show(name)} />
       </Aside>
-      <Aside
-        title={selected?.title ?? selected?.name ?? ""}
-        opened={selected !== undefined}
-        close={aside.close}
-        size={600}
-      >
+      <Aside title={selected?.title ?? selected?.name ?? ""} close={aside.close} size={600}>
         {selected && (
           <ReloadableForm key={selected.name}>
-            {(reload) => <SignInServiceForm service={selected} done={aside.close} anew={reload} />}
+            <SignInServiceForm service={selected} done={aside.close} />
           </ReloadableForm>
         )}
       </Aside>
@@ -77,22 +69,14 @@ const buildColumns = ({ say }: Words, addressOf: AsideControls["addressOf"]): Co
     key: "name",
     head: say("admin.name"),
     text: ({ name, title = name }) => title,
-    show: ({ name, title = name }) => (
-      <Anchor component={Link} href={addressOf(name)} fw={550}>
-        {title}
-      </Anchor>
-    ),
+    link: ({ name }) => addressOf(name),
   },
   { key: "kind", head: say("services.kind"), text: ({ kind }) => say(`services.kind.${kind}`) },
-  { key: "address", head: say("services.address"), text: ({ address }) => address },
+  { key: "address", head: say("services.address") },
   {
     key: "offered",
     head: say("services.state"),
     text: ({ offered }) => say(offered ? "services.on" : "services.off"),
-    show: ({ offered }) => (
-      <StatusBadge tone={offered ? "ready" : "unknown"}>
-        {say(offered ? "services.on" : "services.off")}
-      </StatusBadge>
-    ),
+    tone: ({ offered }) => (offered ? "ready" : "unknown"),
   },
 ];

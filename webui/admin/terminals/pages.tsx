@@ -3,8 +3,6 @@ import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 import { terminalUrl } from "../parts/urls.ts";
 
-const TerminalsPage = lazySection(() => import("./terminals.tsx").then((file) => file.TerminalsPage));
-
 /**
  * Returns the URL of a device's terminal. A device's name begins with its terminal's name, as in
  * `hall/serial-line`.
@@ -45,6 +43,6 @@ export const terminalPages: readonly ConsolePage[] = [
         at: terminalOfDevice,
       },
     ],
-    Page: TerminalsPage,
+    Page: lazySection(() => import("./terminals.tsx").then((file) => file.TerminalsPage)),
   },
 ];

@@ -49,11 +49,7 @@ export function UnassignedDevices({ terminals }: { readonly terminals: readonly 
           choose={setSelected}
         />
       ))}
-      <Aside
-        title={say("admin.plugged-in.use")}
-        opened={selected !== undefined}
-        close={() => setSelected(undefined)}
-      >
+      <Aside title={say("admin.plugged-in.use")} close={() => setSelected(undefined)}>
         {selected && (
           <Stack>
             {terminals.map(({ name }) => (

@@ -74,9 +74,7 @@ const shortDeviceNameOf = (name: string): string => name.slice(name.indexOf("/")
 function RemoveDeviceButton({ terminal, device }: { readonly terminal: string; readonly device: string }) {
   const { say } = useWords();
   const params = { terminal, device };
-  const remove = useApiAction("DELETE /api/v1/terminals/{terminal}/devices/{device}", {
-    params,
-  });
+  const remove = useApiAction("DELETE /api/v1/terminals/{terminal}/devices/{device}", { params });
   return (
     <>
       <ProblemNotice error={remove.error} />

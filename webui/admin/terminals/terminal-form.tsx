@@ -1,8 +1,7 @@
 // Form for a terminal: its name and the printers that it serves.
-import { Group, Text } from "@mantine/core";
+import { Text } from "@mantine/core";
 import { useFields } from "../../shared/fields.ts";
-import { Form, SubmitButton } from "../../shared/form.tsx";
-import { useState } from "react";
+import { FormFoot } from "../../shared/form.tsx";
 import type { PluggedInView } from "../../../daemon/features/terminals/routes/readers.ts";
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
 import { useAction } from "../../shared/actions.ts";
@@ -10,7 +9,7 @@ import { callApi } from "../../shared/api.ts";
 import { maxItemsOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useWords } from "../../shared/words.tsx";
-import { ProblemOrConflict } from "../parts/conflict.tsx";
+import { VersionedForm } from "../parts/conflict.tsx";
 import { NameInput } from "../parts/name-input.tsx";
 import { RemoveButton } from "../parts/remove.tsx";
 import { PrintersSelect } from "../printers/printers-select.tsx";
@@ -22,22 +21,19 @@ interface Props {
   /** The printer that a new terminal begins with. */
   readonly printer?: string;
   readonly done: (name: string) => void;
-  /** Reloads the form with the data now stored on the box. */
-  readonly anew?: () => void;
 }
 
-export function TerminalForm({ terminal, device, printer, done, anew }: Props) {
+export function TerminalForm({ terminal, device, printer, done }: Props) {
   const { say, printerName } = useWords();
   const form = useFields({
     name: terminal?.name ?? "",
     printers: terminal?.printers ?? (printer ? [printer] : []),
   });
   const { name, printers } = form.values;
-  const [version] = useState(terminal?.version ?? 0);
-  const action = useAction(
-    async (baseVersion: number) => {
+  const save = useAction(
+    async (version: number) => {
       const params = { terminal: name };
-      await callApi("PUT /api/v1/terminals/{terminal}", { params, body: { printers, version: baseVersion } });
+      await callApi("PUT /api/v1/terminals/{terminal}", { params, body: { printers, version } });
       if (!device) return;
       const { driver, vendorId, productId, serialNumber, port } = device;
       const body = { driver, vendorId, productId, ...omitUndefined({ serialNumber, port }) };
@@ -46,7 +42,18 @@ export function TerminalForm({ terminal, device, printer, done, anew }: Props) {
     () => done(name),
   );
   return (
-    <Form action={action} isReady={printers.length > 0} onSubmit={() => action.mutate(version)}>
+    <VersionedForm
+      action={save}
+      isReady={printers.length > 0}
+      stored={terminal}
+      compared={[
+        {
+          label: say("admin.page.printers"),
+          mine: printers.map(printerName).join(", "),
+          theirs: terminal?.printers.map(printerName).join(", ") ?? "",
+        },
+      ]}
+    >
       {terminal && device && <Text fw={550}>{name}</Text>}
       {!terminal && <NameInput {...form.bind("name")} hint={say("admin.terminal.name.hint")} />}
       <PrintersSelect
@@ -55,25 +62,13 @@ export function TerminalForm({ terminal, device, printer, done, anew }: Props) {
         printers={printers}
         change={form.set("printers")}
       />
-      <ProblemOrConflict
-        error={action.error}
-        fields={[
-          {
-            label: say("admin.page.printers"),
-            mine: printers.map(printerName).join(", "),
-            theirs: terminal?.printers.map(printerName).join(", ") ?? "",
-          },
-        ]}
-        keep={() => terminal && action.mutate(terminal.version)}
-        take={() => anew?.()}
-      />
-      <Group>
-        <SubmitButton variant={terminal && !device ? "default" : "filled"}>
-          {say(device ? "admin.plugged-in.use" : terminal ? "page.save" : "admin.terminals.add")}
-        </SubmitButton>
+      <FormFoot
+        label={say(device ? "admin.plugged-in.use" : terminal ? "page.save" : "admin.terminals.add")}
+        variant={terminal && !device ? "default" : "filled"}
+      >
         {terminal && !device && <RemoveTerminalButton terminal={terminal} done={() => done(name)} />}
-      </Group>
-    </Form>
+      </FormFoot>
+    </VersionedForm>
   );
 }
 

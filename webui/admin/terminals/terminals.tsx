@@ -1,9 +1,6 @@
 // Terminals page: lists the stations where users present their cards, with each one's printers and paired
 // screens.
-import { Anchor } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useMemo } from "react";
-import { Link } from "wouter";
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
 import { AddButton } from "../../shared/buttons.tsx";
 import { RelativeTime } from "../../shared/relative-time.tsx";
@@ -25,8 +22,6 @@ export function TerminalsPage() {
   const { say } = words;
   const { data: terminals, error } = useQuery(terminalsQuery);
   const aside = useAside();
-  const { addressOf } = aside;
-  const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
   const selected = terminals?.find(({ name }) => name === aside.open);
   if (error && !terminals) return <LoadError error={error} />;
   return (
@@ -37,7 +32,7 @@ export function TerminalsPage() {
       <UnassignedDevices terminals={terminals ?? []} />
       <DataTable
         name={say("admin.page.terminals")}
-        columns={columns}
+        columns={buildColumns(words, aside.addressOf)}
         rows={terminals}
         keyOf={({ name }) => name}
         empty={{ title: say("admin.terminals.none"), hint: say("admin.terminals.none.hint") }}
@@ -45,11 +40,11 @@ export function TerminalsPage() {
       <Aside title={say("admin.terminals.add")} opened={aside.adding} close={aside.close}>
         <TerminalForm done={aside.show} />
       </Aside>
-      <Aside title={selected?.name ?? ""} opened={selected !== undefined} close={aside.close}>
+      <Aside title={selected?.name ?? ""} close={aside.close}>
         {selected && (
           <>
             <ReloadableForm key={selected.name}>
-              {(reload) => <TerminalForm terminal={selected} done={aside.close} anew={reload} />}
+              <TerminalForm terminal={selected} done={aside.close} />
             </ReloadableForm>
             <TerminalDevices terminal={selected} />
             <TerminalScreens key={`${selected.name} screens`} terminal={selected.name} />
@@ -68,16 +63,7 @@ function buildColumns(
   addressOf: AsideControls["addressOf"],
 ): Column<TerminalView>[] {
   return [
-    {
-      key: "name",
-      head: say("admin.name"),
-      text: ({ name }) => name,
-      show: ({ name }) => (
-        <Anchor component={Link} href={addressOf(name)} fw={550}>
-          {name}
-        </Anchor>
-      ),
-    },
+    { key: "name", head: say("admin.name"), link: ({ name }) => addressOf(name) },
     {
       key: "printers",
       head: say("admin.page.printers"),

@@ -7,7 +7,6 @@ import { LoadError } from "../../shared/states.tsx";
 import { TillList } from "./tills.tsx";
 import { Box } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useMemo } from "react";
 import { useSearchParams } from "wouter";
 import type { TillLineView } from "../../../daemon/features/tills/routes.ts";
 import { formatSpan } from "../../../daemon/words/format.ts";
@@ -18,8 +17,7 @@ import { Allowed } from "../parts/permissions.tsx";
 import { tillsQuery } from "./desk.tsx";
 
 export function ClosingsPage() {
-  const words = useWords();
-  const { say } = words;
+  const { say } = useWords();
   const [search, setSearch] = useSearchParams();
   const { data: tillList } = useQuery(tillsQuery);
   const till = search.get("till") ?? tillList?.tills[0]?.name;
@@ -28,7 +26,6 @@ export function ClosingsPage() {
     query: { closings: "true", limit: 1_000 },
     enabled: till !== undefined,
   });
-  const columns = useMemo(() => buildColumns(words), [words]);
   if (error && !data) return <LoadError error={error} />;
   const year = new Date().getFullYear();
   return (
@@ -42,7 +39,7 @@ export function ClosingsPage() {
       </PageHead>
       <DataTable
         name={say("admin.page.closings")}
-        columns={columns}
+        columns={buildColumns}
         rows={tillList && tillList.tills.length === 0 ? [] : data?.lines}
         keyOf={({ id }) => id}
         empty={{ title: say("till.closings.none"), hint: say("till.closings.none.hint") }}

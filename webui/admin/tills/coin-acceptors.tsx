@@ -54,11 +54,7 @@ export function CoinAcceptors({ tills }: { readonly tills: readonly TillView[] }
           ))}
         </Stack>
       ))}
-      <Aside
-        title={say("coins.count")}
-        opened={selectedTill !== undefined}
-        close={() => setSelectedName(undefined)}
-      >
+      <Aside title={say("coins.count")} close={() => setSelectedName(undefined)}>
         {selectedTill && (
           <CountForm key={selectedTill.name} till={selectedTill} close={() => setSelectedName(undefined)} />
         )}

@@ -8,37 +8,24 @@ import { Form, FormFoot } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useWords } from "../../shared/words.tsx";
-import { Aside } from "../parts/drawer.tsx";
 
 const paymentForms = ["cash", "cheque", "card"] as const;
 type Amounts = Partial<Record<(typeof paymentForms)[number], number | undefined>>;
 
 interface Props {
   readonly till: TillView;
-  readonly opened: boolean;
+
   readonly close: () => void;
 }
 
-const omitBlankAmounts = (amounts: Amounts): Partial<Record<(typeof paymentForms)[number], number>> =>
-  Object.fromEntries(Object.entries(amounts).filter(([, amount]) => amount !== undefined));
-
-/** Drawer with the form that takes money out of a till for the accountant. */
-export function DepositDrawer({ till, opened, close }: Props) {
-  const { say } = useWords();
-  return (
-    <Aside title={say("till.empty")} opened={opened} close={close}>
-      <DepositForm till={till} close={close} />
-    </Aside>
-  );
-}
-
-function DepositForm({ till, close }: Omit<Props, "opened">) {
+/** Form that takes money out of a till for the accountant. */
+export function DepositForm({ till, close }: Props) {
   const { say } = useWords();
   const initialAmounts: Amounts = { cash: till.beyond, cheque: till.held.cheque, card: till.held.card };
   const form = useFields(initialAmounts);
   const action = useApiAction(
     "POST /api/v1/tills/{till}/deposits",
-    (body: Amounts) => ({ params: { till: till.name }, body: omitBlankAmounts(body) }),
+    (body: Amounts) => ({ params: { till: till.name }, body: omitUndefined(body) }),
     close,
   );
   return (
@@ -58,18 +45,8 @@ function DepositForm({ till, close }: Omit<Props, "opened">) {
   );
 }
 
-/** Drawer with the form that counts a till. */
-export function TillCountDrawer({ till, opened, close }: Props) {
-  const { say } = useWords();
-  return (
-    <Aside title={say("till.count")} opened={opened} close={close}>
-      <CountForm till={till} />
-    </Aside>
-  );
-}
-
 /** Form for the amount counted in a till. It hides the expected sum until the cashier has counted. */
-function CountForm({ till }: Pick<Props, "till">) {
+export function CountForm({ till }: Pick<Props, "till">) {
   const { say, money } = useWords();
   const float = till.open?.float ?? 0;
   const form = useFields({ amounts: {} as Amounts, left: float as number | undefined });
@@ -79,7 +56,7 @@ function CountForm({ till }: Pick<Props, "till">) {
     "POST /api/v1/tills/{till}/count",
     (body: Amounts & { left?: number | undefined }) => ({
       params: { till: till.name },
-      body: { ...omitBlankAmounts(body), ...omitUndefined({ left: body.left }) },
+      body: omitUndefined(body),
     }),
   );
   const counted = paymentForms.reduce((sum, kind) => sum + (amounts[kind] ?? 0), 0);

@@ -1,9 +1,8 @@
 // The cash desk page, built to serve waiting customers quickly: the cashier reads a card or types a name,
 // types the amount, and presses Enter.
-import { Alert, Anchor, Button, SimpleGrid, Stack } from "@mantine/core";
+import { Alert, Anchor, SimpleGrid, Stack } from "@mantine/core";
 import { IconCashRegister, IconCoins } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
 import { useSearchParams } from "wouter";
 import type { TillView } from "../../../daemon/features/tills/routes.ts";
 import { useApiAction } from "../../shared/actions.ts";
@@ -16,11 +15,12 @@ import { apiQuery } from "../../shared/queries.ts";
 import { useSession } from "../../shared/session.tsx";
 import { Hint, LoadError } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { AsideButton } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
 import { CoinAcceptors } from "./coin-acceptors.tsx";
-import { DepositDrawer, TillCountDrawer } from "./count.tsx";
+import { CountForm, DepositForm } from "./count.tsx";
 import { TillPayment } from "./payment.tsx";
 import { LastReceipts } from "./receipts.tsx";
 import { TillList } from "./tills.tsx";
@@ -88,21 +88,14 @@ function OpenTill({ till }: { readonly till: TillView }) {
 
 function ClosingButtons({ till }: { readonly till: TillView }) {
   const { say } = useWords();
-  const [form, setForm] = useState<"count" | "empty">();
   return (
     <>
-      <Button variant="default" onClick={() => setForm("empty")}>
-        {say("till.empty")}
-      </Button>
-      <Button
-        variant="default"
-        leftSection={<IconCashRegister size={18} aria-hidden />}
-        onClick={() => setForm("count")}
-      >
-        {say("till.count")}
-      </Button>
-      <DepositDrawer till={till} opened={form === "empty"} close={() => setForm(undefined)} />
-      <TillCountDrawer till={till} opened={form === "count"} close={() => setForm(undefined)} />
+      <AsideButton label={say("till.empty")}>
+        {(close) => <DepositForm till={till} close={close} />}
+      </AsideButton>
+      <AsideButton label={say("till.count")} leftSection={<IconCashRegister size={18} aria-hidden />}>
+        <CountForm till={till} />
+      </AsideButton>
     </>
   );
 }

@@ -2,9 +2,6 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const CashDeskPage = lazySection(() => import("./desk.tsx").then((file) => file.CashDeskPage), 480);
-const ClosingsPage = lazySection(() => import("./closings.tsx").then((file) => file.ClosingsPage));
-
 export const tillPages: readonly ConsolePage[] = [
   {
     at: "/admin/cash-desk",
@@ -13,7 +10,7 @@ export const tillPages: readonly ConsolePage[] = [
     permissions: ["money.add"],
     help: "cash-desk",
     fixes: [{ codes: ["coins-unclaimed"], label: "admin.fix.coins" }],
-    Page: CashDeskPage,
+    Page: lazySection(() => import("./desk.tsx").then((file) => file.CashDeskPage), 480),
   },
   {
     at: "/admin/cash-desk/closings",
@@ -22,6 +19,6 @@ export const tillPages: readonly ConsolePage[] = [
     permissions: ["tills.see"],
     help: "cash-desk#closings",
     fixes: [],
-    Page: ClosingsPage,
+    Page: lazySection(() => import("./closings.tsx").then((file) => file.ClosingsPage)),
   },
 ];

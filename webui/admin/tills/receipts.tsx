@@ -84,18 +84,10 @@ export function LastReceipts({ till }: { readonly till: TillView }) {
         </Text>
       )}
       <ProblemNotice error={issue.error ?? mail.error ?? undo.error ?? searchResult.error} />
-      <Aside
-        title={say("till.receipt")}
-        opened={issuedReceipt !== undefined}
-        close={() => setIssuedReceipt(undefined)}
-      >
+      <Aside title={say("till.receipt")} close={() => setIssuedReceipt(undefined)}>
         {issuedReceipt && <PrintableReceipt receipt={issuedReceipt} />}
       </Aside>
-      <Aside
-        title={say("till.undo")}
-        opened={receiptToReverse !== undefined}
-        close={() => setReceiptToReverse(undefined)}
-      >
+      <Aside title={say("till.undo")} close={() => setReceiptToReverse(undefined)}>
         {receiptToReverse && (
           <ReversalForm
             receipt={receiptToReverse}

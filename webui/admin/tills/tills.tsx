@@ -46,7 +46,6 @@ export function TillList({ tills }: { readonly tills: readonly TillView[] }) {
       ))}
       <Aside
         title={say(selected === "new" ? "till.add" : "till.change")}
-        opened={selected !== undefined}
         close={() => setSelected(undefined)}
       >
         {selected !== undefined && (

@@ -1,7 +1,6 @@
 // Imports vouchers from another program. The administrator checks the columns and totals in a preview before
 // any voucher becomes valid.
 import { Alert, Button, Group, Stack, Table } from "@mantine/core";
-import type { Answer } from "../../shared/api.ts";
 import { SelectField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { useState } from "react";
@@ -28,43 +27,39 @@ interface Upload {
   readonly preview: VoucherListPreview;
 }
 
-type ImportedBatch = Answer<"POST /api/v1/vouchers/file">;
-
-const uploadWithChoices = (url: string, { file, columns, dates, creditAs }: ListChoices): Promise<unknown> =>
-  uploadList(url, file, {
-    ...(columns === undefined ? {} : { columns }),
-    ...(dates === "list" ? {} : { dates }),
-    ...(creditAs ? { creditAs } : {}),
-  });
+const toQuery = ({ columns, dates, creditAs }: ListChoices) => ({
+  columns,
+  creditAs,
+  dates: dates === "list" ? undefined : dates,
+});
 
 export function VoucherImport() {
   const { say } = useWords();
   const [upload, setUpload] = useState<Upload>();
   const form = useFields({ creditAs: undefined as CreditOrigin | undefined });
   const { creditAs } = form.values;
-  const previewMutation = useAction(
+  const read = useAction(
     async (choices: ListChoices) =>
       setUpload({
         choices,
-        preview: (await uploadWithChoices("/api/v1/vouchers/preview", choices)) as VoucherListPreview,
+        preview: await uploadList("POST /api/v1/vouchers/preview", choices.file, toQuery(choices)),
       }),
     { refetch: false },
   );
-  const importMutation = useAction(
-    async (choices: ListChoices) =>
-      (await uploadWithChoices("/api/v1/vouchers/file", choices)) as ImportedBatch,
+  const bringIn = useAction((choices: ListChoices) =>
+    uploadList("POST /api/v1/vouchers/file", choices.file, toQuery(choices)),
   );
-  if (importMutation.data)
+  if (bringIn.data)
     return (
       <Alert color="green" role="status">
-        {say("voucher.brought", { n: importMutation.data.batch.count })}
+        {say("voucher.brought", { n: bringIn.data.batch.count })}
       </Alert>
     );
   if (!upload)
     return (
       <Stack>
-        <ListUpload bring={(file) => previewMutation.mutate({ file, dates: "list" })} />
-        <ProblemNotice error={previewMutation.error} />
+        <ListUpload bring={(file) => read.mutate({ file, dates: "list" })} />
+        <ProblemNotice error={read.error} />
       </Stack>
     );
   const { choices, preview } = upload;
@@ -74,10 +69,15 @@ export function VoucherImport() {
         columns={preview.columns}
         fields={fields}
         labelOf={(field) => say(`import.voucher.${field}`)}
-        choose={(mapping) => previewMutation.mutate({ ...choices, columns: mapping.join(",") })}
+        choose={(mapping) => read.mutate({ ...choices, columns: mapping.join(",") })}
       />
       {preview.columns.some(({ field }) => field === "ends") && (
-        <DateOrder value={choices.dates} change={(dates) => previewMutation.mutate({ ...choices, dates })} />
+        <SelectField
+          label={say("import.voucher.dates")}
+          data={dateOrders.map((value) => ({ value, label: say(`import.voucher.dates.${value}`) }))}
+          value={choices.dates}
+          change={(dates) => read.mutate({ ...choices, dates })}
+        />
       )}
       {preview.count > 0 && <VoucherTotals preview={preview} />}
       <RefusedRows rows={preview.problems} count={preview.refusedInAll} />
@@ -87,29 +87,17 @@ export function VoucherImport() {
         origins={listedCreditOrigins}
         {...form.bind("creditAs")}
       />
-      <ProblemNotice error={previewMutation.error ?? importMutation.error} />
+      <ProblemNotice error={read.error ?? bringIn.error} />
       <Group>
         <Button
-          disabled={preview.count === 0 || previewMutation.isPending || !creditAs}
-          loading={importMutation.isPending}
-          onClick={() => importMutation.mutate({ ...choices, creditAs })}
+          disabled={preview.count === 0 || read.isPending || !creditAs}
+          loading={bringIn.isPending}
+          onClick={() => bringIn.mutate({ ...choices, creditAs })}
         >
           {say("voucher.bring.go", { n: preview.count })}
         </Button>
       </Group>
     </Stack>
-  );
-}
-
-function DateOrder({ value, change }: { readonly value: string; readonly change: (order: string) => void }) {
-  const { say } = useWords();
-  return (
-    <SelectField
-      label={say("import.voucher.dates")}
-      value={value}
-      data={dateOrders.map((order) => ({ value: order, label: say(`import.voucher.dates.${order}`) }))}
-      change={change}
-    />
   );
 }
 

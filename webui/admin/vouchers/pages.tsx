@@ -2,8 +2,6 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const VouchersPage = lazySection(() => import("./vouchers.tsx").then((file) => file.VouchersPage));
-
 export const voucherPages: readonly ConsolePage[] = [
   {
     at: "/admin/vouchers",
@@ -13,6 +11,6 @@ export const voucherPages: readonly ConsolePage[] = [
     service: "vouchers",
     help: "vouchers",
     fixes: [],
-    Page: VouchersPage,
+    Page: lazySection(() => import("./vouchers.tsx").then((file) => file.VouchersPage)),
   },
 ];

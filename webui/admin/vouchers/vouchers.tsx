@@ -6,7 +6,7 @@ import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { maximumOf } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
 import { IconDownload, IconUpload } from "@tabler/icons-react";
-import { useMemo, useState } from "react";
+import { useMemo } from "react";
 import type { VoucherBatchView } from "../../../daemon/features/vouchers/routes.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
@@ -15,7 +15,7 @@ import { LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { CreditOriginInput, type NewCreditOrigin, newCreditOrigins } from "../parts/credit-origin.tsx";
-import { Aside, useAside } from "../parts/drawer.tsx";
+import { Aside, AsideButton, useAside } from "../parts/drawer.tsx";
 import { ExpiryInput } from "../parts/expiry-input.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { VoucherImport } from "./import-vouchers.tsx";
@@ -29,7 +29,7 @@ export function VouchersPage() {
   const cancelBatch = useApiAction("DELETE /api/v1/vouchers/{batch}", (batch: string) => ({
     params: { batch },
   }));
-  const [isImporting, setImporting] = useState(false);
+
   const columns = useMemo(
     () => buildColumns(words, (batch) => cancelBatch.mutate(batch)),
     [words, cancelBatch.mutate],
@@ -38,13 +38,13 @@ export function VouchersPage() {
   return (
     <>
       <PageHead title={say("admin.page.vouchers")} hint={say("voucher.hint")}>
-        <Button
-          variant="default"
+        <AsideButton
+          label={say("voucher.bring")}
           leftSection={<IconUpload size={18} aria-hidden />}
-          onClick={() => setImporting(true)}
+          width={560}
         >
-          {say("voucher.bring")}
-        </Button>
+          <VoucherImport />
+        </AsideButton>
         <Button onClick={aside.add}>{say("voucher.add")}</Button>
       </PageHead>
       <ProblemNotice error={cancelBatch.error} />
@@ -57,9 +57,6 @@ export function VouchersPage() {
       />
       <Aside title={say("voucher.add")} opened={aside.adding} close={aside.close}>
         <BatchForm />
-      </Aside>
-      <Aside title={say("voucher.bring")} opened={isImporting} close={() => setImporting(false)} size={560}>
-        <VoucherImport />
       </Aside>
     </>
   );
@@ -129,7 +126,7 @@ function buildColumns(
   cancelBatch: (batch: string) => void,
 ): Column<VoucherBatchView>[] {
   return [
-    { key: "title", head: say("voucher.purpose"), text: ({ title }) => title },
+    { key: "title", head: say("voucher.purpose") },
     {
       key: "origin",
       appended: true,
@@ -167,7 +164,6 @@ function buildColumns(
       key: "acts",
       head: say("voucher.acts"),
       act: true,
-      text: () => "",
       show: ({ id, ended, imported }) => (
         <Group gap="xs" wrap="nowrap" justify="flex-end">
           {!imported && !ended && <SheetsLink batch={id} size="xs" variant="default" />}

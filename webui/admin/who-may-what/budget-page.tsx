@@ -170,11 +170,7 @@ function BudgetActs({ budget }: Props) {
         </MoreMenu>
       )}
       <ProblemNotice error={remove.error} />
-      <Aside
-        title={act ? `${say(`budget.${act}`)} · ${budget.title}` : ""}
-        opened={act !== undefined}
-        close={close}
-      >
+      <Aside title={act ? `${say(`budget.${act}`)} · ${budget.title}` : ""} close={close}>
         {act && <AllocationForm budget={budget} act={act} close={close} />}
       </Aside>
     </>

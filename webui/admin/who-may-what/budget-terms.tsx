@@ -1,8 +1,10 @@
 // The terms of a budget, each edited separately: who is in charge, when it pays, its refill, its warning and
 // its code.
-import { NativeSelect, Switch, Text } from "@mantine/core";
+import { Text } from "@mantine/core";
 import type { BudgetView } from "../../../daemon/features/who-may-what/routes/budgets.ts";
 import { callApi } from "../../shared/api.ts";
+import { NativeSelectField, SwitchField } from "../../shared/choices.tsx";
+import { bindParts } from "../../shared/fields.ts";
 import { TextField } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
@@ -66,9 +68,7 @@ export function BudgetTerms({ budget }: Props) {
             format={(isOn) => say(isOn ? "fact.yes" : "fact.no")}
             {...saving<boolean>(term)}
           >
-            {(isOn, change) => (
-              <Switch label={say(`budget.terms.${term}`)} checked={isOn} onChange={() => change(!isOn)} />
-            )}
+            {(bound) => <SwitchField label={say(`budget.terms.${term}`)} {...bound} />}
           </ValueFact>
         ))}
         <ValueFact<number | null>
@@ -77,7 +77,7 @@ export function BudgetTerms({ budget }: Props) {
           format={(amount) => (amount === null ? "" : money(amount))}
           {...saving<number | null>("warnBelow")}
         >
-          {(_, change) => (
+          {({ change }) => (
             <MoneyInput
               aria-label={say("budget.terms.warn")}
               first={budget.warnBelow}
@@ -91,11 +91,10 @@ export function BudgetTerms({ budget }: Props) {
           format={String}
           {...saving<string>("code")}
         >
-          {(code, change) => (
+          {(bound) => (
             <TextField
               aria-label={say("budget.terms.code")}
-              value={code}
-              change={change}
+              {...bound}
               maxLength={maxLengthOf("PATCH /api/v1/budgets/{kind}/{name}", "code")}
             />
           )}
@@ -116,7 +115,7 @@ function HeadFact({ budget: { kind, name, manager = "", managerName = "", versio
       version={version}
       save={mayChange ? (login) => saveUnit(kind, name, { manager: login }) : undefined}
     >
-      {(login, change) => (
+      {({ value: login, change }) => (
         <>
           <PersonSelect
             label={say("budget.manager")}
@@ -144,7 +143,7 @@ function RefillFact({ budget }: Props) {
       isValid={({ way, amount = 0 }) => way === "never" || amount > 0}
       {...useSaving(budget)("refill", toRefill)}
     >
-      {(values, change) => (
+      {({ value: values, change }) => (
         <>
           <RefillFields values={values} change={change} />
           {values.way !== "never" && !budget.refill && <Text size="sm">{say("budget.refill.first")}</Text>}
@@ -163,21 +162,20 @@ function RefillFields({
 }) {
   const { say } = useWords();
   const { way, span, amount, ceiling } = values;
+  const bind = bindParts(values, change);
   return (
     <>
-      <NativeSelect
+      <NativeSelectField
         label={say("budget.refill")}
-        value={way}
+        {...bind("way")}
         data={ways.map((value) => ({ value, label: say(`budget.refill.${value}`) }))}
-        onChange={(event) => change({ ...values, way: event.currentTarget.value as typeof way })}
       />
       {way !== "never" && (
         <>
-          <NativeSelect
+          <NativeSelectField
             label={say("budget.refill.span")}
-            value={span}
+            {...bind("span")}
             data={quotaSpans.map((value) => ({ value, label: say(`budget.each.${value}`) }))}
-            onChange={(event) => change({ ...values, span: event.currentTarget.value as typeof span })}
           />
           <MoneyInput
             label={say("budget.refill.amount")}

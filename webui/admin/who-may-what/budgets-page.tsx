@@ -1,7 +1,7 @@
 // The console's list of budgets. It also offers to convert quotas of money into budgets.
 import { Button, Group, Select, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useMemo, useState } from "react";
+import { useState } from "react";
 import { Link, Redirect } from "wouter";
 import type { BudgetView } from "../../../daemon/features/who-may-what/routes/budgets.ts";
 import { isRunningOut } from "../../shared/budget-balance.tsx";
@@ -21,11 +21,9 @@ import { budgetsQuery, budgetUrl } from "./budget-queries.ts";
 const maxOffers = 20;
 
 export function BudgetsPage() {
-  const words = useWords();
-  const { say } = words;
+  const { say } = useWords();
   const { data, error } = useQuery(budgetsQuery);
   const aside = useAside();
-  const columns = useMemo(() => buildColumns(words), [words]);
   if (error && !data) return <LoadError error={error} />;
   if (aside.open !== undefined) return <Redirect to={budgetUrl(aside.open)} replace />;
   return (
@@ -43,7 +41,7 @@ export function BudgetsPage() {
       <Stack>
         <DataTable
           name={say("admin.page.budgets")}
-          columns={columns}
+          columns={buildColumns}
           rows={data?.budgets}
           keyOf={({ purse }) => purse}
           isUrgent={isRunningOut}
@@ -101,7 +99,7 @@ const buildColumns = ({ say, money }: Words): Column<BudgetView>[] => [
     spare: true,
   },
   { key: "manager", head: say("budget.manager"), text: ({ managerName = "" }) => managerName },
-  { key: "code", head: say("budget.head.code"), text: ({ code = "" }) => code, spare: true },
+  { key: "code", head: say("budget.head.code"), spare: true },
 ];
 
 /** Offers the departments and activities that have no budget yet. */

@@ -67,9 +67,8 @@ function PlanForm({ group, plan, close }: PlanFormProps) {
         <SelectField
           w={160}
           label={say("grant.span")}
-          value={span}
           data={quotaSpans.map((value) => ({ value, label: say(`quota.span.${value}`) }))}
-          change={(value) => form.setFieldValue("span", quotaSpans.find((each) => each === value) ?? span)}
+          {...form.bind("span")}
         />
       </Group>
       <SwitchField label={say("grant.adds")} {...form.bind("adds")} />

@@ -2,19 +2,6 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage, RecordPage } from "../parts/console-page.ts";
 
-const CardsPage = lazySection(() => import("./cards/page.tsx").then((file) => file.CardsPage));
-const ExceptionsPage = lazySection(() =>
-  import("./cards/exceptions.tsx").then((file) => file.ExceptionsPage),
-);
-const LimitChangesPage = lazySection(() =>
-  import("../reports/audit.tsx").then((file) => file.LimitChangesPage),
-);
-const QuotasPage = lazySection(() => import("./quota-list.tsx").then((file) => file.QuotasPage));
-const BudgetPage = lazySection(() => import("./budget-page.tsx").then((file) => file.BudgetPage));
-const BudgetsPage = lazySection(() => import("./budgets-page.tsx").then((file) => file.BudgetsPage));
-const RightsPage = lazySection(() => import("./rights.tsx").then((file) => file.RightsPage));
-const RulesPage = lazySection(() => import("./rules.tsx").then((file) => file.RulesPage));
-
 export const groupPages: readonly ConsolePage[] = [
   {
     at: "/admin/who-may-what",
@@ -23,7 +10,7 @@ export const groupPages: readonly ConsolePage[] = [
     permissions: ["people.see"],
     help: "who-may-what",
     fixes: [],
-    Page: CardsPage,
+    Page: lazySection(() => import("./cards/page.tsx").then((file) => file.CardsPage)),
   },
   {
     at: "/admin/exceptions",
@@ -32,7 +19,7 @@ export const groupPages: readonly ConsolePage[] = [
     permissions: ["people.see"],
     help: "who-may-what#exceptions",
     fixes: [],
-    Page: ExceptionsPage,
+    Page: lazySection(() => import("./cards/exceptions.tsx").then((file) => file.ExceptionsPage)),
   },
 ];
 
@@ -44,7 +31,7 @@ export const limitPages: readonly ConsolePage[] = [
     permissions: ["prices.change"],
     help: "rules#rules",
     fixes: [],
-    Page: RulesPage,
+    Page: lazySection(() => import("./rules.tsx").then((file) => file.RulesPage)),
   },
   {
     at: "/admin/rights",
@@ -53,7 +40,7 @@ export const limitPages: readonly ConsolePage[] = [
     permissions: ["prices.change"],
     help: "rules#rights",
     fixes: [],
-    Page: RightsPage,
+    Page: lazySection(() => import("./rights.tsx").then((file) => file.RightsPage)),
   },
   {
     at: "/admin/quotas",
@@ -62,7 +49,7 @@ export const limitPages: readonly ConsolePage[] = [
     permissions: ["prices.change"],
     help: "rules#quotas",
     fixes: [],
-    Page: QuotasPage,
+    Page: lazySection(() => import("./quota-list.tsx").then((file) => file.QuotasPage)),
   },
   {
     at: "/admin/limit-changes",
@@ -71,7 +58,7 @@ export const limitPages: readonly ConsolePage[] = [
     permissions: ["audit.see"],
     help: "who-may-what#history",
     fixes: [],
-    Page: LimitChangesPage,
+    Page: lazySection(() => import("../reports/audit.tsx").then((file) => file.LimitChangesPage)),
   },
 ];
 
@@ -83,10 +70,15 @@ export const budgetPages: readonly ConsolePage[] = [
     permissions: ["reports.see"],
     help: "budgets#budget",
     fixes: [],
-    Page: BudgetsPage,
+    Page: lazySection(() => import("./budgets-page.tsx").then((file) => file.BudgetsPage)),
   },
 ];
 
 export const budgetRecords: readonly RecordPage[] = [
-  { at: "/admin/budgets/:name", permissions: ["reports.see"], help: "budgets#budget", Page: BudgetPage },
+  {
+    at: "/admin/budgets/:name",
+    permissions: ["reports.see"],
+    help: "budgets#budget",
+    Page: lazySection(() => import("./budget-page.tsx").then((file) => file.BudgetPage)),
+  },
 ];

@@ -1,5 +1,4 @@
 // Lists all quotas. Each leads to the page of its owner, where it is set.
-import { useMemo } from "react";
 import type { QuotaView } from "../../../daemon/features/who-may-what/routes/quotas.ts";
 import { useApi } from "../../shared/queries.ts";
 import { LoadError } from "../../shared/states.tsx";
@@ -11,17 +10,15 @@ import { accountUrl } from "../parts/urls.ts";
 import { describeLimits } from "./quota-words.ts";
 
 export function QuotasPage() {
-  const words = useWords();
-  const { say } = words;
+  const { say } = useWords();
   const { data, error } = useApi("GET /api/v1/quotas");
-  const columns = useMemo(() => buildColumns(words), [words]);
   if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.quotas")} hint={say("may.quotas.hint")} />
       <DataTable
         name={say("admin.page.quotas")}
-        columns={columns}
+        columns={buildColumns}
         rows={data?.quotas}
         keyOf={({ kind, name }) => `${kind} ${name}`}
         empty={{ title: say("quota.none"), hint: say("may.quotas.none") }}
@@ -36,7 +33,6 @@ function buildColumns(words: Words): Column<QuotaView>[] {
     {
       key: "name",
       head: say("quota.head.who"),
-      text: ({ name }) => name,
       show: ({ kind, name }) => (
         <RowLink to={kind === "user" ? accountUrl(name) : unitUrl(kind, name)}>{name}</RowLink>
       ),

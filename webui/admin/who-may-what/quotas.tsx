@@ -5,7 +5,7 @@ import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { SelectField, SwitchField } from "../../shared/choices.tsx";
 import { type Fields, useFields } from "../../shared/fields.ts";
-import { Form, FormFoot } from "../../shared/form.tsx";
+import { type Bound, Form, FormFoot } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useApi } from "../../shared/queries.ts";
@@ -168,13 +168,7 @@ function QuotaLimitFields({ form }: { readonly form: Fields<QuotaValues> }) {
 const whoPaysChoices = ["cap", "refuse", "credit"] as const;
 export type WhoPays = (typeof whoPaysChoices)[number];
 
-export function WhoPaysChoice({
-  value,
-  change,
-}: {
-  readonly value: WhoPays;
-  readonly change: (value: WhoPays) => void;
-}) {
+export function WhoPaysChoice({ value, change }: Bound<WhoPays>) {
   const { say } = useWords();
   return (
     <Radio.Group label={say("quota.pays")} value={value} onChange={(chosen) => change(chosen as WhoPays)}>
@@ -187,10 +181,8 @@ export function WhoPaysChoice({
   );
 }
 
-interface CountInputProps {
+interface CountInputProps extends Bound<number | undefined> {
   readonly label: string;
-  readonly value: number | undefined;
-  readonly change: (value: number | undefined) => void;
 }
 
 export const CountInput = ({ label, value, change }: CountInputProps) => (

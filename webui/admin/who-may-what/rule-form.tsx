@@ -2,7 +2,7 @@
 import { Group, NumberInput, Select, Text } from "@mantine/core";
 import { CheckboxField, SelectField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
-import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
+import { type Bound, Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { useQuery } from "@tanstack/react-query";
 import { newIdempotencyKey } from "../../shared/api.ts";
 import { maxLengthOf } from "../../shared/limits.ts";
@@ -138,15 +138,7 @@ function buildAction(
   }
 }
 
-function ActionValueInput({
-  act,
-  value,
-  change,
-}: {
-  readonly act: ActionKind;
-  readonly value: string;
-  readonly change: (value: string) => void;
-}) {
+function ActionValueInput({ act, value, change }: Bound<string> & { readonly act: ActionKind }) {
   const { say } = useWords();
   const { data: printers = [] } = useQuery(printersQuery);
   if (act === "suggest" || act === "redirect")

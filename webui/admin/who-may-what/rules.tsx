@@ -92,11 +92,7 @@ export function RulesPage() {
       <Aside title={say("rule.add")} opened={aside.adding} close={aside.close}>
         <RuleForm isSaving={saveRules.isPending} error={saveRules.error} save={save} />
       </Aside>
-      <Aside
-        title={openRule?.title ?? say("rule.change")}
-        opened={openRule !== undefined}
-        close={aside.close}
-      >
+      <Aside title={openRule?.title ?? say("rule.change")} close={aside.close}>
         {openRule && (
           <RuleForm
             key={openRule.id}

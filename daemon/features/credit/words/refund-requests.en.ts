@@ -30,7 +30,6 @@ export const refundRequests = {
   "refunds.document": "Document",
   "refunds.pages": { one: "{n} page of {printed}", other: "{n} pages of {printed}" },
   "refunds.reason": "Their reason",
-  "refunds.decide": "Decide",
   "refunds.decide.pages": "Pages to refund",
   "refunds.decide.reason": "Your answer",
   "refunds.give": "Refund {amount}",

@@ -36,7 +36,6 @@ export const refundRequests: Translation<typeof english> = {
   "refunds.document": "Document",
   "refunds.pages": { one: "{n} page sur {printed}", other: "{n} pages sur {printed}" },
   "refunds.reason": "Motif donné",
-  "refunds.decide": "Décider",
   "refunds.decide.pages": "Pages à rembourser",
   "refunds.decide.reason": "Votre réponse",
   "refunds.give": "Rembourser {amount}",

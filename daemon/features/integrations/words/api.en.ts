@@ -2,7 +2,6 @@
 export const api = {
   "admin.page.api": "API",
   "api.hint": "Programs can do everything this console does.",
-  "api.open": "Read the API",
   "api.raw": "OpenAPI 3.1 description",
   "api.in": "Signing in",
   "api.in.token":

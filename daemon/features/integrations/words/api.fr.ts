@@ -6,7 +6,6 @@ import type { api as english } from "./api.en.ts";
 export const api: Translation<typeof english> = {
   "admin.page.api": "API",
   "api.hint": "Tout ce que fait cette console, un programme peut le faire aussi.",
-  "api.open": "Lire l'API",
   "api.raw": "Description OpenAPI 3.1",
   "api.in": "Connexion",
   "api.in.token":

@@ -51,7 +51,6 @@ export const integrations = {
   "key.seen": "Last used",
   "key.never": "never",
   "key.remove": "Delete",
-  "key.removed": "Key “{name}” deleted",
   "key.maker": "Belongs to",
   "key.state.expired": "Expired",
   "key.state.ended": "Ended with its maker's rights",

@@ -56,7 +56,6 @@ export const integrations: Translation<typeof english> = {
   "key.seen": "Dernière utilisation",
   "key.never": "jamais",
   "key.remove": "Supprimer",
-  "key.removed": "Clé « {name} » supprimée",
   "key.maker": "Appartient à",
   "key.state.expired": "Expirée",
   "key.state.ended": "Arrêtée avec les droits de son auteur",

@@ -1,9 +1,10 @@
 // The sentences about prices: those of everybody, and a group's share of them.
-import { NativeSelect, NumberInput } from "@mantine/core";
+import { NumberInput } from "@mantine/core";
 import type { ReactNode } from "react";
 import { priceTitle } from "../../../../daemon/words/price-names.ts";
 import { foldForSearch } from "../../../../daemon/words/index.ts";
 import { callApi } from "../../../shared/api.ts";
+import { NativeSelectField } from "../../../shared/choices.tsx";
 import { useFields } from "../../../shared/fields.ts";
 import { MoneyInput } from "../../../shared/money-input.tsx";
 import { useWords } from "../../../shared/words.tsx";
@@ -91,9 +92,9 @@ export function ShareWordForm({ card, price }: CardProps & { readonly price?: st
       remove={stored === undefined ? undefined : () => send()}
     >
       {price === undefined && prices.length > 1 && (
-        <NativeSelect
+        <NativeSelectField
           label={say("may.price.profile")}
-          {...form.getInputProps("name")}
+          {...form.bind("name")}
           data={prices.map((each) => ({ value: each.name, label: priceTitle(language, each.name) }))}
         />
       )}

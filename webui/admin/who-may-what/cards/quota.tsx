@@ -1,6 +1,6 @@
 // The sentences about a group's quota, and the form behind their words.
-import { NativeSelect, SimpleGrid } from "@mantine/core";
-import { SwitchField } from "../../../shared/choices.tsx";
+import { SimpleGrid } from "@mantine/core";
+import { NativeSelectField, SwitchField } from "../../../shared/choices.tsx";
 import { useFields } from "../../../shared/fields.ts";
 import type { ReactNode } from "react";
 import type { QuotaView } from "../../../../daemon/features/who-may-what/routes/quotas.ts";
@@ -113,9 +113,9 @@ export function QuotaWordForm({ card, part, offers }: FormProps) {
         </>
       )}
       {shows("span") && (
-        <NativeSelect
+        <NativeSelectField
           label={say("quota.span")}
-          {...form.getInputProps("span")}
+          {...form.bind("span")}
           data={quotaSpans.map((value) => ({ value, label: say(`quota.span.${value}`) }))}
         />
       )}

@@ -1,7 +1,8 @@
 // The sentences about a group's rights, and the form behind their words.
-import { NativeSelect, Radio, Stack } from "@mantine/core";
+import { Radio, Stack } from "@mantine/core";
 import type { ReactNode } from "react";
 import { callApi } from "../../../shared/api.ts";
+import { NativeSelectField } from "../../../shared/choices.tsx";
 import { useFields } from "../../../shared/fields.ts";
 import { LongSelect } from "../../../shared/long-select.tsx";
 import { useWords } from "../../../shared/words.tsx";
@@ -145,9 +146,9 @@ export function RightWordForm({ card, ...first }: FormProps) {
   return (
     <WordForm save={() => send(ticks[mark])} remove={stored === undefined ? undefined : () => send(null)}>
       {first.name === undefined && (
-        <NativeSelect
+        <NativeSelectField
           label={say("may.right.function")}
-          {...form.getInputProps("name")}
+          {...form.bind("name")}
           data={printerFunctions.map((value) => ({ value, label: say(`right.${value}`) }))}
         />
       )}

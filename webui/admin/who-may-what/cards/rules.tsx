@@ -59,7 +59,7 @@ export function RuleDrawer(props: FormProps) {
   const { say } = useWords();
   const { rule, close } = props;
   return (
-    <Aside title={say(rule?.id ? "rule.change" : "rule.add")} opened={rule !== undefined} close={close}>
+    <Aside title={say(rule?.id ? "rule.change" : "rule.add")} close={close}>
       {rule && <RuleLoader {...props} />}
     </Aside>
   );

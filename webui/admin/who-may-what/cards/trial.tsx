@@ -1,11 +1,11 @@
 // "Try with…": what the terminal would answer to a person with a document at a printer, step by step.
-import { Anchor, Group, NativeSelect, NumberInput, SimpleGrid, Text } from "@mantine/core";
+import { Anchor, Group, NumberInput, SimpleGrid, Text } from "@mantine/core";
 import { IconBan, IconCheck, IconQuestionMark, IconX } from "@tabler/icons-react";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useId } from "react";
 import type { TrialView } from "../../../../daemon/features/who-may-what/routes/trial.ts";
 import { callApi } from "../../../shared/api.ts";
-import { CheckboxField } from "../../../shared/choices.tsx";
+import { CheckboxField, NativeSelectField } from "../../../shared/choices.tsx";
 import { useFields } from "../../../shared/fields.ts";
 import { LongSelect } from "../../../shared/long-select.tsx";
 import { derivedKey } from "../../../shared/queries.ts";
@@ -58,9 +58,9 @@ export function Trial({ show }: Props) {
           allowNegative={false}
           hideControls
         />
-        <NativeSelect
+        <NativeSelectField
           label={say("rule.size")}
-          {...form.getInputProps("size")}
+          {...form.bind("size")}
           data={sizes.map((value) => ({ value, label: value.slice(0, 1).toUpperCase() + value.slice(1) }))}
         />
       </SimpleGrid>

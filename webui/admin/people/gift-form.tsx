@@ -1,9 +1,9 @@
-// Drawer that offers the same credit to a selection of users or to a whole unit. It shows the cost first.
+// Form that offers the same credit to a selection of users or to a whole unit. It shows the cost first.
 import { Text } from "@mantine/core";
 import type { Gift, GiftResult } from "../../../daemon/features/credit/routes/gifts.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
-import { callApi, newIdempotencyKey } from "../../shared/api.ts";
+import { type Body, callApi, newIdempotencyKey } from "../../shared/api.ts";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot } from "../../shared/form.tsx";
 import { maxItemsOf } from "../../shared/limits.ts";
@@ -12,10 +12,8 @@ import { useApi } from "../../shared/queries.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { assertUndone, describeOutcome } from "../parts/bulk-result.ts";
 import { LastDayInput } from "../parts/credit-origin.tsx";
-import { Aside } from "../parts/drawer.tsx";
 import { ReasonInput } from "../parts/reason-input.tsx";
 
-/** The API's limit on users in one reversal. */
 const maxReversed = maxItemsOf("POST /api/v1/gifts/reversals", "users");
 
 interface FormProps {
@@ -23,21 +21,7 @@ interface FormProps {
   readonly done: () => void;
 }
 
-interface DrawerProps extends FormProps {
-  readonly title: string;
-  readonly opened: boolean;
-  readonly close: () => void;
-}
-
-export function GiftDrawer({ title, opened, close, to, done }: DrawerProps) {
-  return (
-    <Aside title={title} opened={opened} close={close}>
-      <GiftForm to={to} done={done} />
-    </Aside>
-  );
-}
-
-function GiftForm({ to, done }: FormProps) {
+export function GiftForm({ to, done }: FormProps) {
   const words = useWords();
   const { say, money } = words;
   const form = useFields({ amount: 0, until: "", reason: say("gift.reason") });
@@ -85,18 +69,10 @@ const formatSums = (
   { total, until }: Pick<GiftResult, "total" | "until">,
 ) => ({ amount: money(amount), total: money(total), day: formatDay(language, Date.parse(until), "UTC") });
 
-interface Order {
-  readonly to: Gift["to"];
-  readonly amount: number;
-  readonly until: string;
-  readonly shown: number;
-  readonly reason: string;
-}
-
 /** Sends a gift, and reports it in a toast that can take it back. */
 function useGift(done: () => void) {
   const words = useWords();
-  return useApiAction("POST /api/v1/gifts", (body: Order) => ({ body }), {
+  return useApiAction("POST /api/v1/gifts", (body: Body<"POST /api/v1/gifts">) => ({ body }), {
     onSuccess: done,
     toast: (result, { amount }) => {
       const grant = { amount, until: result.until, reason: words.say("acts.undone") };

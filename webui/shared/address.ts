@@ -1,0 +1,26 @@
+// Keeps a page's filters in its address, so that a shared link shows the same.
+import { useSearchParams } from "wouter";
+import type { Bound } from "./form.tsx";
+
+type Change = Readonly<Record<string, string | null | undefined>>;
+
+export function useAddressParams() {
+  const [params, setParams] = useSearchParams();
+  /** Sets some parameters and removes the empty ones, without a new entry in the browser's history. */
+  const put = (change: Change): void =>
+    setParams(
+      (previous) => {
+        const next = new URLSearchParams(previous);
+        for (const [name, value] of Object.entries(change))
+          if (value) next.set(name, value);
+          else next.delete(name);
+        return next;
+      },
+      { replace: true },
+    );
+  const bind = (name: string): Bound<string> => ({
+    value: params.get(name) ?? "",
+    change: (value) => put({ [name]: value }),
+  });
+  return { params, put, bind };
+}

@@ -1,0 +1,90 @@
+// The columns of a table. A page says what a column holds; how it is shown, sorted and exported follows.
+import { Anchor } from "@mantine/core";
+import type { ReactNode } from "react";
+import { Link } from "wouter";
+import type { Cell } from "./csv.ts";
+import { StatusBadge } from "./states.tsx";
+import type { Tone } from "./theme.ts";
+import type { Words } from "./words.tsx";
+
+export interface FullColumn<Row> {
+  readonly key: string;
+  readonly head: string;
+  /**
+   * The cell's text, which is used for filtering. It is also used for display unless `show` is given, for
+   * sorting unless `sort` is given, and for export unless `cell` is given.
+   */
+  readonly text: (row: Row) => string;
+  readonly show?: (row: Row) => ReactNode;
+  readonly sort?: (row: Row) => string | number;
+  readonly cell?: (row: Row) => Cell;
+  /** Marks a column by which the box cannot sort. Its head is not a button. */
+  readonly unsorted?: true;
+  readonly figures?: true;
+  readonly strong?: true;
+  /** Marks a column of buttons. Its header is for screen readers only, and it is left out of the CSV. */
+  readonly act?: true;
+  /** Marks a column that is hidden until the user enables it. The CSV still includes it. */
+  readonly seldom?: true;
+  /**
+   * Marks a column that is hidden by default on small screens only, where it would push others out of view.
+   */
+  readonly spare?: true;
+  /** Marks a column that comes last in the CSV, so that the columns of earlier releases keep their place. */
+  readonly appended?: true;
+}
+
+type TextKey<Row> = { [Name in keyof Row]-?: Row[Name] extends string | undefined ? Name : never }[keyof Row];
+
+interface Shorthands<Row> {
+  /** An amount of money, from which the text, the order and the exported figure follow. */
+  readonly amount?: (row: Row) => number | undefined;
+  /** Shows the text as a status badge. */
+  readonly tone?: (row: Row) => Tone;
+  /** Shows the text as a link to this address. */
+  readonly link?: (row: Row) => string;
+}
+
+/** A column as a page declares it. Without `text`, `amount` or `act`, it shows the row's field named `key`. */
+export type Column<Row> = Omit<FullColumn<Row>, "text"> &
+  Partial<Pick<FullColumn<Row>, "text">> &
+  Shorthands<Row> &
+  (
+    | { readonly text: unknown }
+    | { readonly amount: unknown }
+    | { readonly act: true }
+    | { readonly key: TextKey<Row> }
+  );
+
+export function completeColumn<Row>({ money }: Words, column: Column<Row>): FullColumn<Row> {
+  const { key, amount, tone, link, act } = column;
+  if (amount) {
+    const ifAny =
+      <Result,>(convert: (value: number) => Result) =>
+      (row: Row) => {
+        const value = amount(row);
+        return value === undefined ? "" : convert(value);
+      };
+    return {
+      figures: true,
+      sort: (row) => amount(row) ?? 0,
+      cell: ifAny((value) => value / 10_000),
+      ...column,
+      text: column.text ?? ifAny(money),
+    };
+  }
+  const text = column.text ?? ((row: Row): string => (act ? "" : String(row[key as keyof Row] ?? "")));
+  if (tone)
+    return { ...column, text, show: (row) => <StatusBadge tone={tone(row)}>{text(row)}</StatusBadge> };
+  if (link)
+    return {
+      ...column,
+      text,
+      show: (row) => (
+        <Anchor component={Link} href={link(row)} fw={550}>
+          {text(row)}
+        </Anchor>
+      ),
+    };
+  return { ...column, text };
+}
