@@ -92,23 +92,33 @@ export async function sendRequest<N extends RouteName>(
 ): Promise<Answer<N>> {
   const [method = "GET"] = name.split(" ");
   return withProof(async () => {
-    const response = await fetch(apiUrl(name, params, query), {
+    const response = await fetchFromBox(apiUrl(name, params, query), {
       method,
-      credentials: "same-origin",
+
       headers: {
-        ...apiHeaders(),
         ...(body === undefined ? {} : { "content-type": "application/json" }),
         ...omitUndefined({ "idempotency-key": key }),
       },
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
       ...(signal ? { signal } : {}),
-    }).catch((cause: unknown) => {
-      throw new UnreachableError("no answer", { cause });
     });
     initialRevision ??= Number(response.headers.get("quoin-revision") ?? Number.NaN);
     return (await readApiResponse(response)) as Answer<N>;
   });
 }
+
+/** Fetches with the session and the page's language. Throws {@link UnreachableError} if nothing answers. */
+export const fetchFromBox = (
+  url: string,
+  request: Omit<RequestInit, "headers"> & { readonly headers?: object } = {},
+): Promise<Response> =>
+  fetch(url, {
+    ...request,
+    credentials: "same-origin",
+    headers: { ...apiHeaders(), ...request.headers },
+  }).catch((cause: unknown) => {
+    throw new UnreachableError("no answer", { cause });
+  });
 
 /**
  * Reads a response's JSON. Throws {@link Problem} for an error status, and {@link UnreachableError} if the

@@ -46,13 +46,13 @@ export function ProofDialog() {
 function PasswordForm({ proven }: { readonly proven: () => void }) {
   const { say } = useWords();
   const [secret, setSecret] = useState("");
-  const action = useApiAction(
+  const prove = useApiAction(
     "POST /api/v1/session/proof",
     { body: { secret } },
     { onSuccess: proven, onError: () => setSecret(""), refetch: false },
   );
   return (
-    <Form action={action}>
+    <Form action={prove}>
       <Text>{say("proof.hint")}</Text>
       <PasswordField
         label={say("proof.secret")}

@@ -1,11 +1,12 @@
 // Self-registration, if the settings allow it: users enter their email address, then the code that is mailed
 // to them.
-import { Anchor, Center, Group, Modal, Text, TextInput } from "@mantine/core";
+import { Anchor, Center, Group, Modal, Text } from "@mantine/core";
 import { useState } from "react";
 import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
 import { useApiAction } from "./actions.ts";
+import { useFields } from "./fields.ts";
 import { Form, FormFoot, PasswordField, TextField } from "./form.tsx";
-import { maxLengthOf, newPasswordProps } from "./limits.ts";
+import { newPasswordProps } from "./limits.ts";
 import { useApi } from "./queries.ts";
 import { useWords } from "./words.tsx";
 
@@ -41,6 +42,8 @@ export function Registration({ entered }: Props) {
   );
 }
 
+const fieldLook = { size: "md", required: true, withAsterisk: false } as const;
+
 interface PendingAccount {
   readonly token: string;
   readonly email: string;
@@ -64,47 +67,40 @@ function DetailsForm({
   readonly sent: (sent: PendingAccount) => void;
 }) {
   const { say } = useWords();
-  const [details, setDetails] = useState({ name: "", email: "", login: "" });
-  const action = useApiAction(
+  const form = useFields({ name: "", email: "", login: "" });
+  const details = form.values;
+  const register = useApiAction(
     "POST /api/v1/registration",
     { body: details },
     { onSuccess: ({ token }) => sent({ token, ...details }), refetch: false },
   );
-  const bindField = (key: keyof typeof details) => ({
-    value: details[key],
-    onChange: (event: { currentTarget: HTMLInputElement }) =>
-      setDetails({ ...details, [key]: event.currentTarget.value }),
-    size: "md" as const,
-    required: true,
-    withAsterisk: false,
-  });
+
   return (
-    <Form action={action}>
-      <TextInput
+    <Form action={register}>
+      <TextField
         label={say("register.name")}
-        {...bindField("name")}
+        {...fieldLook}
+        {...form.bind("name")}
         autoComplete="name"
-        maxLength={maxLengthOf("POST /api/v1/registration", "name")}
         data-autofocus
       />
-      <TextInput
+      <TextField
         type="email"
         label={say("register.email")}
         {...(domains.length > 0
           ? { description: say("register.domains", { domains: domains.join(", ") }) }
           : {})}
-        {...bindField("email")}
+        {...fieldLook}
+        {...form.bind("email")}
         autoComplete="email"
-        maxLength={maxLengthOf("POST /api/v1/registration", "email")}
       />
-      <TextInput
+      <TextField
         label={say("sign-in.login")}
         description={say("register.login.hint")}
-        {...bindField("login")}
+        {...fieldLook}
+        {...form.bind("login")}
         autoComplete="username"
-        autoCapitalize="none"
-        spellCheck={false}
-        maxLength={maxLengthOf("POST /api/v1/registration", "login")}
+        isVerbatim
       />
       <FormFoot label={say("register.send")} size="md" row={false} />
     </Form>
@@ -117,28 +113,24 @@ function ConfirmationForm({
   back,
 }: Props & { readonly sent: PendingAccount; readonly back: () => void }) {
   const { say } = useWords();
-  const [code, setCode] = useState("");
-  const [password, setPassword] = useState("");
-  const action = useApiAction(
+  const form = useFields({ code: "", password: "" });
+  const { code, password } = form.values;
+  const confirm = useApiAction(
     "POST /api/v1/registration/confirmation",
     { body: { token: sent.token, code: code.trim(), password } },
     { onSuccess: entered, refetch: false },
   );
   return (
-    <Form action={action}>
+    <Form action={confirm}>
       <Text role="status" style={{ overflowWrap: "anywhere" }}>
         {say("register.sent", { email: sent.email })}
       </Text>
       <TextField
         label={say("register.code")}
-        value={code}
-        change={setCode}
+        {...form.bind("code")}
         inputMode="numeric"
         autoComplete="one-time-code"
-        size="md"
-        maxLength={maxLengthOf("POST /api/v1/registration/confirmation", "code")}
-        required
-        withAsterisk={false}
+        {...fieldLook}
         data-autofocus
       />
       {/* Hidden login field, so that password managers save it with the password. */}
@@ -146,12 +138,9 @@ function ConfirmationForm({
       <PasswordField
         label={say("register.password")}
         description={say("register.password.hint")}
-        value={password}
-        change={setPassword}
-        size="md"
+        {...form.bind("password")}
         {...newPasswordProps}
-        required
-        withAsterisk={false}
+        {...fieldLook}
       />
       <FormFoot label={say("register.make")} size="md" row={false} />
       <Anchor component="button" type="button" onClick={back}>

@@ -5,7 +5,7 @@ import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { useApiAction } from "./actions.ts";
 import { CopyField } from "./copy-field.tsx";
-import { Form, FormFoot, SubmitButton, TextField } from "./form.tsx";
+import { type Bound, Form, FormFoot, SubmitButton, TextField } from "./form.tsx";
 import { maxLengthOf } from "./limits.ts";
 import { Passkeys } from "./passkeys.tsx";
 import Code from "./qr-code.tsx";
@@ -84,17 +84,9 @@ function AuthenticatorSetup({ secret, address, isOn, done }: AuthenticatorSetupP
   );
 }
 
-interface CodeInputProps {
-  readonly label: string;
-  readonly value: string;
-  readonly change: (value: string) => void;
-}
-
-const CodeInput = ({ label, value, change }: CodeInputProps) => (
+const CodeInput = (props: Bound<string> & { readonly label: string }) => (
   <TextField
-    label={label}
-    value={value}
-    change={change}
+    {...props}
     autoComplete="one-time-code"
     isVerbatim
     maxLength={maxLengthOf("PUT /api/v1/me/second-factor", "code")}
@@ -128,20 +120,20 @@ function RecoveryCodes({
 function DisableForm() {
   const { say } = useWords();
   const [code, setCode] = useState("");
-  const action = useApiAction(
+  const disable = useApiAction(
     "POST /api/v1/me/second-factor/remove",
     { body: { code } },
     { onError: () => setCode(""), refetch: "awaited" },
   );
   return (
-    <Form action={action} gap={0}>
+    <Form action={disable} gap={0}>
       <Group align="flex-end">
         <CodeInput label={say("factor.code")} value={code} change={setCode} />
         <SubmitButton variant="default" c="var(--quoin-danger)">
           {say("factor.end")}
         </SubmitButton>
       </Group>
-      <ProblemNotice error={action.error} />
+      <ProblemNotice error={disable.error} />
     </Form>
   );
 }

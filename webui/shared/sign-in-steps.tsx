@@ -79,13 +79,13 @@ export function CodeStep({ asked, send, entered }: CodeProps) {
   const { app, passkey, hosts } = asked.with;
   const { say } = useWords();
   const [code, setCode] = useState("");
-  const action = useAction(() => send({ code }), {
+  const signIn = useAction(() => send({ code }), {
     onSuccess: entered,
     onError: () => setCode(""),
     refetch: false,
   });
   return (
-    <Form action={action}>
+    <Form action={signIn}>
       <Title order={2} size="h3">
         {say("factor.title")}
       </Title>

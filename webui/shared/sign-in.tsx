@@ -83,7 +83,7 @@ function SignInForm({
   const { say } = useWords();
   const [login, setLogin] = useState(initialLogin);
   const [password, setPassword] = useState("");
-  const action = useApiAction(
+  const signIn = useApiAction(
     "POST /api/v1/session",
     { body: { login, password } },
     {
@@ -94,16 +94,16 @@ function SignInForm({
       refetch: false,
     },
   );
-  if (needsCode(action.error))
+  if (needsCode(signIn.error))
     return (
       <CodeStep
-        asked={action.error}
+        asked={signIn.error}
         send={(answer) => callApi("POST /api/v1/session", { body: { login, password, ...answer } })}
         entered={entered}
       />
     );
   return (
-    <Form action={action}>
+    <Form action={signIn}>
       <Title order={2} size="h3">
         {say("sign-in.title")}
       </Title>

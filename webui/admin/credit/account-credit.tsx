@@ -69,22 +69,22 @@ function CreditForm({ user, act: { kind, amount: first }, close }: Props & { rea
   const usualReason = { "top-up": say("people.credit.reason"), grant: say("gift.reason"), adjustment: "" };
   const form = useFields({ amount: first ?? 0, reason: usualReason[kind], until: "" });
   const { amount, reason } = form.values;
-  const action = useCreditChange(user, kind, close);
+  const book = useCreditChange(user, kind, close);
   const hasAmount = kind === "adjustment" ? amount !== 0 : amount > 0;
   const isReady = hasAmount && reason.trim() !== "";
   return (
-    <Form action={action} isReady={isReady} onSubmit={() => action.mutate(form.values)} gap="sm">
+    <Form action={book} isReady={isReady} onSubmit={() => book.mutate(form.values)} gap="sm">
       {!user.closed && <Text c="dimmed">{say(hintFor[kind])}</Text>}
       <MoneyInput
         label={say("admin.credit.amount")}
         description={say(`admin.credit.${kind}.amount`)}
         {...omitUndefined({ first })}
         onAmount={(typed = 0) => form.setFieldValue("amount", typed)}
-        disabled={action.isPending}
+        disabled={book.isPending}
         data-autofocus
       />
-      {kind === "grant" && <LastDayInput {...form.bind("until")} disabled={action.isPending} />}
-      <ReasonInput {...form.bind("reason")} disabled={action.isPending} />
+      {kind === "grant" && <LastDayInput {...form.bind("until")} disabled={book.isPending} />}
+      <ReasonInput {...form.bind("reason")} disabled={book.isPending} />
       {hasAmount && (
         <Text className="figures">
           {say("person.credit.effect", {
@@ -93,7 +93,7 @@ function CreditForm({ user, act: { kind, amount: first }, close }: Props & { rea
           })}
         </Text>
       )}
-      {action.isPending && action.failureCount > 0 && (
+      {book.isPending && book.failureCount > 0 && (
         <Text role="status">{`${say("page.lost")}. ${say("page.lost.hint")}`}</Text>
       )}
       <FormFoot

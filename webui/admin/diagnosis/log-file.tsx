@@ -3,7 +3,7 @@ import { Button, Group } from "@mantine/core";
 import { IconFileText, IconTableDown } from "@tabler/icons-react";
 import type { LogLine } from "../../../daemon/features/diagnosis/routes/log.ts";
 import { useAction } from "../../shared/actions.ts";
-import { apiHeaders, apiUrl, readApiResponse, UnreachableError } from "../../shared/api.ts";
+import { apiUrl, fetchFromBox, readApiResponse } from "../../shared/api.ts";
 import { toCsv } from "../../shared/csv.ts";
 import { downloadBlob, downloadCsv } from "../../shared/download.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -58,12 +58,7 @@ export function LogExportButtons({ wanted }: { readonly wanted: LogFilter }) {
 }
 
 async function fetchAllLines(filter: LogFilter): Promise<LogLine[]> {
-  const response = await fetch(apiUrl("GET /api/v1/log/lines", {}, { ...filter }), {
-    credentials: "same-origin",
-    headers: apiHeaders(),
-  }).catch((cause: unknown) => {
-    throw new UnreachableError("no answer", { cause });
-  });
+  const response = await fetchFromBox(apiUrl("GET /api/v1/log/lines", {}, { ...filter }));
   if (!response.ok) await readApiResponse(response);
   const text = await response.text();
   return text

@@ -64,7 +64,7 @@ export function ServiceCard({
   readonly test: () => Promise<unknown>;
 }) {
   const { say } = useWords();
-  const action = useAction(test);
+  const trial = useAction(test);
   const { name, state, finding, canTest } = service;
   const { Icon, at } = servicePlaces[name];
   const fix =
@@ -81,7 +81,7 @@ export function ServiceCard({
       <div className={classes.body}>
         <Text c={finding ? "inherit" : "dimmed"}>{finding?.sentence ?? say(`service.${name}.what`)}</Text>
         <ServiceFacts service={service} />
-        <ProblemNotice error={action.error} />
+        <ProblemNotice error={trial.error} />
       </div>
       <div className={classes.foot}>
         {fix && fix !== at && (
@@ -90,7 +90,7 @@ export function ServiceCard({
           </Button>
         )}
         {canTest && name !== "print-room" && name !== "vouchers" && name !== "copiers" && (
-          <ActionButton action={action} size="xs">
+          <ActionButton action={trial} size="xs">
             {say(`service.${name}.test`)}
           </ActionButton>
         )}

@@ -8,23 +8,27 @@ import { useWords } from "../../shared/words.tsx";
 
 export function AddedPrinter({ name, title }: { readonly name: string; readonly title: string }) {
   const { say } = useWords();
-  const action = useApiAction("POST /api/v1/printers/{printer}/calibration", { params: { printer: name } });
+  const calibrate = useApiAction("POST /api/v1/printers/{printer}/calibration", {
+    params: { printer: name },
+  });
   return (
     <Stack gap={4} role="group" aria-label={title}>
       <Group justify="space-between" wrap="nowrap">
         <Text fw={500} truncate>
           {title}
         </Text>
-        <ActionButton action={action} size="xs" flex="none">
+        <ActionButton action={calibrate} size="xs" flex="none">
           {say("first-run.calibration.print")}
         </ActionButton>
       </Group>
       <Text size="sm" role="status">
-        {action.isPending && say("first-run.calibration.running")}
-        {action.data &&
-          say(`first-run.calibration.${action.data.countsNothing ? "nothing" : "done"}`, { printer: title })}
+        {calibrate.isPending && say("first-run.calibration.running")}
+        {calibrate.data &&
+          say(`first-run.calibration.${calibrate.data.countsNothing ? "nothing" : "done"}`, {
+            printer: title,
+          })}
       </Text>
-      <ProblemNotice error={action.error} />
+      <ProblemNotice error={calibrate.error} />
     </Stack>
   );
 }

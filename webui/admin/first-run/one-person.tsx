@@ -36,9 +36,9 @@ export function OnePersonForm({
     { validate: { credit: (amount = -1) => (amount >= 0 ? null : say("first-run.amount.wrong")) } },
   );
   const { name, credit, origin, card, login = suggestLogin(name) } = form.values;
-  const action = useAddPerson({ ...form.values, login }, done);
+  const add = useAddPerson({ ...form.values, login }, done);
   return (
-    <Form action={action} onSubmit={form.onSubmit(() => action.mutate())}>
+    <Form action={add} onSubmit={form.onSubmit(() => add.mutate())}>
       <SimpleGrid cols={{ base: 1, xs: 2 }}>
         <TextField
           label={say("first-run.person.name")}

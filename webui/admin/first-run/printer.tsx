@@ -53,11 +53,11 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
           : null,
     },
   });
-  const action = useAction(
+  const add = useAction(
     (printer: typeof noPrinter) => addPrinter(printer, say("first-run.queue")),
     () => form.reset(),
   );
-  const { data } = action;
+  const { data } = add;
   const isChosen = form.values.uri !== "";
   return (
     <WizardStep
@@ -71,7 +71,7 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
             {say("first-run.next")}
           </Button>
         ) : (
-          <Button key="add" type="submit" form={formId} loading={action.isPending} disabled={!isChosen}>
+          <Button key="add" type="submit" form={formId} loading={add.isPending} disabled={!isChosen}>
             {say("first-run.printer.add")}
           </Button>
         )
@@ -86,7 +86,7 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
               form.setValues({ uri, name: suggested, title: suggestedTitle ?? suggested })
             }
           />
-          <Form action={action} onSubmit={form.onSubmit((printer) => action.mutate(printer))} id={formId}>
+          <Form action={add} onSubmit={form.onSubmit((printer) => add.mutate(printer))} id={formId}>
             {isChosen && (
               <TitledNameInput
                 value={form.values}
@@ -100,7 +100,7 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
               {form.errors["name"]}
             </Text>
           )}
-          <ProblemNotice error={action.error} />
+          <ProblemNotice error={add.error} />
           {data && !data.reached && (
             <>
               <PrinterContactNotice {...data} />

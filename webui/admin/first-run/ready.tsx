@@ -74,17 +74,17 @@ export function ReadyStep({ run, next, back }: StepProps) {
 function ClockQuestion({ now }: { readonly now: number }) {
   const { say, date } = useWords();
   const [isSetting, setSetting] = useState(false);
-  const action = useApiAction("POST /api/v1/clock/confirmation", () => ({ body: { now: Date.now() } }));
+  const confirmTime = useApiAction("POST /api/v1/clock/confirmation", () => ({ body: { now: Date.now() } }));
   return (
     <Section isBare title={say("time.now")}>
       <Text>{say("first-run.ready.no-time", { time: date(now) })}</Text>
       <Group gap="xs">
-        <ActionButton action={action}>{say("time.confirm")}</ActionButton>
+        <ActionButton action={confirmTime}>{say("time.confirm")}</ActionButton>
         <Button variant="subtle" onClick={() => setSetting(true)}>
           {say("first-run.ready.wrong-time")}
         </Button>
       </Group>
-      <ProblemNotice error={action.error} />
+      <ProblemNotice error={confirmTime.error} />
       <Aside title={say("first-run.network")} opened={isSetting} close={() => setSetting(false)} size={680}>
         <NetworkPanel brief />
       </Aside>

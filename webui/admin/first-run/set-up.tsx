@@ -73,7 +73,7 @@ function FirstAdminForm({ done }: { readonly done: (recoveryKey: string | undefi
   const { say, language } = useWords();
   const client = useQueryClient();
   const form = useFields({ code: readCodeFromUrl(), name: "", login: "", password: "" });
-  const action = useMutation({
+  const setUp = useMutation({
     mutationFn: () => callApi("POST /api/v1/setup", { body: { ...form.values, language } }),
     onSuccess: async (session) => {
       setCsrfToken(session.csrf);
@@ -94,7 +94,7 @@ function FirstAdminForm({ done }: { readonly done: (recoveryKey: string | undefi
     withAsterisk: false,
   });
   return (
-    <Form action={action}>
+    <Form action={setUp}>
       <TextField
         label={say("setup.code")}
         description={say("setup.code.where")}

@@ -80,7 +80,7 @@ function WhoPaysForm({ school, next, back }: StepProps & { readonly school: Scho
     },
   });
   form.watch("pages", () => form.clearFieldError("color"));
-  const action = useAction(async (values: Values) => {
+  const save = useAction(async (values: Values) => {
     await savePayingPlan(school, values);
     if (values.forbidsColor)
       await saveNoColorClasses(school, school.pupils.departments, values.noColorClasses);
@@ -94,14 +94,14 @@ function WhoPaysForm({ school, next, back }: StepProps & { readonly school: Scho
       back={back}
       skip={next}
       actions={
-        <Button type="submit" form={formId} loading={action.isPending}>
+        <Button type="submit" form={formId} loading={save.isPending}>
           {say("first-run.next")}
         </Button>
       }
     >
       <Form
-        action={action}
-        onSubmit={form.onSubmit((values) => action.mutate(values))}
+        action={save}
+        onSubmit={form.onSubmit((values) => save.mutate(values))}
         id={formId}
         gap="lg"
         maw={820}
@@ -143,7 +143,7 @@ function WhoPaysForm({ school, next, back }: StepProps & { readonly school: Scho
             <Hint>{say("first-run.prices.page.hint")}</Hint>
           </SimpleGrid>
         </Section>
-        <ProblemNotice error={action.error} />
+        <ProblemNotice error={save.error} />
       </Form>
     </WizardStep>
   );

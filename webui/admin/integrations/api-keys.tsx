@@ -1,7 +1,6 @@
 // Page of API keys. Each program gets its own key, which is shown only once.
 import { Alert, Button, Group, MultiSelect, SimpleGrid, Stack } from "@mantine/core";
 import { IconKey } from "@tabler/icons-react";
-import { useMemo } from "react";
 import type { ApiKeyView } from "../../../daemon/features/integrations/routes/api-keys.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
@@ -35,16 +34,13 @@ export function ApiKeysPage() {
   const { say } = words;
   const { data, error } = useApi("GET /api/v1/api-keys");
   const revoke = useApiAction("DELETE /api/v1/api-keys/{key}", (key: string) => ({ params: { key } }));
-  const { mutate } = revoke;
+
   const takeOver = useApiAction("POST /api/v1/api-keys/{key}/takeover", (key: string) => ({
     params: { key },
   }));
-  const { mutate: take } = takeOver;
+
   const { login } = useSession();
-  const columns = useMemo(
-    () => buildColumns(words, login, { revoke: mutate, take }),
-    [words, login, mutate, take],
-  );
+  const columns = buildColumns(words, login, { revoke: revoke.mutate, take: takeOver.mutate });
   if (error && !data) return <LoadError error={error} />;
   return (
     <>

@@ -118,7 +118,7 @@ function ImportSummary({
   close,
 }: ImportProps & { readonly preview: AccountsPreview; readonly asked: ListChoices }) {
   const { say } = useWords();
-  const action = useImport(asked, kind, close);
+  const bringIn = useImport(asked, kind, close);
   const { added, changed, members, unlimited, refused } = preview;
   const counts = [
     added > 0 && say("import.accounts.added", { n: added }),
@@ -133,9 +133,9 @@ function ImportSummary({
         {hasNoChanges ? say("import.accounts.nothing") : counts.join(" · ")}
       </Text>
       <RefusedRows rows={refused} />
-      <ProblemNotice error={action.error} />
+      <ProblemNotice error={bringIn.error} />
       <Group>
-        <ActionButton action={action} variant="filled" disabled={hasNoChanges}>
+        <ActionButton action={bringIn} variant="filled" disabled={hasNoChanges}>
           {say("import.accounts.go", { n: added + changed + preview.unchanged })}
         </ActionButton>
       </Group>

@@ -13,16 +13,16 @@ interface Props {
 
 export function RemoveButton({ act, back, sentence, done }: Props) {
   const { say } = useWords();
-  const action = useAction(act, {
+  const remove = useAction(act, {
     onSuccess: () => done(),
     toast: () => ({ sentence, undo: back }),
   });
   return (
     <>
-      <ActionButton action={action} c="var(--quoin-danger)">
+      <ActionButton action={remove} c="var(--quoin-danger)">
         {say("admin.remove")}
       </ActionButton>
-      <ProblemNotice error={action.error} />
+      <ProblemNotice error={remove.error} />
     </>
   );
 }

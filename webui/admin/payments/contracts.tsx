@@ -1,12 +1,11 @@
 // Page of the contracts with payment providers.
 import { Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import type {
   PaymentContractView,
   PaymentProviderView,
 } from "../../../daemon/features/payments/routes/contracts.ts";
 import { AddButton } from "../../shared/buttons.tsx";
-import { apiQuery } from "../../shared/queries.ts";
+import { useApi } from "../../shared/queries.ts";
 import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -15,12 +14,10 @@ import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { ContractForm } from "./contract-form.tsx";
 
-const contractsQuery = apiQuery("GET /api/v1/payment-contracts");
-
 export function PaymentContractsPage() {
   const words = useWords();
   const { say } = words;
-  const { data, error } = useQuery(contractsQuery);
+  const { data, error } = useApi("GET /api/v1/payment-contracts");
   const aside = useAside();
   const { contracts, providers = [] } = data ?? {};
   const selected = contracts?.find(({ name }) => name === aside.open);

@@ -127,12 +127,12 @@ function SettlementForm({ finding, onSettled }: FindingProps) {
     : {};
   const name = (login.trim() === finding.login && finding.userName) || login;
   const request = { params: { finding: finding.id }, body: { reason, ...credit } };
-  const action = useApiAction("POST /api/v1/payment-findings/{finding}/settlement", request, () =>
+  const settle = useApiAction("POST /api/v1/payment-findings/{finding}/settlement", request, () =>
     onSettled(isCredit ? say("payments.settle.credited", { login: name }) : say("payments.settle.dismissed")),
   );
   const isReady = reason.trim() !== "" && (!isCredit || (login.trim() !== "" && (amount ?? 0) > 0));
   return (
-    <Form action={action} isReady={isReady} gap="xs">
+    <Form action={settle} isReady={isReady} gap="xs">
       <Divider mb="xs" />
       {finding.creditable && (
         <Radio.Group
@@ -152,7 +152,7 @@ function SettlementForm({ finding, onSettled }: FindingProps) {
           onAmount={form.set("amount")}
         />
       </Stack>
-      <ReasonInput {...form.bind("reason")} disabled={action.isPending} />
+      <ReasonInput {...form.bind("reason")} disabled={settle.isPending} />
       <FormFoot
         label={say(isCredit ? "payments.settle.credit" : "payments.settle.dismiss")}
         w="fit-content"

@@ -23,7 +23,7 @@ function ReversalForm({ payment: { id, amount: paid, reversed = 0 } }: { readonl
   const { say } = useWords();
   const form = useFields({ amount: (paid - reversed) as number | undefined, reason: "" });
   const { amount, reason } = form.values;
-  const action = useApiAction("POST /api/v1/payments/{payment}/reversal", (total: number) => ({
+  const reverse = useApiAction("POST /api/v1/payments/{payment}/reversal", (total: number) => ({
     params: { payment: id },
     body: { total, reason },
   }));
@@ -31,15 +31,15 @@ function ReversalForm({ payment: { id, amount: paid, reversed = 0 } }: { readonl
   if (reversed >= paid) return null;
   return (
     <Form
-      action={action}
+      action={reverse}
       isReady={isReady}
-      onSubmit={() => isReady && action.mutate(amount + reversed)}
+      onSubmit={() => isReady && reverse.mutate(amount + reversed)}
       gap="xs"
     >
       <Divider mb="xs" />
       <Hint>{say("payments.reverse.hint")}</Hint>
       <MoneyInput label={say("payments.amount")} first={paid - reversed} onAmount={form.set("amount")} />
-      <ReasonInput {...form.bind("reason")} disabled={action.isPending} />
+      <ReasonInput {...form.bind("reason")} disabled={reverse.isPending} />
       <FormFoot label={say("payments.reverse")} variant="default" w="fit-content" row={false} />
     </Form>
   );

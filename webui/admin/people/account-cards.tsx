@@ -60,14 +60,14 @@ function AddCardForm({ login, close }: { readonly login: string; readonly close:
   const { say } = useWords();
   const form = useFields({ number: "", endsAt: 0 });
   const { number, endsAt } = form.values;
-  const action = useApiAction(
+  const add = useApiAction(
     "POST /api/v1/users/{login}/cards",
     { params: { login }, body: { number, ...(endsAt === 0 ? {} : { endsAt }) } },
     close,
   );
   const isReady = number.trim().length >= minLengthOf("POST /api/v1/users/{login}/cards", "number");
   return (
-    <Form action={action} isReady={isReady} gap="xs">
+    <Form action={add} isReady={isReady} gap="xs">
       <TextField
         label={say("admin.secrets.card")}
         {...form.bind("number")}

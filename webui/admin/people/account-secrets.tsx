@@ -50,16 +50,16 @@ export function AccountSecrets({ user }: Props) {
 function UnusedSlip({ user: { login, name }, endsAt }: Props & { readonly endsAt: number }) {
   const { say, language } = useWords();
   const zone = useZone();
-  const action = useAction(() => giveOneSlip(login), { toast: () => say("slips.renewed", { name }) });
+  const renew = useAction(() => giveOneSlip(login), { toast: () => say("slips.renewed", { name }) });
   return (
     <Stack gap={4} align="flex-start">
       {endsAt <= Date.now()
         ? say("slips.ended")
         : say("slips.waiting", { day: formatLastWholeDay(language, endsAt, zone) })}
-      <ActionButton action={action} size="xs">
+      <ActionButton action={renew} size="xs">
         {say("slips.renew")}
       </ActionButton>
-      <ProblemNotice error={action.error} />
+      <ProblemNotice error={renew.error} />
     </Stack>
   );
 }

@@ -49,7 +49,7 @@ function GuestForm({ made }: { readonly made: (guest: GuestView) => void }) {
     endsAt: defaultEnd,
   });
   const { name, credit, creditAs, endsAt } = form.values;
-  const action = useApiAction(
+  const add = useApiAction(
     "POST /api/v1/guests",
     (end: number) => ({
       body: {
@@ -62,9 +62,9 @@ function GuestForm({ made }: { readonly made: (guest: GuestView) => void }) {
   );
   return (
     <Form
-      action={action}
+      action={add}
       isReady={endsAt !== undefined}
-      onSubmit={() => endsAt !== undefined && action.mutate(endsAt)}
+      onSubmit={() => endsAt !== undefined && add.mutate(endsAt)}
     >
       <TextField label={say("guest.name")} {...form.bind("name")} autoComplete="off" data-autofocus />
       <ExpiryInput label={say("guest.ends")} first={defaultEnd} change={form.set("endsAt")} />

@@ -33,24 +33,24 @@ export function GiftForm({ to, done }: FormProps) {
     enabled: amount > 0,
     retry: false,
   });
-  const action = useGift(done);
+  const give = useGift(done);
   const isReady = cost !== undefined && reason.trim() !== "";
   return (
     <Form
-      action={action}
+      action={give}
       isReady={isReady}
-      onSubmit={() => isReady && action.mutate({ ...gift, until: cost.until, shown: cost.total, reason })}
+      onSubmit={() => isReady && give.mutate({ ...gift, until: cost.until, shown: cost.total, reason })}
     >
       <Text c="dimmed">{say("origin.offered.hint")}</Text>
       <MoneyInput
         label={say("admin.credit.amount")}
         description={say("acts.users.each")}
         onAmount={(value = 0) => form.setValues({ amount: value })}
-        disabled={action.isPending}
+        disabled={give.isPending}
         data-autofocus
       />
-      <LastDayInput {...form.bind("until")} disabled={action.isPending} />
-      <ReasonInput {...form.bind("reason")} disabled={action.isPending} />
+      <LastDayInput {...form.bind("until")} disabled={give.isPending} />
+      <ReasonInput {...form.bind("reason")} disabled={give.isPending} />
       <Text role="status" fw={550}>
         {cost && say("gift.cost", { n: cost.people, ...formatSums(words, amount, cost) })}
       </Text>

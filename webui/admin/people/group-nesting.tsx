@@ -36,7 +36,7 @@ export function ChildGroups({ unit }: { readonly unit: UnitDetails }) {
   const { titleOf } = useUnitNames("group");
   const form = useFields({ typed: "" });
   const { typed } = form.values;
-  const action = useAction((move: Move) => moveGroup(unit.name, move), {
+  const nest = useAction((move: Move) => moveGroup(unit.name, move), {
     onSuccess: () => form.reset(),
     toast: (_, { child, isInside }) => {
       const names = { name: titleOf(child), unit: unitTitle(unit) };
@@ -61,7 +61,7 @@ export function ChildGroups({ unit }: { readonly unit: UnitDetails }) {
                   variant="subtle"
                   color="gray"
                   aria-label={say("group.children.remove", { name: titleOf(child) })}
-                  onClick={() => action.mutate({ child, isInside: false })}
+                  onClick={() => nest.mutate({ child, isInside: false })}
                 >
                   <IconX size={16} aria-hidden />
                 </ActionIcon>
@@ -72,9 +72,9 @@ export function ChildGroups({ unit }: { readonly unit: UnitDetails }) {
       )}
       {mayChange && !unit.closed && (
         <Form
-          action={action}
+          action={nest}
           isReady={typed.trim() !== ""}
-          onSubmit={() => action.mutate({ child: typed.trim(), isInside: true })}
+          onSubmit={() => nest.mutate({ child: typed.trim(), isInside: true })}
         >
           <Group align="flex-end" gap="xs">
             <GroupInput label={say("group.children.add")} {...form.bind("typed")} />
@@ -84,7 +84,7 @@ export function ChildGroups({ unit }: { readonly unit: UnitDetails }) {
           </Group>
         </Form>
       )}
-      <ProblemNotice error={action.error} />
+      <ProblemNotice error={nest.error} />
     </Section>
   );
 }

@@ -9,7 +9,7 @@ import { Allowed } from "../parts/permissions.tsx";
 
 export function RightsOnHold({ user: { login, untrusted } }: { readonly user: UserView }) {
   const { say } = useWords();
-  const action = useApiAction("POST /api/v1/users/{login}/confirmation", { params: { login } });
+  const confirm = useApiAction("POST /api/v1/users/{login}/confirmation", { params: { login } });
   if (!untrusted) return null;
   return (
     <Alert color="yellow">
@@ -25,10 +25,10 @@ export function RightsOnHold({ user: { login, untrusted } }: { readonly user: Us
         <Text size="sm">{say("roles.untrusted.still-prints")}</Text>
         {(untrusted.includes("cards") || untrusted.includes("addresses")) && (
           <Allowed to="roles.give">
-            <ActionButton action={action}>{say("roles.untrusted.confirm")}</ActionButton>
+            <ActionButton action={confirm}>{say("roles.untrusted.confirm")}</ActionButton>
           </Allowed>
         )}
-        <ProblemNotice error={action.error} />
+        <ProblemNotice error={confirm.error} />
       </Stack>
     </Alert>
   );

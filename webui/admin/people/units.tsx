@@ -103,12 +103,12 @@ function AddUnitForm({ kind }: { readonly kind: UnitKind }) {
   const [, navigate] = useLocation();
   const form = useFields({ name: "", title: "" });
   const { name, title } = form.values;
-  const action = useAction(
+  const add = useAction(
     () => saveUnit(kind, name.trim(), { title, version: 0 }),
     (created) => navigate(unitUrl(kind, created.name)),
   );
   return (
-    <Form action={action} isReady={name.trim() !== ""}>
+    <Form action={add} isReady={name.trim() !== ""}>
       <TextField
         label={say("unit.name")}
         description={say("unit.name.hint")}

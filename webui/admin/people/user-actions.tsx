@@ -47,7 +47,7 @@ export function UserActions({ chosen, done, children }: Props) {
   const rareActions = actionKinds.filter(
     (each) => each !== "top-up" && each !== "groups" && may(permissionFor(each)),
   );
-  const { mutate, error, isPending } = useUserAction(chosen, () => {
+  const run = useUserAction(chosen, () => {
     setForm(undefined);
     done();
   });
@@ -96,16 +96,7 @@ export function UserActions({ chosen, done, children }: Props) {
         close={() => setForm(undefined)}
       >
         {form === "close" && <EndingKeys logins={chosen.map(({ login }) => login)} />}
-        {form !== undefined && (
-          <ActionForm
-            key={form}
-            form={form}
-            chosen={chosen}
-            act={mutate}
-            error={error}
-            isPending={isPending}
-          />
-        )}
+        {form !== undefined && <ActionForm key={form} form={form} chosen={chosen} run={run} />}
       </Aside>
     </>
   );
@@ -209,12 +200,10 @@ interface ActionFields {
 interface ActionFormProps {
   readonly form: ActionKind;
   readonly chosen: readonly UserView[];
-  readonly act: (action: ListAct) => void;
-  readonly error: unknown;
-  readonly isPending: boolean;
+  readonly run: ReturnType<typeof useUserAction>;
 }
 
-function ActionForm({ form, chosen, act, error, isPending }: ActionFormProps) {
+function ActionForm({ form, chosen, run }: ActionFormProps) {
   const { say, money } = useWords();
   const fields = useFields<ActionFields>({
     amount: undefined,
@@ -235,7 +224,7 @@ function ActionForm({ form, chosen, act, error, isPending }: ActionFormProps) {
   const preview = useActPreview(chosen, action);
   const isMoney = form === "top-up" || form === "adjust";
   return (
-    <Form isReady={preview.isReady} onSubmit={() => action && preview.isReady && act(action)}>
+    <Form action={run} isReady={preview.isReady} onSubmit={() => action && run.mutate(action)}>
       {form === "top-up" && <Text c="dimmed">{say("origin.taken.hint")}</Text>}
       {isMoney && (
         <MoneyInput
@@ -259,8 +248,8 @@ function ActionForm({ form, chosen, act, error, isPending }: ActionFormProps) {
         />
       )}
       <ActPreviewList {...preview} />
-      <ProblemNotice error={error} />
-      <SubmitButton loading={isPending} {...(form === "close" ? { color: "red" } : {})}>
+      <ProblemNotice error={run.error} />
+      <SubmitButton {...(form === "close" ? { color: "red" } : {})}>
         {say(`acts.users.${form === "groups" ? move : form}`, { n })}
         {isMoney && amount !== undefined && ` · ${money(amount * n)}`}
       </SubmitButton>

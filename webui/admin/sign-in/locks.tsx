@@ -74,17 +74,17 @@ export function UserLocks({ login }: { readonly login: string }) {
 /** Lifts a lock. For a user, it lifts all of theirs. */
 function UnlockButton({ lock: { kind, name, person } }: { readonly lock: LockView }) {
   const { say } = useWords();
-  const action = useAction(() =>
+  const unlock = useAction(() =>
     person === undefined
       ? callApi("DELETE /api/v1/locks/{kind}/{name}", { params: { kind, name } })
       : callApi("DELETE /api/v1/users/{login}/locks", { params: { login: name } }),
   );
   return (
     <>
-      <ActionButton action={action} aria-label={say("locks.lift.named", { name: person ?? name })}>
+      <ActionButton action={unlock} aria-label={say("locks.lift.named", { name: person ?? name })}>
         {say("locks.lift")}
       </ActionButton>
-      <ProblemNotice error={action.error} />
+      <ProblemNotice error={unlock.error} />
     </>
   );
 }

@@ -118,7 +118,7 @@ function PastedFields({ draft, put }: PartProps) {
 
 function LastReading({ service: { name, metadataRead } }: { readonly service: SignInServiceView }) {
   const { say, when } = useWords();
-  const action = useApiAction("POST /api/v1/sign-in-services/{service}/refresh", {
+  const refresh = useApiAction("POST /api/v1/sign-in-services/{service}/refresh", {
     params: { service: name },
   });
   if (!metadataRead) return null;
@@ -128,12 +128,12 @@ function LastReading({ service: { name, metadataRead } }: { readonly service: Si
     <>
       <Group justify="space-between">
         <Text size="sm">{say("services.metadata.read", { at: when(at) })}</Text>
-        <ActionButton action={action}>{say("services.metadata.refresh")}</ActionButton>
+        <ActionButton action={refresh}>{say("services.metadata.refresh")}</ActionButton>
       </Group>
       {problem ? (
         <ErrorAlert>{say("services.metadata.failed", { problem })}</ErrorAlert>
       ) : (
-        <ProblemNotice error={action.error} />
+        <ProblemNotice error={refresh.error} />
       )}
     </>
   );

@@ -69,7 +69,7 @@ function CountForm({ till, close }: { readonly till: TillView; readonly close: (
   const form = useFields({ cash: undefined as number | undefined, left: 0 as number | undefined });
   const { cash, left } = form.values;
   const [isConfirming, setConfirming] = useState(false);
-  const action = useApiAction(
+  const count = useApiAction(
     "POST /api/v1/tills/{till}/count",
     (body: { cash: number; left: number }) => ({ params: { till: till.name }, body }),
     close,
@@ -77,12 +77,12 @@ function CountForm({ till, close }: { readonly till: TillView; readonly close: (
   const difference = (cash ?? 0) - till.held.cash;
   return (
     <Form
-      action={action}
+      action={count}
       isReady={cash !== undefined}
       onSubmit={() => {
         if (cash === undefined) return;
         if (difference !== 0 && !isConfirming) setConfirming(true);
-        else action.mutate({ cash, left: left ?? 0 });
+        else count.mutate({ cash, left: left ?? 0 });
       }}
     >
       <MoneyInput

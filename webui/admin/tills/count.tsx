@@ -23,13 +23,13 @@ export function DepositForm({ till, close }: Props) {
   const { say } = useWords();
   const initialAmounts: Amounts = { cash: till.beyond, cheque: till.held.cheque, card: till.held.card };
   const form = useFields(initialAmounts);
-  const action = useApiAction(
+  const deposit = useApiAction(
     "POST /api/v1/tills/{till}/deposits",
     (body: Amounts) => ({ params: { till: till.name }, body: omitUndefined(body) }),
     close,
   );
   return (
-    <Form action={action} onSubmit={form.onSubmit((amounts) => action.mutate(amounts))}>
+    <Form action={deposit} onSubmit={form.onSubmit((amounts) => deposit.mutate(amounts))}>
       <Text>{say("till.empty.hint")}</Text>
       {paymentForms.map((kind, i) => (
         <MoneyInput
@@ -52,7 +52,7 @@ export function CountForm({ till }: Pick<Props, "till">) {
   const form = useFields({ amounts: {} as Amounts, left: float as number | undefined });
   const { amounts, left } = form.values;
   const [isConfirming, setConfirming] = useState(false);
-  const action = useApiAction(
+  const count = useApiAction(
     "POST /api/v1/tills/{till}/count",
     (body: Amounts & { left?: number | undefined }) => ({
       params: { till: till.name },
@@ -64,11 +64,11 @@ export function CountForm({ till }: Pick<Props, "till">) {
   const resetConfirmation = (): void => setConfirming(false);
   return (
     <Form
-      action={action}
+      action={count}
       isReady={amounts.cash !== undefined}
       onSubmit={() => {
         if (difference !== 0 && !isConfirming) setConfirming(true);
-        else action.mutate({ ...amounts, left });
+        else count.mutate({ ...amounts, left });
       }}
     >
       {paymentForms.map((kind, i) => (

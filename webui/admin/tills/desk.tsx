@@ -111,16 +111,16 @@ function OpeningForm({ till }: { readonly till: TillView }) {
   const exceedsPreviousCash = previousCash > 0 && (float ?? 0) > previousCash;
   const addition = exceedsPreviousCash ? typedAddition : undefined;
   const difference = previousCash === 0 || float === undefined ? 0 : float - previousCash - (addition ?? 0);
-  const action = useApiAction("POST /api/v1/tills/{till}/opening", (amount: number) => ({
+  const open = useApiAction("POST /api/v1/tills/{till}/opening", (amount: number) => ({
     params: { till: till.name },
     body: { float: amount, ...(addition ? { topped: addition } : {}) },
   }));
   return (
     <Section title={say("till.open")}>
       <Form
-        action={action}
+        action={open}
         isReady={float !== undefined && float >= 0}
-        onSubmit={() => float !== undefined && float >= 0 && action.mutate(float)}
+        onSubmit={() => float !== undefined && float >= 0 && open.mutate(float)}
         gap="sm"
       >
         <MoneyInput

@@ -20,7 +20,7 @@ export function PayOutForm({ till, person, done }: Props) {
     reason: "",
   });
   const { amount, reason } = form.values;
-  const action = useApiAction(
+  const payOut = useApiAction(
     "POST /api/v1/tills/{till}/payouts",
     (paidAmount: number) => ({
       params: { till: till.name },
@@ -38,7 +38,7 @@ export function PayOutForm({ till, person, done }: Props) {
   );
   const ready = amount !== undefined && amount > 0 && reason.trim() !== "";
   return (
-    <Form action={action} isReady={ready} onSubmit={() => ready && action.mutate(amount)} gap="sm">
+    <Form action={payOut} isReady={ready} onSubmit={() => ready && payOut.mutate(amount)} gap="sm">
       <Group gap="sm" align="end" wrap="nowrap">
         <MoneyInput
           w={150}

@@ -181,7 +181,7 @@ function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
   const { amount, paidBy } = form.values;
   // Each preset button increments `times`, which remounts the amount field with `first` as its value.
   const [preset, setPreset] = useState<{ readonly times: number; readonly first?: number }>({ times: 0 });
-  const action = useApiAction(
+  const pay = useApiAction(
     "POST /api/v1/tills/{till}/payments",
     (paidAmount: number) => ({
       params: { till: till.name },
@@ -201,10 +201,10 @@ function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
   const ready = amount !== undefined && amount > 0;
   return (
     <Form
-      action={action}
-      isReady={ready && !action.isPending}
+      action={pay}
+      isReady={ready && !pay.isPending}
       onSubmit={form.onSubmit(() => {
-        if (ready) action.mutate(amount);
+        if (ready) pay.mutate(amount);
       })}
       gap="sm"
     >
@@ -215,7 +215,7 @@ function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
           w={150}
           label={say("admin.credit.amount")}
           onAmount={form.set("amount")}
-          disabled={action.isPending}
+          disabled={pay.isPending}
           autoFocus
           {...omitUndefined({ first: preset.first })}
         />
@@ -240,11 +240,11 @@ function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
         {...form.getInputProps("paidBy")}
         data={paymentForms.map((value) => ({ value, label: say(`till.form.${value}`) }))}
       />
-      <ProblemNotice error={action.failureCount > 0 && action.isPending ? undefined : action.error} />
-      {action.failureCount > 0 && action.isPending && (
+      <ProblemNotice error={pay.failureCount > 0 && pay.isPending ? undefined : pay.error} />
+      {pay.failureCount > 0 && pay.isPending && (
         <Text role="status">{`${say("page.lost")}. ${say("page.lost.hint")}`}</Text>
       )}
-      <SubmitButton size="lg" loading={action.isPending && action.failureCount === 0}>
+      <SubmitButton size="lg" loading={pay.isPending && pay.failureCount === 0}>
         {ready ? say("till.pay.act", { amount: money(amount) }) : say("till.pay")}
       </SubmitButton>
     </Form>

@@ -50,15 +50,16 @@ function UpdateUploadForm() {
   const form = useFields({ file: null as File | null });
   const { file } = form.values;
   const [percent, setPercent] = useState(0);
-  const action = useAction(
+  const install = useAction(
     (chosen: File) =>
       sendFile(new XMLHttpRequest(), apiUrl("POST /api/v1/update"), chosen, setPercent) as Promise<{
         readonly version: string;
       }>,
   );
-  if (action.data) return <Text role="status">{say("update.taken", { version: action.data.version })}</Text>;
+  if (install.data)
+    return <Text role="status">{say("update.taken", { version: install.data.version })}</Text>;
   return (
-    <Form action={action} isReady={file !== null} onSubmit={() => file && action.mutate(file)} gap="sm">
+    <Form action={install} isReady={file !== null} onSubmit={() => file && install.mutate(file)} gap="sm">
       <FileInput
         clearable
         label={say("update.file")}
@@ -68,9 +69,9 @@ function UpdateUploadForm() {
         clearButtonProps={{ "aria-label": say("page.close") }}
         styles={{ placeholder: { color: "var(--mantine-color-dimmed)" } }}
         {...form.getInputProps("file")}
-        disabled={action.isPending}
+        disabled={install.isPending}
       />
-      {action.isPending && (
+      {install.isPending && (
         <div role="status">
           <Progress value={percent} aria-label={say("update.file")} mb={4} />
           <Text size="sm">{say("update.sending", { percent })}</Text>

@@ -15,7 +15,7 @@ export function VoucherCodeForm({ person, done }: Props) {
   const { say, money } = useWords();
   const form = useFields({ code: "" });
   const { code } = form.values;
-  const action = useApiAction(
+  const redeem = useApiAction(
     "POST /api/v1/users/{login}/vouchers",
     (typed: string) => ({ params: { login: person.login }, body: { code: typed } }),
     ({ amount, balance }) =>
@@ -25,9 +25,9 @@ export function VoucherCodeForm({ person, done }: Props) {
   );
   return (
     <Form
-      action={action}
+      action={redeem}
       isReady={code.trim().length >= minLengthOf("POST /api/v1/users/{login}/vouchers", "code")}
-      onSubmit={() => action.mutate(code)}
+      onSubmit={() => redeem.mutate(code)}
       gap="sm"
     >
       <TextField

@@ -1,6 +1,6 @@
 // The two ways to a budget, anew or from a quota of money, and the section that offers them on the page of a
 // department or an activity.
-import { Anchor, Button, Group, Text } from "@mantine/core";
+import { Anchor, Group, Text } from "@mantine/core";
 import { Link, useLocation } from "wouter";
 import type {
   BudgetView,
@@ -16,7 +16,6 @@ import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
-import { budgetUrl } from "./budget-queries.ts";
 
 type Owner = Pick<BudgetView, "kind" | "name">;
 
@@ -42,9 +41,9 @@ export function OpenBudgetButton({ kind, name }: Owner) {
 export function ConvertOffer({ quota }: { readonly quota: ConvertibleQuotaView }) {
   const { say, money } = useWords();
   const { kind, name, title, left, limit, span } = quota;
-  const { mutate, error, isPending } = useApiAction(
+  const convert = useApiAction(
     "POST /api/v1/budgets/{kind}/{name}/from-quota",
-    (params: Owner) => ({ params }),
+    { params: { kind, name } },
     { toast: () => say("budget.converted", { name: title }) },
   );
   return (
@@ -58,11 +57,9 @@ export function ConvertOffer({ quota }: { readonly quota: ConvertibleQuotaView }
             period: say(`budget.each.${span}`),
           })}
         </Text>
-        <Button variant="default" loading={isPending} onClick={() => mutate({ kind, name })}>
-          {say("budget.convert")}
-        </Button>
+        <ActionButton action={convert}>{say("budget.convert")}</ActionButton>
       </Group>
-      <ProblemNotice error={error} />
+      <ProblemNotice error={convert.error} />
     </>
   );
 }

@@ -187,7 +187,7 @@ function AllocationForm({
   const form = useFields({ amount: 0, reason: "" });
   const { amount, reason } = form.values;
   const signed = act === "allocate" ? amount : -amount;
-  const action = useApiAction(
+  const allocate = useApiAction(
     "POST /api/v1/budgets/{kind}/{name}/allocations",
     (body: typeof form.values) => ({ params: { kind, name }, body }),
     {
@@ -201,9 +201,9 @@ function AllocationForm({
   const isReady = amount > 0 && reason.trim() !== "" && (act === "allocate" || amount <= before);
   return (
     <Form
-      action={action}
+      action={allocate}
       isReady={isReady}
-      onSubmit={() => action.mutate({ amount: signed, reason: reason.trim() })}
+      onSubmit={() => allocate.mutate({ amount: signed, reason: reason.trim() })}
       gap="sm"
     >
       <MoneyInput

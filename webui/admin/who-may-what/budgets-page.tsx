@@ -6,6 +6,7 @@ import { Link, Redirect } from "wouter";
 import type { BudgetView } from "../../../daemon/features/who-may-what/routes/budgets.ts";
 import { isRunningOut } from "../../shared/budget-balance.tsx";
 import { AddButton } from "../../shared/buttons.tsx";
+import { useApi } from "../../shared/queries.ts";
 import { Hint, LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable, RowLink } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -15,14 +16,13 @@ import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
 import { unitsQuery, unitTitle } from "../parts/unit-kinds.ts";
 import { ConvertOffer, OpenBudgetButton } from "./budget-opening.tsx";
-import { budgetsQuery, budgetUrl } from "./budget-queries.ts";
 
 /** The page of each department or activity has its own offer too. */
 const maxOffers = 20;
 
 export function BudgetsPage() {
   const { say } = useWords();
-  const { data, error } = useQuery(budgetsQuery);
+  const { data, error } = useApi("GET /api/v1/budgets");
   const aside = useAside();
   if (error && !data) return <LoadError error={error} />;
   if (aside.open !== undefined) return <Redirect to={budgetUrl(aside.open)} replace />;

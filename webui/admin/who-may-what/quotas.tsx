@@ -57,7 +57,7 @@ function QuotaUsage({ kind, name }: QuotaOwnerProps) {
   const mayChange = usePermissions()("prices.change");
   const params = { kind, name };
   const lines = useQuotaLines(params);
-  const action = useApiAction("POST /api/v1/quotas/{kind}/{name}/reset", { params });
+  const reset = useApiAction("POST /api/v1/quotas/{kind}/{name}/reset", { params });
   if (!lines) return <Skeleton h={48} />;
   if (lines.length === 0) return <Hint>{say("quota.none")}</Hint>;
   return (
@@ -67,12 +67,12 @@ function QuotaUsage({ kind, name }: QuotaOwnerProps) {
       ))}
       {mayChange && lines.some((line) => line.kind === kind && line.used > 0) && (
         <Group>
-          <ActionButton action={action} size="xs">
+          <ActionButton action={reset} size="xs">
             {say("quota.reset")}
           </ActionButton>
         </Group>
       )}
-      <ProblemNotice error={action.error} />
+      <ProblemNotice error={reset.error} />
     </Stack>
   );
 }

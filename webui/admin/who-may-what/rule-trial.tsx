@@ -10,12 +10,12 @@ const maxShown = 5;
 
 export function RuleTrial({ rule }: { readonly rule: Rule }) {
   const { say, when, money } = useWords();
-  const action = useApiAction("POST /api/v1/rules/trial", { body: { rule } }, { refetch: false });
-  const { data } = action;
+  const trial = useApiAction("POST /api/v1/rules/trial", { body: { rule } }, { refetch: false });
+  const { data } = trial;
   return (
     <Stack gap={4}>
       <Group>
-        <ActionButton action={action} size="xs">
+        <ActionButton action={trial} size="xs">
           {say("rule.try")}
         </ActionButton>
       </Group>
@@ -36,7 +36,7 @@ export function RuleTrial({ rule }: { readonly rule: Rule }) {
           ))}
         </List>
       )}
-      <ProblemNotice error={action.error} />
+      <ProblemNotice error={trial.error} />
     </Stack>
   );
 }

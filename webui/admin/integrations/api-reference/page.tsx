@@ -4,7 +4,7 @@ import { IconSearch } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ApiDocument } from "../../../../daemon/http/openapi-document.ts";
 import type { Language } from "../../../../daemon/words/index.ts";
-import { apiHeaders, readApiResponse, UnreachableError } from "../../../shared/api.ts";
+import { fetchFromBox, readApiResponse } from "../../../shared/api.ts";
 import { EmptyState } from "../../../shared/empty.tsx";
 import { TextField } from "../../../shared/form.tsx";
 import { Hint, LoadError } from "../../../shared/states.tsx";
@@ -23,13 +23,7 @@ const openApiUrl = "/api/openapi.json";
 const documentQuery = (language: Language) => ({
   queryKey: ["openapi", language],
   queryFn: async ({ signal }: { readonly signal: AbortSignal }) => {
-    const response = await fetch(`${openApiUrl}?language=${language}`, {
-      credentials: "same-origin",
-      headers: apiHeaders(),
-      signal,
-    }).catch((cause: unknown) => {
-      throw new UnreachableError("no answer", { cause });
-    });
+    const response = await fetchFromBox(`${openApiUrl}?language=${language}`, { signal });
     return (await readApiResponse(response)) as ApiDocument;
   },
   // The OpenAPI document changes only with an update, which reloads the page anyway.
