@@ -2,7 +2,7 @@
 import { Checkbox } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { useApiAction } from "../shared/actions.ts";
-import { callApi } from "../shared/api.ts";
+import type { Body } from "../shared/api.ts";
 import { SelectField } from "../shared/choices.tsx";
 import { setAnswer, useApi } from "../shared/queries.ts";
 import { Hint, ProblemNotice } from "../shared/states.tsx";
@@ -11,7 +11,7 @@ import { CollapsibleSection } from "./collapsible-section.tsx";
 import { PushNotifications } from "./push.tsx";
 
 const noticeLevels = ["none", "info", "confirm"] as const;
-type NoticeChoices = Parameters<typeof callApi<"PUT /api/v1/me/notices">>[1]["body"];
+type NoticeChoices = Body<"PUT /api/v1/me/notices">;
 
 export function NotificationSettings() {
   const { say } = useWords();

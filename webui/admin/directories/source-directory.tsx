@@ -128,7 +128,7 @@ function ConnectionFields({
   hasPassword,
 }: Omit<Props, "source" | "domains">) {
   const { say } = useWords();
-  const { address, startTls, preset, account = "", base } = directory;
+  const { address, preset, account = "" } = directory;
   const bind = bindParts(directory, change);
   return (
     <>

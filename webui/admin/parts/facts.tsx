@@ -1,7 +1,7 @@
 // Shows the fields of a record ("facts") as plain text. The user opens one at a time to edit it.
 import { Button, UnstyledButton, VisuallyHidden } from "@mantine/core";
 import type { UseFormInput } from "@mantine/form";
-import { , IconPencil } from "@tabler/icons-react";
+import { IconPencil } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { useAction } from "../../shared/actions.ts";

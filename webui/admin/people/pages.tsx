@@ -31,6 +31,7 @@ export const peoplePages: readonly ConsolePage[] = [
       permissions: ["people.see"],
       help: "people#units",
       fixes: [],
+      // biome-ignore lint/correctness/noComponentHookFactories: made once, when the file loads
       Page: () => <UnitsPage key={kind} kind={kind} />,
     }),
   ),
@@ -48,6 +49,7 @@ export const peopleRecords: readonly RecordPage[] = [
       at: `${unitListUrl(kind)}/:name`,
       permissions: ["people.see"],
       help: "people#units",
+      // biome-ignore lint/correctness/noComponentHookFactories: made once, when the file loads
       Page: () => <UnitPage kind={kind} />,
     }),
   ),

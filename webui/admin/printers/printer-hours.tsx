@@ -52,7 +52,7 @@ export function HoursAndClearance({
   change,
   ...rules
 }: UsageRules & { readonly change: (rules: UsageRules) => void }) {
-  const { hours, cleared, pinNeeded } = rules;
+  const { hours } = rules;
   const { say, language } = useWords();
   const [first] = hours;
   const days = first?.days ?? weekdays;

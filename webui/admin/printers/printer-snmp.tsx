@@ -38,7 +38,7 @@ export function PrinterSnmp({ known, typed, type }: Props) {
       </Group>
     );
   }
-  const { user, authentication, password, encryption } = typed;
+  const { password } = typed;
   const secretProps = {
     minLength: minLengthOf("PUT /api/v1/printers/{printer}", "snmp.password"),
     maxLength: maxLengthOf("PUT /api/v1/printers/{printer}", "snmp.password"),

@@ -161,7 +161,7 @@ function RefillFields({
   readonly change: (values: RefillValues) => void;
 }) {
   const { say } = useWords();
-  const { way, span, amount, ceiling } = values;
+  const { way, amount, ceiling } = values;
   const bind = bindParts(values, change);
   return (
     <>
