@@ -16,11 +16,11 @@ import {
 } from "@mantine/core";
 import { IconArrowLeft } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
-import { SelectField } from "../shared/choices.tsx";
 import { EstablishmentMark } from "../shared/establishment-mark.tsx";
 import { HelpLink } from "../shared/help.tsx";
 import { LanguageChoice } from "../shared/language-choice.tsx";
 import { useApi } from "../shared/queries.ts";
+import { SelectField } from "../shared/select-field.tsx";
 import { Hint, UnreachableNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { type DeviceFiles, DeviceSteps } from "./device-steps.tsx";

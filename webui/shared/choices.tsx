@@ -4,8 +4,6 @@ import {
   type CheckboxProps,
   NativeSelect,
   type NativeSelectProps,
-  Select,
-  type SelectProps,
   Switch,
   type SwitchProps,
 } from "@mantine/core";
@@ -17,27 +15,6 @@ export function SwitchField({ value, change, ...props }: Omit<SwitchProps, "valu
 
 export function CheckboxField({ value, change, ...props }: Omit<CheckboxProps, "value"> & Bound<boolean>) {
   return <Checkbox {...props} checked={value} onChange={(event) => change(event.currentTarget.checked)} />;
-}
-
-interface SelectFieldProps<Value extends string> extends Omit<SelectProps, "value"> {
-  readonly value: Value | null | undefined;
-  readonly change: (value: Value) => void;
-}
-
-/** A drop-down whose choice cannot be taken back. */
-export function SelectField<Value extends string>({
-  value = null,
-  change,
-  ...props
-}: SelectFieldProps<Value>) {
-  return (
-    <Select
-      {...props}
-      value={value}
-      allowDeselect={false}
-      onChange={(chosen) => chosen !== null && change(chosen as Value)}
-    />
-  );
 }
 
 /** The browser's own drop-down. */

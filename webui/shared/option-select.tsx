@@ -1,7 +1,7 @@
 // Select for the value of one print option.
 import type { OptionChoiceView } from "../../daemon/features/printers/routes/print-options.ts";
 import { optionLabel, optionValueLabel } from "../../daemon/words/option-labels.ts";
-import { SelectField } from "./choices.tsx";
+import { SelectField } from "./select-field.tsx";
 import { useWords } from "./words.tsx";
 
 interface Props {

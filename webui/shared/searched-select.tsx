@@ -1,7 +1,7 @@
 // A drop-down that shows the first choices which match what is typed.
 import type { ComboboxItem } from "@mantine/core";
 import { foldForSearch } from "../../daemon/words/index.ts";
-import { SelectField } from "./choices.tsx";
+import { SelectField } from "./select-field.tsx";
 import { useWords } from "./words.tsx";
 
 export type ChoiceProps = FieldProps & ({ readonly label: string } | { readonly "aria-label": string });

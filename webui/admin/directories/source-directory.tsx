@@ -7,11 +7,12 @@ import type { SourceView } from "../../../daemon/features/directories/routes/sou
 import { directoryPresets, freeTextFields } from "../../../daemon/words/person-fields.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import type { Answer } from "../../shared/api.ts";
-import { SelectField, SwitchField } from "../../shared/choices.tsx";
+import { SwitchField } from "../../shared/choices.tsx";
 import { bindParts } from "../../shared/fields.ts";
 import { PasswordField, TextField, verbatim } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { SelectField } from "../../shared/select-field.tsx";
 import { ErrorAlert, Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";

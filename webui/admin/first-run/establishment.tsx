@@ -8,9 +8,9 @@ import type { LocaleView } from "../../../daemon/features/settings/routes/place.
 import { formatTime } from "../../../daemon/words/format.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
-import { SelectField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { languageNames } from "../../shared/language-names.ts";
+import { SelectField } from "../../shared/select-field.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { languages, useWords } from "../../shared/words.tsx";
 import { placeQuery } from "../diagnosis/queries.ts";

@@ -6,7 +6,7 @@ import type { AccountFieldName, AccountsPreview } from "../../../daemon/features
 import { useAction, useToast } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
-import { SelectField } from "../../shared/choices.tsx";
+import { SelectField } from "../../shared/select-field.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { quotaSpans } from "../who-may-what/quotas.tsx";

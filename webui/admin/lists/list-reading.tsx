@@ -3,8 +3,8 @@ import { Alert, Anchor, Button, Group, Paper, SimpleGrid, Table, Text } from "@m
 import { useState } from "react";
 import type { ImportFieldName, ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
 import { freeTextFields } from "../../../daemon/words/person-fields.ts";
-import { SelectField } from "../../shared/choices.tsx";
 import { downloadCsv } from "../../shared/download.ts";
+import { SelectField } from "../../shared/select-field.tsx";
 import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 

@@ -1,6 +1,6 @@
 // Shared parts of an import preview: the editable column mapping, and the rejected rows.
 import { Alert, SimpleGrid, Stack, Text } from "@mantine/core";
-import { SelectField } from "../../shared/choices.tsx";
+import { SelectField } from "../../shared/select-field.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 interface ColumnsProps<Field extends string> {

@@ -2,7 +2,7 @@
 // register with the provider.
 import { Alert, Group, PasswordInput, Stack, Text, TextInput } from "@mantine/core";
 import { ActionButton } from "../../shared/buttons.tsx";
-import { SelectField, SwitchField } from "../../shared/choices.tsx";
+import { SwitchField } from "../../shared/choices.tsx";
 import { bindParts, type Fields, useFields } from "../../shared/fields.ts";
 import { type Bound, FormFoot, TextField } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
@@ -15,6 +15,7 @@ import type {
 import { formatAmount, readAmount } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
+import { SelectField } from "../../shared/select-field.tsx";
 import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { VersionedForm } from "../parts/conflict.tsx";

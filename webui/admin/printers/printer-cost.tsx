@@ -7,7 +7,7 @@ import type { PriceView } from "../../../daemon/features/printers/routes/prices.
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
-import { SelectField } from "../../shared/choices.tsx";
+import { SelectField } from "../../shared/select-field.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";

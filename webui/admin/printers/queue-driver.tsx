@@ -6,9 +6,9 @@ import { IconAlertTriangle } from "@tabler/icons-react";
 import type { QueueDriverView } from "../../../daemon/features/printers/routes/drivers.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useApiAction } from "../../shared/actions.ts";
-import { SelectField } from "../../shared/choices.tsx";
 import { type Bound, TextField } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
+import { SelectField } from "../../shared/select-field.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 

@@ -5,12 +5,13 @@ import type { QueueDriverView } from "../../../daemon/features/printers/routes/d
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
-import { SelectField, SwitchField } from "../../shared/choices.tsx";
+import { SwitchField } from "../../shared/choices.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { FormFoot } from "../../shared/form.tsx";
 import { maxItemsOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { SelectField } from "../../shared/select-field.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
 import { type ConflictField, VersionedForm } from "../parts/conflict.tsx";

@@ -6,8 +6,8 @@ import type { BudgetStatementView } from "../../../daemon/features/reports/route
 import { formatMonth } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton, DownloadLink } from "../../shared/buttons.tsx";
-import { SelectField } from "../../shared/choices.tsx";
 import { useApi } from "../../shared/queries.ts";
+import { SelectField } from "../../shared/select-field.tsx";
 import { StatementLinks } from "../../shared/statement-links.tsx";
 import { LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";

@@ -1,7 +1,7 @@
 // A report's options other than its period: grouping, user, threshold and filters. All are kept in the URL.
 import { Group, NumberInput, Pill } from "@mantine/core";
 import type { ReportKey, ReportName, ReportView } from "../../../daemon/features/reports/routes/reports.ts";
-import { SelectField } from "../../shared/choices.tsx";
+import { SelectField } from "../../shared/select-field.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
 import { ReportFilterSelect } from "./filter-select.tsx";

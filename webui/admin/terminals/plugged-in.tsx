@@ -8,9 +8,9 @@ import type { PluggedInView } from "../../../daemon/features/terminals/routes/re
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
-import { SelectField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { SelectField } from "../../shared/select-field.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside } from "../parts/drawer.tsx";

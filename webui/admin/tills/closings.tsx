@@ -1,8 +1,8 @@
 // Page of the tills' cash counts, and of the closing of their accounts for each day, month and year. It also
 // offers a year's archive for download, which can be verified without Quoin.
 import { DownloadLink } from "../../shared/buttons.tsx";
-import { SelectField } from "../../shared/choices.tsx";
 import { useApi } from "../../shared/queries.ts";
+import { SelectField } from "../../shared/select-field.tsx";
 import { LoadError } from "../../shared/states.tsx";
 import { TillList } from "./tills.tsx";
 import { Box } from "@mantine/core";

@@ -1,11 +1,11 @@
 // Imports vouchers from another program. The administrator checks the columns and totals in a preview before
 // any voucher becomes valid.
 import { Alert, Button, Group, Stack, Table } from "@mantine/core";
-import { SelectField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { useState } from "react";
 import type { VoucherFieldName, VoucherListPreview } from "../../../daemon/features/vouchers/routes.ts";
 import { useAction } from "../../shared/actions.ts";
+import { SelectField } from "../../shared/select-field.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { type CreditOrigin, CreditOriginInput, listedCreditOrigins } from "../parts/credit-origin.tsx";

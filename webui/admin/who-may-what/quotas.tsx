@@ -3,13 +3,14 @@ import { Button, Group, NumberInput, Radio, SimpleGrid, Skeleton, Stack } from "
 import type { QuotaView } from "../../../daemon/features/who-may-what/routes/quotas.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
-import { SelectField, SwitchField } from "../../shared/choices.tsx";
+import { SwitchField } from "../../shared/choices.tsx";
 import { type Fields, useFields } from "../../shared/fields.ts";
 import { type Bound, Form, FormFoot } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useApi } from "../../shared/queries.ts";
 import { QuotaBar } from "../../shared/quota-bar.tsx";
+import { SelectField } from "../../shared/select-field.tsx";
 import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { EditableFact, Facts } from "../parts/facts.tsx";

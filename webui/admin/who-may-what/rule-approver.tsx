@@ -1,5 +1,5 @@
 // Fields for whom a print rule asks for approval.
-import { SelectField } from "../../shared/choices.tsx";
+import { SelectField } from "../../shared/select-field.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
 import { GroupInput } from "../parts/unit-input.tsx";

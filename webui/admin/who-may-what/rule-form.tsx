@@ -1,12 +1,13 @@
 // Form for one print rule: its conditions and its action.
 import { Group, NumberInput, Select, Text } from "@mantine/core";
-import { CheckboxField, SelectField } from "../../shared/choices.tsx";
+import { CheckboxField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { type Bound, Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { useQuery } from "@tanstack/react-query";
 import { newIdempotencyKey } from "../../shared/api.ts";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { SelectField } from "../../shared/select-field.tsx";
 import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { printersQuery } from "../parts/queries.ts";

@@ -1,0 +1,23 @@
+// A drop-down field. It stands apart from the other choices, because it is too heavy for the portal's first view.
+import { Select, type SelectProps } from "@mantine/core";
+
+interface SelectFieldProps<Value extends string> extends Omit<SelectProps, "value"> {
+  readonly value: Value | null | undefined;
+  readonly change: (value: Value) => void;
+}
+
+/** A drop-down whose choice cannot be taken back. */
+export function SelectField<Value extends string>({
+  value = null,
+  change,
+  ...props
+}: SelectFieldProps<Value>) {
+  return (
+    <Select
+      {...props}
+      value={value}
+      allowDeselect={false}
+      onChange={(chosen) => chosen !== null && change(chosen as Value)}
+    />
+  );
+}
