@@ -50,8 +50,8 @@ export type Column<Row> = Omit<FullColumn<Row>, "text"> &
   Partial<Pick<FullColumn<Row>, "text">> &
   Shorthands<Row> &
   (
-    | { readonly text: unknown }
-    | { readonly amount: unknown }
+    | Pick<FullColumn<Row>, "text">
+    | Required<Pick<Shorthands<Row>, "amount">>
     | { readonly act: true }
     | { readonly key: TextKey<Row> }
   );

@@ -35,3 +35,5 @@ export const reportJobsUrl = (
   filters: Readonly<Record<string, string>>,
   days: { readonly from: string; readonly to: string },
 ): string => `/admin/jobs/ended?${new URLSearchParams({ ...filters, ...days })}`;
+
+export const budgetUrl = (purse: string): string => `/admin/budgets/${encodeURIComponent(purse)}`;

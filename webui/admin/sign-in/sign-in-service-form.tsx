@@ -222,6 +222,7 @@ function UserMatchingFields({ draft, put }: PartProps) {
           label={say("services.signs")}
           description={say("services.signs.hint")}
           {...bind("signsRequests")}
+          value={draft.signsRequests}
         />
       )}
     </AdvancedSection>

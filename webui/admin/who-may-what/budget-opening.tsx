@@ -16,6 +16,7 @@ import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
+import { budgetUrl } from "../parts/urls.ts";
 
 type Owner = Pick<BudgetView, "kind" | "name">;
 

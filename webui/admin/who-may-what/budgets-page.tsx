@@ -15,6 +15,7 @@ import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
 import { unitsQuery, unitTitle } from "../parts/unit-kinds.ts";
+import { budgetUrl } from "../parts/urls.ts";
 import { ConvertOffer, OpenBudgetButton } from "./budget-opening.tsx";
 
 /** The page of each department or activity has its own offer too. */
