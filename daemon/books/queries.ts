@@ -19,6 +19,7 @@ import type { Currency, JobEnd, JobRow, MoneyRow, Row, Service } from "../domain
 import type { JobFacts } from "../domain/reports/report.ts";
 import { type SavingFilter, savingCauses } from "../domain/reports/saving.ts";
 import { splitSearchWords } from "../domain/search-text.ts";
+import { sumBy } from "../domain/sum.ts";
 import {
   formatDumpLine,
   initialChainHash,
@@ -387,8 +388,7 @@ export function sumUserUsage(books: BooksFile, user: UserId, since: number): Use
       )
       .get(userAccount(user), since),
   );
-  const sumColumn = (name: string, rows = found): number =>
-    rows.reduce((all, row) => all + Number(row[name]), 0);
+  const sumColumn = (name: string, rows = found): number => sumBy(rows, (row) => Number(row[name]));
   const sumImpressions = (service: Service): number =>
     sumColumn(
       "impressions",

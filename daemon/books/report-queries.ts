@@ -16,6 +16,7 @@ import {
   type TransactionsQuery,
 } from "../domain/reports/report.ts";
 import { type SavingCause, savingCauses } from "../domain/reports/saving.ts";
+import { sumBy } from "../domain/sum.ts";
 import type { BooksFile } from "./ledger-database.ts";
 import { mayBeStandaloneChargeSql } from "./schema.ts";
 
@@ -350,7 +351,7 @@ export const sumLateTransactions = (books: BooksFile, query: LateRowsQuery): Rep
 /** Adds lines up, field by field. */
 export const addReportSums = (lines: readonly ReportSums[]): ReportSums =>
   Object.fromEntries(
-    sumFields.map((field) => [field, lines.reduce((sum, line) => sum + line[field], 0)]),
+    sumFields.map((field) => [field, sumBy(lines, (line) => line[field])]),
   ) as unknown as ReportSums;
 
 /** Time of the last print of each printer, ms since 1970. Printers that never printed are not in it. */

@@ -5,7 +5,7 @@ import type { Accounting } from "../accounting.ts";
 import type { BoxRecord, BoxRole } from "../domain/boxes/box.ts";
 import { joinTokenMs } from "../domain/boxes/join-token.ts";
 import type { BoxId } from "../domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "../domain/refusal.ts";
 import { declareDead } from "../offline/index.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
@@ -31,8 +31,6 @@ export interface BoxesServiceParts {
   readonly log: Log;
 }
 
-const notFound = (name: string): Refusal => refuse("no-such-thing", { kind: "box", name });
-
 /** Creates the service behind the API's routes for the cluster. */
 export function createBoxesService(parts: BoxesServiceParts): Cluster {
   const { box, engine, accounting, moves, tokens, clock, log } = parts;
@@ -45,7 +43,7 @@ export function createBoxesService(parts: BoxesServiceParts): Cluster {
   const checkClustered = (): Refusal | undefined =>
     engine.role === "alone" ? refuse("cluster-none") : undefined;
   const findMember = (name: string): BoxRecord | Refusal =>
-    checkClustered() ?? findBox(name) ?? notFound(name);
+    checkClustered() ?? findBox(name) ?? notFound("box", name);
   const findOtherMember = (name: string): BoxRecord | Refusal => {
     const found = findMember(name);
     return !isRefusal(found) && found.id === box ? refuse("box-needed", { name: found.name }) : found;
@@ -64,7 +62,7 @@ export function createBoxesService(parts: BoxesServiceParts): Cluster {
       const refused = checkClustered();
       if (refused) return refused;
       const former = replaces === undefined ? undefined : findBox(replaces);
-      if (replaces !== undefined && !former) return notFound(replaces);
+      if (replaces !== undefined && !former) return notFound("box", replaces);
       if (former?.id === box) return refuse("box-needed", { name: former.name });
       const { token, hash } = await moves.newToken();
       tokens.scheduleExpiry(hash, by);
@@ -147,7 +145,7 @@ export function createBoxesService(parts: BoxesServiceParts): Cluster {
       const ownRecord = accounting.query({ name: "box", id: box });
       if (ownRecord?.role !== "voter") return refuse("box-needed", { name: ownRecord?.name ?? "" });
       if (name.trim().toLowerCase() !== ownRecord.name.toLowerCase())
-        return refuse("bad-input", { field: "name", detail: "box-name", box: ownRecord.name });
+        return badInput("name", "box-name", { box: ownRecord.name });
       log.warn("this box goes on alone", { by: by.name });
       return moves.recover(by);
     },

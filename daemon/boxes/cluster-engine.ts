@@ -17,6 +17,7 @@ import {
 import type { Config } from "../../config/index.ts";
 import type { BoxRecord } from "../domain/boxes/box.ts";
 import { defined } from "../domain/defined.ts";
+import { sumBy } from "../domain/sum.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { Fault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";
@@ -218,7 +219,7 @@ function createDirectory(
  * spreads the load.
  */
 function createRoundRobin(voters: () => readonly string[], node: string): () => string | undefined {
-  let turn = [...node].reduce((sum, letter) => sum + letter.charCodeAt(0), 0);
+  let turn = sumBy([...node], (letter) => letter.charCodeAt(0));
   return () => {
     const others = voters().filter((name) => name !== node);
     return others[turn++ % Math.max(1, others.length)];

@@ -4,6 +4,7 @@ import { type BoxRecord, type BoxRole, getUpgradeStatus } from "../domain/boxes/
 import type { ClusterBoxView, ClusterView } from "../domain/boxes/cluster-view.ts";
 import { defined } from "../domain/defined.ts";
 import type { Halt, ShutOutReason } from "../domain/boxes/offline-status.ts";
+import { sumBy } from "../domain/sum.ts";
 import { formatDate, formatDuration } from "../words/format.ts";
 import { fill, type Language, say } from "../words/index.ts";
 import { isClockOff, type NeighbourStatus } from "./health-polling.ts";
@@ -112,8 +113,7 @@ function computeExposure(
   members: readonly BoxRecord[],
 ): ClusterView["exposure"] {
   const silent = members.filter(({ id }) => id !== here && seen(id)?.silent === true);
-  const sum = (amountOf: (box: BoxRecord) => number): number =>
-    silent.reduce((all, box) => all + amountOf(box), 0);
+  const sum = (amountOf: (box: BoxRecord) => number): number => sumBy(silent, amountOf);
   return { setAside: sum(({ id }) => held(id).setAside), overdraft: sum(({ overdraft = 0 }) => overdraft) };
 }
 

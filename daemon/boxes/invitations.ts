@@ -2,7 +2,7 @@
 // name.
 import type { Accounting } from "../accounting.ts";
 import { invitationMs, type JoinToken, joinTokenExpiryOf } from "../domain/boxes/join-token.ts";
-import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 import type { Cluster } from "./cluster.ts";
@@ -43,7 +43,7 @@ export function createInvitations(
         );
       if (refused) return refused;
       if (before.length + boxes.length > maxInvitations)
-        return refuse("bad-input", { field: "boxes", detail: "too-many", n: maxInvitations });
+        return badInput("boxes", "too-many", { n: maxInvitations });
       const tokens: string[] = [];
       for (const invited of boxes) {
         const { token, hash } = await moves.newToken(invitationMs);
@@ -60,7 +60,7 @@ export function createInvitations(
       ),
     uninvite: async (name, by) => {
       const token = listOpenInvitations().find(({ invited }) => invited?.name === name);
-      if (!token) return mayAct() ?? refuse("no-such-thing", { kind: "box", name });
+      if (!token) return mayAct() ?? notFound("box", name);
       const ended = await accounting.execute({ name: "end-join-token", by, hash: token.hash });
       return isRefusal(ended) ? ended : undefined;
     },

@@ -1,5 +1,6 @@
 // Writes a small invoice in UBL, to be dropped on a lease.
 import type { Period } from "../domain/calendar.ts";
+import { sumBy } from "../domain/sum.ts";
 
 interface Line {
   readonly name: string;
@@ -22,7 +23,7 @@ const writeLine = (line: Line, place: number): string => `
   </cac:InvoiceLine>`;
 
 export function writeUblInvoice(number: string, { from, to }: Period, lines: readonly Line[]): string {
-  const total = lines.reduce((sum, line) => sum + Number(amountOf(line)), 0);
+  const total = sumBy(lines, (line) => Number(amountOf(line)));
   return `<Invoice xmlns="${urn}:Invoice-2"
   xmlns:cac="${urn}:CommonAggregateComponents-2" xmlns:cbc="${urn}:CommonBasicComponents-2">
   <cbc:ID>${number}</cbc:ID>

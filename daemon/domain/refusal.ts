@@ -250,6 +250,14 @@ export interface Refusal {
 export const refuse = (code: RefusalCode, facts?: Refusal["with"]): Refusal =>
   facts ? { refused: code, with: facts } : { refused: code };
 
+/** Refuses the value of `field`. `detail` says what is wrong with it, and `facts` fill its placeholders. */
+export const badInput = (field: string, detail: string, facts?: Refusal["with"]): Refusal =>
+  refuse("bad-input", { field, detail, ...facts });
+
+/** Refuses because there is no `kind`, such as a printer, called `name`. */
+export const notFound = (kind: string, name: string | number): Refusal =>
+  refuse("no-such-thing", { kind, name });
+
 /** Says whether an outcome is a refusal. */
 export const isRefusal = (value: unknown): value is Refusal =>
   typeof value === "object" && value !== null && "refused" in value && typeof value.refused === "string";

@@ -46,7 +46,7 @@ export interface FieldsRefusal extends Refusal {
 
 /** Builds a `bad-input` refusal for several fields. The first field supplies the main message. */
 export const refuseFields = (errors: FieldsRefusal["errors"]): FieldsRefusal => ({
-  ...refuse("bad-input", { field: errors[0]?.field ?? "", detail: errors[0]?.detail ?? "" }),
+  ...badInput(errors[0]?.field ?? "", errors[0]?.detail ?? ""),
   errors,
 });
 

@@ -3,11 +3,11 @@
 import type { Core } from "../core.ts";
 import type { UserId } from "../domain/ids.ts";
 import { normalizeLogin } from "../domain/people/login.ts";
-import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal } from "../domain/refusal.ts";
 import type { User } from "../domain/people/user.ts";
 
 /** Refusal for a login that no user has. */
-export const noSuchUser = (login: string): Refusal => refuse("no-such-thing", { kind: "user", name: login });
+export const noSuchUser = (login: string): Refusal => notFound("user", login);
 
 /** Calls `act` with the active user of that login, or returns a refusal if there is none. */
 export function withUser<A>(core: Core, login: string, act: (user: User) => A): A | Refusal {
@@ -37,7 +37,7 @@ export function withActiveOrClosedUser<A>(core: Core, login: string, act: (user:
   const closedUsers = core.accounting.query({ name: "closed-users", login });
   const [closedUser, another] =
     closedUsers.length > 1 ? core.accounting.query({ name: "closed-users", login, owed: true }) : closedUsers;
-  if (another) return refuse("bad-input", { field: "login", detail: "several-left" });
+  if (another) return badInput("login", "several-left");
   return closedUser ? act(closedUser) : noSuchUser(login);
 }
 

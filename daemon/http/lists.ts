@@ -1,6 +1,6 @@
 // Sorting, searching and paging for all API routes that return a list (see `daemon/http/schemas/lists.ts`).
 
-import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal } from "../domain/refusal.ts";
 import { foldForSearch, splitSearchWords } from "../domain/search-text.ts";
 import type { LongWork } from "../domain/long-work.ts";
 
@@ -61,7 +61,7 @@ function decodeCursor(cursor: string, sort: string): PageEnd | Refusal {
   } catch {
     // A malformed cursor is refused below.
   }
-  return refuse("bad-input", { field: "after", detail: "cursor" });
+  return badInput("after", "cursor");
 }
 
 export interface ListSource<Row, C extends string> {

@@ -11,7 +11,7 @@ import type { AlertDevice } from "../domain/reports/alert.ts";
 import { assert } from "../domain/bug.ts";
 import type { AccountId, PrinterName, TillName, UserId } from "../domain/ids.ts";
 import { budgetAccount } from "../domain/limits/purse.ts";
-import { refuse } from "../domain/refusal.ts";
+import { notFound } from "../domain/refusal.ts";
 import {
   isWithinReach,
   maySeePrinter,
@@ -124,7 +124,7 @@ function scopeAccounting(accounting: Accounting, scope: OperatorScope): Accounti
     execute: async (command, token) => {
       const till = tillNamedBy(command as Command);
       return till !== undefined && isHidden(till)
-        ? refuse("no-such-thing", { kind: "till", name: till })
+        ? notFound("till", till)
         : accounting.execute(command, token);
     },
     query: (query) => answerInScope(query, scope, (unscoped) => accounting.query(unscoped)),

@@ -3,7 +3,7 @@
 import type { Core } from "../core.ts";
 import { asksApproval, isOverLimit } from "../domain/access/approval.ts";
 import { defined } from "../domain/defined.ts";
-import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import { maxWithoutProof, type Safeguards } from "../domain/access/safeguards.ts";
 import type { BrowserSession } from "../domain/access/session-lifetime.ts";
 import { guardRequest } from "../state/request-safeguards.ts";
@@ -45,7 +45,7 @@ export async function handleWithSafeguards(
     measure && "document" in call
       ? await readUploadBytes(call.document as AsyncIterable<Uint8Array>)
       : undefined;
-  if (list === "too-large") return refuse("bad-input", { field: "file", detail: "list-too-large" });
+  if (list === "too-large") return badInput("file", "list-too-large");
   const replayCall = (): Call<Route> =>
     list ? Object.assign({}, call, { document: toSingleChunk(list) }) : call;
   const size = await measure?.(core, replayCall());

@@ -1,5 +1,6 @@
 // Serves the API's routes: validates the input, calls the handler, and strips undeclared fields from the
 // response. Every listener has the same routes.
+import { sumBy } from "../domain/sum.ts";
 import { hideTitlesFrom } from "./title-hiding.ts";
 import { Readable } from "node:stream";
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from "fastify";
@@ -8,7 +9,7 @@ import { withBrowserToken } from "../accounting.ts";
 import type { Core } from "../core.ts";
 import { defined } from "../domain/defined.ts";
 import { type CommandId, requestCommandId } from "../domain/ids.ts";
-import { isRefusal, refuse } from "../domain/refusal.ts";
+import { badInput, isRefusal } from "../domain/refusal.ts";
 import type { Permission } from "../domain/access/role-permissions.ts";
 import { finishInTurns, inTurns, longWorkPause, yieldToEventLoop } from "../runtime/event-loop.ts";
 import { actorOf, mayUseRoute, type Principal } from "./caller-authentication.ts";
@@ -94,7 +95,7 @@ export function buildServer(
     schemaController,
     // An address that cannot be decoded is refused before any hook runs.
     frameworkErrors: (error, request, reply) => {
-      const refusal = refuse("bad-input", { field: "request", detail: error.message });
+      const refusal = badInput("request", error.message);
       const problem = refusalProblem(languageOf(request), refusal, core);
       void sendProblem(reply.headers(defaultHeaders), { ...problem, status: error.statusCode ?? 400 });
     },
@@ -112,11 +113,7 @@ export function buildServer(
   });
   app.setErrorHandler((error: Error & { statusCode?: number; code?: string }, request, reply) => {
     if (error.statusCode !== undefined && error.statusCode < 500) {
-      const problem = refusalProblem(
-        languageOf(request),
-        refuse("bad-input", { field: "request", detail: error.message }),
-        core,
-      );
+      const problem = refusalProblem(languageOf(request), badInput("request", error.message), core);
       return sendProblem(reply, { ...problem, status: error.statusCode });
     }
     const problem = faultProblem(languageOf(request), error);
@@ -205,10 +202,7 @@ function mountRoute(
       const call = parseCall(route, request, { ...caller, ...callerFieldsOf(principal) });
       if (call instanceof ZodError) return sendProblem(reply, invalidProblem(language, call, context));
       if (route.repeat === "by-key" && call.id === undefined) {
-        return sendProblem(
-          reply,
-          refusalProblem(language, refuse("bad-input", { field: "Idempotency-Key", detail: "key" }), context),
-        );
+        return sendProblem(reply, refusalProblem(language, badInput("Idempotency-Key", "key"), context));
       }
       const document = route.document
         ? { document: streamDocument(context, request), declared: request.headers["content-type"] }
@@ -346,7 +340,7 @@ export function sendProblem(reply: FastifyReply, problem: Problem): FastifyReply
 function sendJson(reply: FastifyReply, chunks: readonly Buffer[]): FastifyReply {
   reply.type("application/json; charset=utf-8");
   if (chunks.length <= 1) return reply.send(chunks[0]);
-  const length = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
+  const length = sumBy(chunks, (chunk) => chunk.length);
   return reply.header("content-length", length).send(Readable.from(inTurns(chunks, (chunk) => chunk.length)));
 }
 

@@ -3,6 +3,7 @@ import type { Settlement } from "../domain/jobs/final-charge.ts";
 import { type AccountId, type ReservationId, userAccount } from "../domain/ids.ts";
 import { type Money, money } from "../domain/money/money.ts";
 import type { Hold, Reservation } from "../domain/jobs/reservation.ts";
+import { sumAll, sumBy } from "../domain/sum.ts";
 import type { JournalFact } from "../state/journal.ts";
 import type { OfflinePolicy } from "./overdraft-policy.ts";
 
@@ -53,7 +54,7 @@ export class OfflineOverdraft {
    * cluster.
    */
   overdraft(account: AccountId, { overdraftEach, overdraftAll }: OfflinePolicy): Money {
-    const all = [...this.#sums.owed.values()].reduce((sum, amount) => sum + amount, 0);
+    const all = sumAll([...this.#sums.owed.values()]);
     return money(
       Math.max(0, Math.min(overdraftEach - (this.#sums.owed.get(account) ?? 0), overdraftAll - all)),
     );
@@ -75,7 +76,7 @@ const countedHoldsOf = ({ holds, user, quote }: Reservation): readonly Hold[] =>
 /** Returns what a settlement charges for a hold, or its price where the establishment pays. */
 const chargedOf = ({ account }: Hold, { charges, lines }: Settlement): number =>
   charges.length === 0
-    ? lines.reduce((sum, { amount }) => sum + amount, 0)
+    ? sumBy(lines, ({ amount }) => amount)
     : (charges.find((charge) => charge.account === account)?.amount ?? 0);
 
 /**

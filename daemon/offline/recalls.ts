@@ -4,6 +4,7 @@
 import type { AccountId, BoxId } from "../domain/ids.ts";
 import type { Actor } from "../domain/money/ledger.ts";
 import { type Allowance, outstandingAllowance } from "../domain/boxes/offline-allowance.ts";
+import { sumBy } from "../domain/sum.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Copy, Online } from "./cluster-interface.ts";
 
@@ -58,8 +59,7 @@ function listOtherAllowances({ box, copy }: RecallParts, account: AccountId): re
   return records;
 }
 
-const sumOutstanding = (records: readonly Allowance[]): number =>
-  records.reduce((sum, record) => sum + outstandingAllowance(record), 0);
+const sumOutstanding = (records: readonly Allowance[]): number => sumBy(records, outstandingAllowance);
 
 /**
  * Resolves to true once at most `maxRemaining` of the account's credit is still set aside for other boxes, or

@@ -1,4 +1,5 @@
 // Writes files as one tar archive (POSIX.1-1988 ustar).
+import { sumAll } from "../domain/sum.ts";
 
 const blockBytes = 512;
 
@@ -27,12 +28,6 @@ export function buildTarHeader(name: string, size: number, at: number): Buffer {
   block.write(octal(0o600, 7) + octal(0, 7) + octal(0, 7) + octal(size, 11) + octal(at, 11), 100);
   block.write("        0", 148);
   block.write("ustar\x0000", 257, "latin1");
-  block.write(
-    octal(
-      block.reduce((sum, byte) => sum + byte, 0),
-      6,
-    ),
-    148,
-  );
+  block.write(octal(sumAll(block), 6), 148);
   return block;
 }

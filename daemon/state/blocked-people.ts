@@ -3,6 +3,7 @@
 import { type Obstacle, obstacles } from "../domain/limits/group-overview.ts";
 import type { LongWork } from "../domain/long-work.ts";
 import type { Reach } from "../domain/access/role-permissions.ts";
+import { sumAll } from "../domain/sum.ts";
 import { keys } from "./keys.ts";
 import { PrintObstacles } from "./print-obstacles.ts";
 import type { StateReader } from "./reader.ts";
@@ -42,7 +43,7 @@ export function* countBlockedPeople(state: StateReader, within: Reach): LongWork
     for (const each of blocked)
       if (each.obstacle === obstacle && !(obstacle === "credit" && printingUnits.has(each.unit)))
         sizes.set(each.unit, (sizes.get(each.unit) ?? 0) + each.people);
-    const people = sizes.values().reduce((sum, size) => sum + size, 0);
+    const people = sumAll(sizes.values());
     const units = [...sizes]
       .sort(([, a], [, b]) => b - a)
       .flatMap(([unit]) => (unit === noUnit ? [] : [unit]));

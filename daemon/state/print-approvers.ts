@@ -3,7 +3,7 @@ import { includesGroup } from "../domain/people/group-nesting.ts";
 import type { UserId } from "../domain/ids.ts";
 import { type Approver, isSameApprover } from "../domain/limits/print-approval.ts";
 import type { Rule } from "../domain/limits/print-rule.ts";
-import { type Refusal, refuse } from "../domain/refusal.ts";
+import { notFound, type Refusal } from "../domain/refusal.ts";
 import { isUserActive, type User } from "../domain/people/user.ts";
 import { groupsOf, readNesting } from "./groups.ts";
 import { keys } from "./keys.ts";
@@ -97,7 +97,7 @@ export function checkApproversExist(
     if (action.do !== "approve" || action.approver.kind !== "person") continue;
     const { name } = action.approver;
     if (!asksApprover(earlier, action.approver) && !view.get(keys.login("local", name)))
-      return refuse("no-such-thing", { kind: "user", name });
+      return notFound("user", name);
   }
   return undefined;
 }

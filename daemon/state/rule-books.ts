@@ -1,5 +1,6 @@
 // Reads and stores the print rules. A long list is cut into parts: the book's own record holds the first, and
 // counts the others. The parts are named by the book's version, so an earlier version keeps its own.
+import { defined } from "../domain/defined.ts";
 import type { Rule, RuleBook } from "../domain/limits/print-rule.ts";
 import { keys, type StoredRuleBook } from "./keys.ts";
 import { hasTables } from "./tables.ts";
@@ -56,6 +57,6 @@ export function putRuleBook(view: View, book: RuleBook & { readonly version: num
   // Older boxes would apply the first part alone.
   const [first = [], ...more] = hasTables(view) ? cutIntoParts(book.rules) : [book.rules];
   for (const [n, rules] of more.entries())
-    view.put(keys.rulePart(version, n + 1), { rules, zone, ...(at === undefined ? {} : { at }) });
+    view.put(keys.rulePart(version, n + 1), { rules, zone, ...defined({ at }) });
   view.put(keys.rules, { ...book, rules: first, ...(more.length > 0 ? { moreParts: more.length } : {}) });
 }

@@ -1,5 +1,6 @@
 // Fits text into the fixed character cells of a display: sanitises, measures, truncates and wraps the titles
 // that clients send. Pure.
+import { sumBy } from "../domain/sum.ts";
 
 /** The width of a text screen. */
 export const textColumns = 80;
@@ -48,9 +49,7 @@ const cellsOf = (letter: string): number => (widePattern.test(letter) ? 2 : /^\p
 
 /** Measures a text in cells of a display. */
 export const cellWidth = (text: string): number =>
-  singleCellPattern.test(text)
-    ? text.length
-    : splitGraphemes(text).reduce((sum, letter) => sum + cellsOf(letter), 0);
+  singleCellPattern.test(text) ? text.length : sumBy(splitGraphemes(text), cellsOf);
 
 /** Truncates a text to at most `maxCells` cells, with an ellipsis if it was too long. */
 export function truncateToCells(text: string, maxCells: number): string {

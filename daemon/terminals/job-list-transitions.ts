@@ -1,7 +1,7 @@
 // State transitions for selecting jobs and their printers, deleting jobs, and starting to print. Pure.
 import { defined } from "../domain/defined.ts";
 import type { JobId } from "../domain/ids.ts";
-import { afterRequest, type Refusal, refuse } from "../domain/refusal.ts";
+import { afterRequest, notFound, type Refusal, refuse } from "../domain/refusal.ts";
 import { startCardPayment } from "./bank-card-transitions.ts";
 import {
   affordableRows,
@@ -240,8 +240,7 @@ export function acceptSelection(
 ): State {
   const { visit } = state;
   if (visit.repricedAt !== undefined && turn.now < visit.repricedAt + readingMs) return state;
-  if (turn.session.printers.length === 0)
-    return notice(visit, refuse("no-such-thing", { kind: "printer", name: "" }));
+  if (turn.session.printers.length === 0) return notice(visit, notFound("printer", ""));
   if (turn.background.length >= maxBackgroundRuns) return notice(visit, refuse("printer-busy"));
   if (rows.some((row) => !offerOf(row))) return state;
   const unsure = rows.find(({ ticket }) => ticket.resumeAt?.suggested);

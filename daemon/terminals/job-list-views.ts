@@ -7,6 +7,7 @@ import { lockOf } from "../domain/jobs/job.ts";
 import { money } from "../domain/money/money.ts";
 import { formatPageRanges } from "../domain/jobs/page-ranges.ts";
 import { lacksOnlyColorRight } from "../domain/refusal.ts";
+import { sumBy } from "../domain/sum.ts";
 import { sanitizeText } from "./cell-text.ts";
 import { chosenOptions, listOptionChoices } from "./finishing-transitions.ts";
 import { confirmsByCard } from "./job-list-transitions.ts";
@@ -189,7 +190,7 @@ export function basketView(
 }
 
 const totalImpressions = (rows: readonly Row[]): number =>
-  rows.reduce((sum, row) => sum + (priceOf(row)?.impressions ?? 0), 0);
+  sumBy(rows, (row) => priceOf(row)?.impressions ?? 0);
 
 /** Says whether to show the "price changed" note. It is shown for longer than confirmation is blocked. */
 const wasRecentlyRepriced = (visit: UserSession, now: number): boolean =>

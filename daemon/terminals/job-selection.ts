@@ -15,6 +15,7 @@ import type { WayOut } from "../domain/jobs/release-step.ts";
 import type { OmittedOption } from "../domain/jobs/ticket-adaptation.ts";
 import type { ReleaseMode } from "../domain/people/user.ts";
 import type { Message } from "../domain/reports/user-notification.ts";
+import { sumBy } from "../domain/sum.ts";
 import type { CreditView } from "../state/queries/money/credit.ts";
 import type { AwayBox } from "../words/away.ts";
 import type { Payers } from "./payer-choice.ts";
@@ -364,7 +365,7 @@ export const selectableRows = (visit: UserSession): Row[] =>
 
 /** Adds up the prices of rows; a row without a price counts as 0. */
 export const totalPriceOf = (rows: readonly Row[]): Money =>
-  money(rows.reduce((sum, row) => sum + (priceOf(row)?.total ?? 0), 0));
+  money(sumBy(rows, (row) => priceOf(row)?.total ?? 0));
 
 /** Returns the credit that the user may still spend; undefined if it is unlimited or unknown. */
 export const spendableCreditOf = (visit: UserSession): Money | undefined =>

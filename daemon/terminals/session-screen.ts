@@ -1,5 +1,6 @@
 // Turns the state of a session into a screen. PURE.
 
+import { sumBy } from "../domain/sum.ts";
 import { resumeQuestionOf } from "./rest-transitions.ts";
 import { withHiddenTitles } from "./untitled-screen.ts";
 import { defined } from "../domain/defined.ts";
@@ -318,8 +319,7 @@ function progressView(run: PrintRun): ProgressView {
 
 function resultView({ run, visit }: StateNamed<"result">): Omit<ScreenOf<"result">, "state" | keyof Header> {
   const ended = run.ended.map((outcome) => endedView(run.person, outcome));
-  const sum = (of: (view: EndedView) => number | undefined): number =>
-    ended.reduce((total, view) => total + (of(view) ?? 0), 0);
+  const sum = (of: (view: EndedView) => number | undefined): number => sumBy(ended, (view) => of(view) ?? 0);
   const isOffered = run.ended.some((each) => "settled" in each && each.settled.offered);
   return {
     ended,

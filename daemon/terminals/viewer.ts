@@ -3,6 +3,7 @@
 import type { PageLayout } from "../domain/jobs/document.ts";
 import { type Money, money } from "../domain/money/money.ts";
 import type { Message } from "../domain/reports/user-notification.ts";
+import { sumBy } from "../domain/sum.ts";
 import { type AwayBox, unreachableBoxText } from "../words/away.ts";
 import { faultSentence } from "../words/faults.ts";
 import { formatMoney, formatTime } from "../words/format.ts";
@@ -167,9 +168,7 @@ export const countUnknownResults = (ended: readonly EndedView[]): number =>
  * are left out, because they were never charged.
  */
 export const knownRefund = (ended: readonly EndedView[]): Money =>
-  money(
-    ended.reduce((sum, each) => sum + (each.waits || isResultUnknown(each) ? 0 : (each.refunded ?? 0)), 0),
-  );
+  money(sumBy(ended, (each) => (each.waits || isResultUnknown(each) ? 0 : (each.refunded ?? 0))));
 
 /** Says whether the box cannot tell how much of a finished job came out. */
 export const isResultUnknown = ({ review, waits, impressions = 0 }: EndedView): boolean =>

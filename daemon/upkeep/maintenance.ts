@@ -2,12 +2,11 @@
 // to the ledger. Maintenance also verifies the ledger, and deletes expired records from the state store.
 import type { BoxAccounting } from "../accounting.ts";
 import { type Books, Keeper, type Outbox, Verifier } from "../books/index.ts";
+import type { StartupCore } from "../core.ts";
 import type { Allowance } from "../domain/boxes/offline-allowance.ts";
 import { isOldQuotaAllowance, trimStore } from "./expired-record-cleanup.ts";
-import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 import { runEvery } from "../runtime/periodic-tasks.ts";
-import type { Shutdown } from "../runtime/shutdown.ts";
 import { findViolations } from "../state/invariants.ts";
 import { keys } from "../state/keys.ts";
 import { createRecordReader } from "../state/records.ts";
@@ -21,7 +20,7 @@ const verifyEveryMs = 60 * 60_000;
  */
 const trimEveryMs = 10 * 60_000;
 
-interface MaintenanceParts {
+interface MaintenanceParts extends Pick<StartupCore, "clock" | "log" | "shutdown"> {
   readonly books: Books;
   readonly accounting: BoxAccounting;
   /**
@@ -31,11 +30,8 @@ interface MaintenanceParts {
   readonly incarnation: () => string;
   /** Ledger replication. Absent if the box is not in a cluster. */
   readonly together?: ClusterBooks;
-  readonly clock: Clock;
   /** Says whether the clock is good enough to tell how old a record is. */
   readonly isClockRight: () => boolean;
-  readonly log: Log;
-  readonly shutdown: Shutdown;
 }
 
 /** What maintenance needs to know when the ledger is replicated across boxes. */

@@ -1,6 +1,7 @@
 // Says what a quota offers of a job, in the same words at terminals, in the portal and in the console.
 import { money } from "../domain/money/money.ts";
 import type { Offer } from "../domain/limits/offer.ts";
+import { sumBy } from "../domain/sum.ts";
 import { formatMoney } from "./format.ts";
 import { type Language, say } from "./say.ts";
 
@@ -73,7 +74,7 @@ export const offerHint = (reader: Reader, job: OfferedJob): string | undefined =
 export const exceedOfferTogether = (jobs: readonly OfferedJob[]): boolean =>
   (["pages", "sheets", "color", "amount"] as const).some((measure) => {
     const offers = jobs.flatMap(({ offer }) => (offer?.left[measure] === undefined ? [] : [offer]));
-    const used = offers.reduce((sum, { use }) => sum + use[measure], 0);
+    const used = sumBy(offers, ({ use }) => use[measure]);
     return offers.length > 1 && offers.every(({ left }) => used > (left[measure] ?? used));
   });
 

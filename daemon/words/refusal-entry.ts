@@ -1,5 +1,4 @@
 // What the table of refusals says of one code: its IPP status, its HTTP status and its messages.
-import { defined } from "../domain/defined.ts";
 import type { RefusalCode } from "../domain/refusal.ts";
 import type { Key } from "./en.ts";
 
@@ -49,25 +48,26 @@ export const ippStatuses = {
 
 export type IppStatus = keyof typeof ippStatuses;
 
-/**
- * Builds an entry of the refusal table. `more` lists additional messages for the refusal, most detailed
- * first. Each property name in `more` is the suffix of a message's translation key. Its value lists the
- * placeholders that the message needs.
- */
-export function entry(
-  code: RefusalCode,
-  ipp: IppStatus,
-  http: number,
-  rest: { reason?: string; more?: Record<string, string[]> } = {},
-): RefusalEntry {
-  const detailed = Object.entries(rest.more ?? {}).map(([suffix, needs]) => ({
+/** A refusal as the table states it. */
+export interface RefusalRule extends Omit<RefusalEntry, "sentences"> {
+  /**
+   * Additional messages for the refusal, most detailed first. Each property name is the suffix of a message's
+   * translation key. Its value lists the placeholders that the message needs.
+   */
+  readonly more?: Readonly<Record<string, readonly string[]>>;
+}
+
+/** Completes each rule with the keys of its messages, which follow from its code. */
+export function defineRefusals(rules: Record<RefusalCode, RefusalRule>): Record<RefusalCode, RefusalEntry> {
+  const codes = Object.keys(rules) as RefusalCode[];
+  const entries = codes.map((code) => [code, toEntry(code, rules[code])]);
+  return Object.fromEntries(entries);
+}
+
+function toEntry(code: RefusalCode, { more = {}, ...statuses }: RefusalRule): RefusalEntry {
+  const detailed = Object.entries(more).map(([suffix, needs]) => ({
     needs,
     key: `refused.${code}.${suffix}` as Key,
   }));
-  return {
-    ipp,
-    http,
-    sentences: [...detailed, { needs: [], key: `refused.${code}` }],
-    ...defined({ reason: rest.reason }),
-  };
+  return { ...statuses, sentences: [...detailed, { needs: [], key: `refused.${code}` }] };
 }

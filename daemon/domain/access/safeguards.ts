@@ -4,6 +4,7 @@ import type { SourceName, UserId } from "../ids.ts";
 import type { Money } from "../money/money.ts";
 import { type Refusal, refuse } from "../refusal.ts";
 import { defined } from "../defined.ts";
+import { sumAll } from "../sum.ts";
 
 /** The largest amount that a browser may move without a fresh proof, in ten-thousandths of the currency. */
 export const maxWithoutProof = 50 * 10_000;
@@ -41,8 +42,6 @@ export interface Effect {
   readonly subject?: string;
 }
 
-const sum = (amounts: readonly number[]): number => amounts.reduce((total, amount) => total + amount, 0);
-
 /** Refuses the effects of a command that go beyond its safeguards. A missing proof is named first. */
 export function checkSafeguards(safeguards: Safeguards, effects: readonly Effect[]): Refusal | undefined {
   return (safeguards.lacksProof && checkProof(effects)) ?? checkApproval(safeguards, effects);
@@ -53,7 +52,7 @@ function checkProof(effects: readonly Effect[]): Refusal | undefined {
     return refuse("proof-needed");
   const amounts = effects.map(({ moved, given }) => moved ?? given ?? 0);
   // The two sides of a transfer count once.
-  const largest = Math.max(sum(amounts.filter((n) => n > 0)), -sum(amounts.filter((n) => n < 0)));
+  const largest = Math.max(sumAll(amounts.filter((n) => n > 0)), -sumAll(amounts.filter((n) => n < 0)));
   return largest > maxWithoutProof ? refuse("proof-needed", { most: maxWithoutProof }) : undefined;
 }
 
@@ -62,7 +61,7 @@ function checkApproval(
   { amount, administrators }: Safeguards,
   effects: readonly Effect[],
 ): Refusal | undefined {
-  const given = sum(effects.map((effect) => effect.given ?? 0));
+  const given = sumAll(effects.map((effect) => effect.given ?? 0));
   const hold = (kind: string, { user, subject }: Effect = {}): Refusal =>
     refuse("approval-separate", { kind, given, ...defined({ user, subject }) });
   const control = effects.find(

@@ -1,6 +1,6 @@
 // Decides whether a saved password or key may still be used after its server's address has changed. Whoever
 // may change an address could otherwise have the secret sent to a server of their own.
-import { type Refusal, refuse } from "../refusal.ts";
+import { badInput, type Refusal } from "../refusal.ts";
 
 /** Where a saved secret is sent. */
 export interface SecretDestination {
@@ -17,8 +17,7 @@ export const maySendSecret = (typedFor: SecretDestination, now: SecretDestinatio
   typedFor.server === now.server && (now.isEncrypted || !typedFor.isEncrypted);
 
 /** Refuses a change of address because the secret in `field` has to be typed again. */
-export const refuseWithoutSecret = (field: string): Refusal =>
-  refuse("bad-input", { field, detail: "type-again" });
+export const refuseWithoutSecret = (field: string): Refusal => badInput(field, "type-again");
 
 /**
  * Returns the destination of a host and port. The protocol's `usualPorts` count as one server, so that

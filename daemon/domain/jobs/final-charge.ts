@@ -1,5 +1,6 @@
 // Computes the charge for a print, from what the printer reported and the prices fixed in the reservation.
 // The box that received the printer's report computes the charge, and other boxes book it unchanged.
+import { sumBy } from "../sum.ts";
 import { hasBlankBacks, toBilledFacts } from "./blank-backs.ts";
 import { defined } from "../defined.ts";
 import { copiesOf, sidesOf } from "./document.ts";
@@ -161,7 +162,7 @@ function judgeBatches(
 
 /** Number of sides of A3 and larger paper. */
 export const largeSidesOf = (lines: readonly PriceLine[]): number =>
-  lines.reduce((sum, line) => sum + (isLarge(line.size) ? line.impressions : 0), 0);
+  sumBy(lines, (line) => (isLarge(line.size) ? line.impressions : 0));
 
 /**
  * Computes the final charge for a reserved print from what the printer reported. `counting` says how that

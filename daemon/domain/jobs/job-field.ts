@@ -1,5 +1,5 @@
 // Extra fields on jobs, such as an order number: administrators define them, and people fill them in.
-import { type Refusal, refuse } from "../refusal.ts";
+import { badInput, notFound, type Refusal } from "../refusal.ts";
 
 export interface JobField {
   /** Key in exports and the API. It never changes. */
@@ -34,10 +34,10 @@ export function checkJobFieldValues(
 ): Refusal | undefined {
   for (const [name, value] of Object.entries(change)) {
     const field = fields.find((each) => each.name === name);
-    if (!field) return refuse("no-such-thing", { kind: "job-field", name });
+    if (!field) return notFound("job-field", name);
     const fits =
       value === "" || (field.choices ? field.choices.includes(value) : value.length <= maxFieldValueLength);
-    if (!fits) return refuse("bad-input", { field: field.title, detail: "choice" });
+    if (!fits) return badInput(field.title, "choice");
   }
   return undefined;
 }

@@ -15,7 +15,7 @@ import {
 import type { Evidence, Verdict } from "./page-count-evidence.ts";
 import { isLarge } from "./paper-size.ts";
 import type { Capabilities } from "../printers/printer-capabilities.ts";
-import { type Refusal, refuse } from "../refusal.ts";
+import { badInput, type Refusal, refuse } from "../refusal.ts";
 import type { Reservation, Resumable } from "./reservation.ts";
 
 /** Where a print stopped. */
@@ -127,9 +127,8 @@ export function chooseResumePoint(
   const facts = document?.facts;
   if (!facts || !resumeAt) return refuse("rest-begins-again");
   const point = { page: page ?? resumeAt.page, copy: copy ?? Math.min(resumeAt.copy, copies) };
-  if (point.page > facts.pages.length)
-    return refuse("bad-input", { field: "resume-page", detail: "too-big", n: facts.pages.length });
-  if (point.copy > copies) return refuse("bad-input", { field: "resume-copy", detail: "too-big", n: copies });
+  if (point.page > facts.pages.length) return badInput("resume-page", "too-big", { n: facts.pages.length });
+  if (point.copy > copies) return badInput("resume-copy", "too-big", { n: copies });
   return { ...ticket, resumeAt: findResumePoint(facts, { ...ticket, resumeAt: point }, 0) };
 }
 

@@ -10,7 +10,7 @@ import {
   withFinishes,
 } from "./finishings.ts";
 import { finishesAt, type OptionCapabilities, type PrintOptions, plainPaper } from "./print-options.ts";
-import { type Refusal, refuse } from "../refusal.ts";
+import { badInput, type Refusal } from "../refusal.ts";
 
 const fieldNames = ["paperType", "tray", "outputBin", "orientation", "scaling"] as const;
 
@@ -128,7 +128,7 @@ export function checkOptionValues(
     const value = values[name];
     const available = [unsetValue(name), ...listOfferedValues(printers, name)];
     if (value !== undefined && !available.includes(value) && !(name === "paperType" && value === plainPaper))
-      return refuse("bad-input", { field: name, detail: "options", options: available.join(", ") });
+      return badInput(name, "options", { options: available.join(", ") });
   }
   return undefined;
 }

@@ -1,5 +1,6 @@
 // The order in which the sides of a job come out. A position counts the sides of all copies from 0; a place
 // counts the sides of one copy from 0.
+import { sumBy } from "../sum.ts";
 import {
   copiesOf,
   impressionsInCopy,
@@ -41,9 +42,8 @@ export function outputOrderOf(facts: PackedFacts, ticket: Ticket): OutputOrder {
   if (!resumeAt || sidesInCopy === 0) return order;
   const copy = Math.min(resumeAt.copy, copies) - 1;
   if (isBoundSet(ticket)) return { ...order, start: isUncollated ? 0 : copy * sidesInCopy };
-  const pagesBefore = rangesOf(facts, ticket).reduce(
-    (sum, [from, to]) => sum + Math.max(0, Math.min(to + 1, resumeAt.page) - from),
-    0,
+  const pagesBefore = sumBy(rangesOf(facts, ticket), ([from, to]) =>
+    Math.max(0, Math.min(to + 1, resumeAt.page) - from),
   );
   const place = Math.min(Math.floor(pagesBefore / ticket.numberUp), sidesInCopy - 1);
   return { ...order, start: positionOf(order, copy, frontOf(order, place)) };

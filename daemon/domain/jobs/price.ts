@@ -1,5 +1,6 @@
 // Calculates the price of a print. A price consists of separate lines, as on an invoice, so that each can be
 // explained. Each line is rounded once, half up.
+import { sumBy } from "../sum.ts";
 import { countSheetsOut, countSides, countTimesOut, outputOrderOf, tallyFirstSides } from "./output-order.ts";
 import type { Approver } from "../limits/print-approval.ts";
 import { toBilledFacts } from "./blank-backs.ts";
@@ -270,7 +271,7 @@ export function quoteCopies(service: "copy" | "scan" | "fax", sides: Tally, prof
     service === "copy"
       ? { mono: copier.mono ?? mono, color: copier.color ?? color }
       : { mono: each, color: each };
-  const sheets = service === "copy" ? sides.reduce((sum, { count }) => sum + count, 0) : 0;
+  const sheets = service === "copy" ? sumBy(sides, ({ count }) => count) : 0;
   return buildQuote(sides, { sheets, finished: 0, finishes: [] }, { ...prices, ...own }, false);
 }
 
@@ -367,8 +368,7 @@ const costOf = (impression: Impression, profile: UserPrices): number =>
   unitPrice(impression, profile) * sizeFactorOf(impression, profile);
 
 const noImpressions = { color: false, size: "other", impressions: 0 } as const;
-const sumOf = (lines: readonly PriceLine[]): Money =>
-  money(lines.reduce((sum, { amount }) => sum + amount, 0));
+const sumOf = (lines: readonly PriceLine[]): Money => money(sumBy(lines, ({ amount }) => amount));
 
 interface Paper {
   readonly sheets: number;
@@ -452,8 +452,8 @@ function buildQuote(counts: Tally, paper: Paper, profile: UserPrices, bothSides:
   return {
     lines,
     total: sumOf(lines),
-    impressions: lines.reduce((sum, line) => sum + line.impressions, 0),
-    impressionsColor: lines.reduce((sum, line) => sum + (line.color ? line.impressions : 0), 0),
+    impressions: sumBy(lines, (line) => line.impressions),
+    impressionsColor: sumBy(lines, (line) => (line.color ? line.impressions : 0)),
     sheets: paper.sheets,
   };
 }

@@ -1,5 +1,6 @@
 // The explanation of a release: the steps of its decision, and the ways out of a refusal.
 import { defined } from "../defined.ts";
+import { sumBy } from "../sum.ts";
 import type { Ticket } from "./document.ts";
 import type { Money } from "../money/money.ts";
 import type { Quote } from "./price.ts";
@@ -90,7 +91,7 @@ export const isShortage = ({ refused }: Refusal): boolean =>
 
 /** Returns by how much `credit` falls short of the prices that it pays, whatever else refuses the prints. */
 export function computeMissingCredit(quotes: readonly Quote[], credit: Money | undefined): Money | undefined {
-  const total = quotes.reduce((sum, quote) => sum + (quote.purse ? 0 : quote.total), 0);
+  const total = sumBy(quotes, (quote) => (quote.purse ? 0 : quote.total));
   return credit !== undefined && total > credit ? ((total - credit) as Money) : undefined;
 }
 

@@ -20,6 +20,7 @@ import {
   outputOrderOf,
 } from "../jobs/output-order.ts";
 import { type PrintedPart, type Quote, quotePrintedPart, type UserPrices } from "../jobs/price.ts";
+import { sumBy } from "../sum.ts";
 import { mapUse, measures, noUse, type QuotaUse } from "./quota-usage.ts";
 import type { Offer, OfferRoom } from "./offer.ts";
 
@@ -155,7 +156,7 @@ function measureSides(
   const tally = kinds.map((kind, n) => ({ ...kind, count: counts[n] ?? 0 })).filter(({ count }) => count > 0);
   if (tally.length === 0) return { use: noUse, tally };
   const amount = priceOf({ sides: tally, sheets, finished });
-  const sum = (some: Tally): number => some.reduce((all, { count }) => all + count, 0);
+  const sum = (some: Tally): number => sumBy(some, ({ count }) => count);
   const paper = { pages: sum(tally), sheets, color: sum(tally.filter(({ color }) => color)) };
   return { use: { ...(sidesPerSheet === 0 ? noUse : paper), amount }, tally };
 }
@@ -172,7 +173,7 @@ export function deductOffered<Q extends Pick<Quote, "lines" | "total">>(
     impressions: 0,
     unitPrice: money(use.amount),
     permille: 1000,
-    offered: tally.reduce((sum, { count }) => sum + count, 0),
+    offered: sumBy(tally, ({ count }) => count),
     amount: money(-use.amount),
   } as const;
   return { ...quote, lines: [...quote.lines, line], total: money(quote.total - use.amount) };

@@ -1,6 +1,7 @@
 // What a charge that is moved to another payer keeps of the one that it replaces.
 import type { Impression } from "../jobs/document.ts";
 import type { ReservationId } from "../ids.ts";
+import { sumBy } from "../sum.ts";
 import type { Service } from "./ledger.ts";
 import { divideRounded, type Money, money } from "./money.ts";
 import { listSides, type SideSequence } from "../limits/offered-pages.ts";
@@ -56,17 +57,17 @@ export function toChargedSequence(charged: ChargedSides): SideSequence {
   const weightOf = (side: Impression): number => {
     const alike = kinds.filter(({ color, size }) => color === side.color && size === side.size);
     return (
-      sumOf(alike, ({ amount }) => amount) /
+      sumBy(alike, ({ amount }) => amount) /
       Math.max(
         1,
-        sumOf(alike, ({ impressions }) => impressions),
+        sumBy(alike, ({ impressions }) => impressions),
       )
     );
   };
   const whole = BigInt(
     Math.max(
       1,
-      sumOf(kinds, ({ amount }) => amount),
+      sumBy(kinds, ({ amount }) => amount),
     ),
   );
   return {
@@ -74,11 +75,8 @@ export function toChargedSequence(charged: ChargedSides): SideSequence {
     count: sides.length,
     sidesPerSheet: service === "scan" || service === "fax" ? 0 : sheets > 0 && sheets < pages ? 2 : 1,
     priceOf: (part) => {
-      const weight = Math.round(sumOf(part.sides, (side) => side.count * weightOf(side)));
+      const weight = Math.round(sumBy(part.sides, (side) => side.count * weightOf(side)));
       return divideRounded(BigInt(total) * BigInt(weight), whole);
     },
   };
 }
-
-const sumOf = <T>(items: readonly T[], valueOfItem: (item: T) => number): number =>
-  items.reduce((sum, item) => sum + valueOfItem(item), 0);

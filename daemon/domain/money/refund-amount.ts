@@ -1,6 +1,7 @@
 // Computes a refund's amount and pages from whichever of the two was requested.
 import { defined } from "../defined.ts";
 import { type OrderId, type ReservationId, revenueAccount, type UserId, unreservedChargeId } from "../ids.ts";
+import { sumBy } from "../sum.ts";
 import type { JobRow, MoneyRow } from "./ledger.ts";
 import { divideRounded, type Money, money } from "./money.ts";
 import { payingAccount } from "../limits/purse.ts";
@@ -37,7 +38,7 @@ export function refundableOf({ charge, ending }: ChargeRows): Refundable | undef
   const paid = money(-(charge?.legs.find(({ account }) => account === payer)?.amount ?? 0));
   const { use, offered } = charge?.counted ?? ending?.counted ?? {};
   const sides = (color: boolean): number =>
-    (charge?.lines ?? []).reduce((sum, line) => sum + (line.color === color ? line.impressions : 0), 0);
+    sumBy(charge?.lines ?? [], (line) => (line.color === color ? line.impressions : 0));
   const pages = use?.pages || charge?.pages || ending?.impressions || sides(true) + sides(false);
   const colorPages = use?.pages ? use.color : (charge?.colorPages ?? ending?.impressionsColor ?? sides(true));
   if (paid === 0 && pages === 0) return undefined;
@@ -112,9 +113,8 @@ export function priceOfPages(rows: ChargeRows, whole: Refundable, pages: number,
   const monoPages = whole.pages - whole.colorPages;
   const cost = (color: boolean): bigint =>
     BigInt(
-      (rows.charge?.lines ?? []).reduce(
-        (sum, line) => sum + (line.impressions > 0 && line.color === color ? line.amount : 0),
-        0,
+      sumBy(rows.charge?.lines ?? [], (line) =>
+        line.impressions > 0 && line.color === color ? line.amount : 0,
       ),
     );
   const weigh = (some: RefundedPages): bigint =>

@@ -1,5 +1,6 @@
 // Tracks the VAT rates at which a user's own credit was paid in. Credit is spent oldest first, so the balance
 // always consists of the latest payments. A charge therefore does not need to update the recorded payments.
+import { defined } from "../defined.ts";
 import { type Money, money } from "./money.ts";
 import { reversedVatIn, type Vat } from "./vat.ts";
 
@@ -45,7 +46,7 @@ export function sliceCreditParts(
 ): CreditPart[] {
   const oldest = {
     amount: money(Math.max(0, to)),
-    ...(oldestRate === undefined ? {} : { permille: oldestRate }),
+    ...defined({ permille: oldestRate }),
   };
   const slice: CreditPart[] = [];
   let depth = 0;

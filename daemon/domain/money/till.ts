@@ -1,6 +1,7 @@
 // Tills at the cash desk. Each till belongs to one box, so its transactions (lines) and receipts are numbered
 // without gaps even while that box is cut off. Totals are never reset.
 import type { AccountId, BoxId, RowId, TillName, UserId } from "../ids.ts";
+import { sumBy } from "../sum.ts";
 import { type Money, money, zero } from "./money.ts";
 import type { Vat } from "./vat.ts";
 
@@ -11,8 +12,7 @@ export type Amounts = Readonly<Record<PayForm, Money>>;
 
 export const noAmounts: Amounts = { cash: zero, cheque: zero, card: zero };
 /** Sum of cash, cheques and card slips. */
-export const sumAmounts = (amounts: Amounts): Money =>
-  money(payForms.reduce((sum, form) => sum + amounts[form], 0));
+export const sumAmounts = (amounts: Amounts): Money => money(sumBy(payForms, (form) => amounts[form]));
 /** Says whether the amounts of cash, cheques and card slips are all 0. */
 export const areAmountsZero = (amounts: Amounts): boolean => payForms.every((form) => amounts[form] === 0);
 /** Adds two sets of amounts, separately for cash, cheques and card slips. */

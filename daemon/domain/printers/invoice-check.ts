@@ -2,6 +2,7 @@
 // the device can have made; only what is billed beyond the most is called an excess.
 import { addDays } from "../calendar.ts";
 import { defined } from "../defined.ts";
+import { sumBy } from "../sum.ts";
 import { type CheckedPrice, checkPrices } from "./invoice-prices.ts";
 import {
   type BilledCounter,
@@ -138,7 +139,7 @@ export function checkInvoice<Reading extends MeterReading>(
     ...clicks,
     prices,
     verdict: invoiceVerdicts.find((verdict) => judged.some((each) => each.verdict === verdict)) ?? "unproven",
-    amount: money(judged.reduce((sum, { amount }) => sum + amount, 0)),
+    amount: money(sumBy(judged, ({ amount }) => amount)),
   };
 }
 
@@ -355,7 +356,7 @@ function checkCounter(
 ): CheckedCounter {
   const { inner, outer, widened, first, doubts } = evidence;
   const kinds: readonly ClickKind[] = kind === "total" ? clickKinds : [kind];
-  const included = kinds.reduce((sum, each) => sum + evidence.included[each], 0);
+  const included = sumBy(kinds, (each) => evidence.included[each]);
   const least = inner ? countLowerBound(inner, kind, device) : 0;
   const most = outer && countUpperBound(outer, kind, device, evidence);
   const counted = { kind, billed, least, ...defined({ most }), included, excess: 0, amount: zero };
@@ -369,7 +370,7 @@ function checkCounter(
   const excess = billed - most - earlier;
   if (excess <= 0) return { ...counted, verdict: "unproven" };
   const isNear = billed - earlier <= countUpperBound(widened, kind, device, { first, doubts: new Set() });
-  const minimum = kinds.reduce((sum, each) => sum + countIncluded(device.terms, each, invoice), 0);
+  const minimum = sumBy(kinds, (each) => countIncluded(device.terms, each, invoice));
   if (isNear || billed === minimum) {
     doubts.add(isNear ? "reading-time" : "minimum");
     return { ...counted, verdict: "unproven" };

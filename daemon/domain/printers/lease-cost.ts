@@ -1,5 +1,6 @@
 // What a leased device's pages really cost, and how far its included pages will reach.
 import { addDays, intersectPeriods, type Period, periodOneYearEarlier } from "../calendar.ts";
+import { sumBy } from "../sum.ts";
 import { readCounter } from "./invoice-check.ts";
 import {
   type ClickKind,
@@ -74,9 +75,7 @@ function averagePrice(terms: LeaseTerms, kind: ClickKind, period: Period): Money
 }
 
 const priceBoth = (terms: LeaseTerms, clicks: Clicks, period: Period): Money =>
-  money(
-    clickKinds.reduce((sum, kind) => sum + priceClicks(clicks[kind], averagePrice(terms, kind, period)), 0),
-  );
+  money(sumBy(clickKinds, (kind) => priceClicks(clicks[kind], averagePrice(terms, kind, period))));
 
 const priceExtraClicks = (terms: LeaseTerms, clicks: Clicks, period: Period): Money =>
   priceBoth(

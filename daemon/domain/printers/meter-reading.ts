@@ -1,6 +1,7 @@
 // A device's own counters as they stood on one day, and the clicks that a series of such readings proves.
 import { daysBetween } from "../calendar.ts";
 import type { CopierName } from "../ids.ts";
+import { sumBy } from "../sum.ts";
 import type { Supply } from "./printer-supply.ts";
 import { dayMs } from "../time-units.ts";
 
@@ -149,7 +150,7 @@ export function countClicks<Reading extends MeterReading>(
   if (readings.length < 2) return undefined;
   const steps = listMeterSteps(readings);
   const sum = (name: keyof MeterCounters): number =>
-    steps.reduce((all, step) => all + ("clicks" in step ? (step.clicks[name] ?? 0) : 0), 0);
+    sumBy(steps, (step) => ("clicks" in step ? (step.clicks[name] ?? 0) : 0));
   const missingCounters = detailCounters.filter((name) =>
     readings.some((reading) => reading[name] === undefined),
   );

@@ -2,6 +2,7 @@
 // against the pages that the device prints in a day.
 import { daysBetween } from "../calendar.ts";
 import { defined } from "../defined.ts";
+import { sumBy } from "../sum.ts";
 import {
   type DatedCounters,
   listMeterSteps,
@@ -72,8 +73,8 @@ export function computePagesPerDay(
   const steps = listMeterSteps(recent).filter((step) => "clicks" in step);
   const paces = paceSpans.map((span) => {
     const within = steps.filter(({ after }) => daysBetween(after.day, today) < span);
-    const days = within.reduce((sum, { before, after }) => sum + daysBetween(before.day, after.day), 0);
-    return within.reduce((sum, { clicks }) => sum + pagesFor(supply, clicks), 0) / Math.max(1, days);
+    const days = sumBy(within, ({ before, after }) => daysBetween(before.day, after.day));
+    return sumBy(within, ({ clicks }) => pagesFor(supply, clicks)) / Math.max(1, days);
   });
   return Math.max(...paces);
 }

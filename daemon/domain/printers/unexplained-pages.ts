@@ -1,8 +1,10 @@
 // Compares a printer's lifetime page counter with the ledger, to find pages that no recorded job accounts
 // for. Printers count in different ways (sheets or sides, for example). If several ways fit, the one that
 // leaves the fewest unexplained pages is used.
+import { defined } from "../defined.ts";
 import type { BoxId } from "../ids.ts";
 import type { JobRow } from "../money/ledger.ts";
+import { sumBy } from "../sum.ts";
 import {
   type CountingWay,
   computeCounterIncrement,
@@ -78,17 +80,13 @@ export function toExplainedPaper(row: JobRow): ExplainedPaper | undefined {
   const { service = "print", evidence, review, report, coverSheetAt } = row;
   const isReceivedFax = service === "fax" && row.user === undefined && review === undefined;
   if (service === "scan" || (service === "fax" && !isReceivedFax)) return undefined;
-  const reported = [evidence?.firstBatch, evidence].reduce(
-    (sum, each) => sum + (each?.impressions ?? each?.sheets ?? 0),
-    0,
-  );
+  const reported = sumBy([evidence?.firstBatch, evidence], (each) => each?.impressions ?? each?.sheets ?? 0);
   // The front of a jammed sheet is counted by its printer, and paid with the rest.
   const spoiled = row.restJob !== undefined && reported > row.impressions ? 1 : 0;
   const possible =
     review === "more-than-sent" ? reported : openEndedReviews.has(review) ? (row.expected ?? 0) : 0;
   const uncharged = Math.max(spoiled, possible - row.impressions);
-  const largeSides = (place: 0 | 1): number =>
-    largeSizes.reduce((sum, size) => sum + (report?.sides[size]?.[place] ?? 0), 0);
+  const largeSides = (place: 0 | 1): number => sumBy(largeSizes, (size) => report?.sides[size]?.[place] ?? 0);
   const large = largeSides(0) + largeSides(1);
   const drawnBacks = row.blankBacks === "drawn" ? Math.max(0, 2 * row.sheets - row.impressions) : 0;
   return {
@@ -102,7 +100,7 @@ export function toExplainedPaper(row: JobRow): ExplainedPaper | undefined {
     booked: service !== "print" ? "late" : row.lockedPrint ? "early" : "on-time",
     measured: evidence?.source === "snmp" ? reported : 0,
     isUncounted: row.uncounted === true,
-    ...(coverSheetAt === undefined ? {} : { coverSheetAt }),
+    ...defined({ coverSheetAt }),
   };
 }
 

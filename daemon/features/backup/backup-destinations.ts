@@ -4,11 +4,11 @@ import { createReadStream, createWriteStream } from "node:fs";
 import { access, constants, type FileHandle, open, rename, rm, stat } from "node:fs/promises";
 import { basename, extname, join } from "node:path";
 import { finished } from "node:stream/promises";
+import type { Core } from "../../core.ts";
 import { errorMessage } from "../../domain/error-message.ts";
 import type { BoxId } from "../../domain/ids.ts";
 import type { BackupFile, BackupPlan, BackupProblem } from "../../domain/boxes/nightly-backup.ts";
 import { resolveScanFolder } from "../../domain/jobs/scan.ts";
-import type { Clock } from "../../runtime/clock.ts";
 import { syncDirectory } from "../../runtime/files.ts";
 import {
   deleteFromFolder,
@@ -168,11 +168,9 @@ function toFolderFailure(error: unknown): FolderFailure {
   };
 }
 
-interface ShareParts {
+interface ShareParts extends Pick<Core, "box" | "clock"> {
   readonly plan: Pick<BackupPlan, "folder" | "user">;
   readonly password: string;
-  readonly box: BoxId;
-  readonly clock: Clock;
 }
 
 /** A backup folder on a file server, accessed with Samba's smbclient like scan destinations. */

@@ -8,8 +8,9 @@ import { dirname, join } from "node:path";
 import type { Books } from "../../books/index.ts";
 import { type BackupSnapshot, isSnapshotGone, type JournalPosition } from "../../boxes/backup-moment.ts";
 import { clusterCaFiles } from "../../boxes/identity-files.ts";
+import type { Core } from "../../core.ts";
 import { recoveryKeyPath } from "../../domain/boxes/backup.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
 import { ownSettingsFileName } from "../../settings/settings-file.ts";
 import { Fault } from "../../runtime/faults.ts";
 import { replaceFile, syncDirectory } from "../../runtime/files.ts";
@@ -38,13 +39,11 @@ export interface BackupHead {
   readonly authority?: string;
 }
 
-export interface BackupParts {
-  readonly data: string;
+export interface BackupParts extends Pick<Core, "data" | "random"> {
   readonly moment: () => Promise<BackupSnapshot | Refusal>;
   readonly books: Pick<Books, "dump">;
   readonly made: () => Omit<BackupHead, "quoin" | "format" | "authority">;
   readonly authority: () => Promise<Authority>;
-  readonly random: Random;
 }
 
 export interface BackupResult {
@@ -95,7 +94,7 @@ export async function backupBox(
   passphrase?: string,
 ): Promise<BackupResult | Refusal> {
   // Refuse a second concurrent backup to the same path. A partial file left by a crash is simply replaced.
-  if (pathsInProgress.has(file)) return refuse("bad-input", { field: "file", detail: "under-way" });
+  if (pathsInProgress.has(file)) return badInput("file", "under-way");
   pathsInProgress.add(file);
   try {
     for (let attempt = 1; ; attempt++) {
@@ -182,9 +181,7 @@ async function writeBackupFile(
   const out = await open(partial, "wx", 0o600).catch((error: NodeJS.ErrnoException) => error);
   if (out instanceof Error) {
     const missing = out.code === "ENOENT" || out.code === "ENOTDIR";
-    return refuse("bad-input", {
-      field: "file",
-      detail: missing ? "no-directory" : "not-writable",
+    return badInput("file", missing ? "no-directory" : "not-writable", {
       directory: dirname(file),
       code: out.code ?? out.message,
     });

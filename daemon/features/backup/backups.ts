@@ -8,10 +8,8 @@ import type { Accounting } from "../../accounting.ts";
 import type { Books } from "../../books/index.ts";
 import { takeSnapshot } from "../../boxes/backup-moment.ts";
 import type { Engine } from "../../boxes/engine.ts";
-import type { BoxId } from "../../domain/ids.ts";
+import type { Core } from "../../core.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Random } from "../../runtime/random.ts";
 import { rememberBackup } from "../privacy/index.ts";
 import { loadBackupAuthority } from "./authority.ts";
 import { type BackupResult, backupBox } from "./backup-file.ts";
@@ -125,15 +123,11 @@ async function openAndUnlink(file: string, signal: AbortSignal): Promise<Readabl
   return input;
 }
 
-interface FileBackupParts {
-  readonly data: string;
-  readonly box: BoxId;
+interface FileBackupParts extends Pick<Core, "data" | "box" | "clock" | "random"> {
   readonly config: { readonly box: { readonly name: string } };
   readonly version: string;
   readonly engine: Engine;
   readonly books: Books;
-  readonly clock: Clock;
-  readonly random: Random;
 }
 
 /** Creates the function that writes a backup to a new local file. */

@@ -10,7 +10,7 @@ import {
   type BackupSecrets,
   type NightlyBackup,
 } from "../../domain/boxes/nightly-backup.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { normalizeFolderPath, serverOf } from "../../domain/jobs/scan.ts";
 import { createLocalBackupFolder, isOnOtherDisk } from "./backup-destinations.ts";
 import { generateRecoveryKey } from "./backup-file.ts";
@@ -68,7 +68,7 @@ async function buildPlan(
   input: PlanInput,
 ): Promise<BackupPlan | Refusal> {
   const folder = input.folder === undefined ? before?.folder : normalizeFolder(input.folder);
-  if (folder === undefined) return refuse("bad-input", { field: "folder", detail: "missing" });
+  if (folder === undefined) return badInput("folder", "missing");
   const { at = before?.at ?? backupDefaults.at, keep = before?.keep ?? backupDefaults.keep } = input;
   const plan = { at, keep, folder, zone: core.zone };
   if (folder.startsWith("//")) {
@@ -76,9 +76,8 @@ async function buildPlan(
     if (isElsewhere && input.password === undefined) return refuseWithoutSecret("password");
     return { ...plan, ...defined({ user: input.user ?? before?.user }) };
   }
-  if (!folder.startsWith("/")) return refuse("bad-input", { field: "folder", detail: "backup-folder" });
-  if (`${folder}${sep}`.startsWith(`${resolve(core.data)}${sep}`))
-    return refuse("bad-input", { field: "folder", detail: "own-data" });
+  if (!folder.startsWith("/")) return badInput("folder", "backup-folder");
+  if (`${folder}${sep}`.startsWith(`${resolve(core.data)}${sep}`)) return badInput("folder", "own-data");
   // Non-voting boxes make no nightly backups, so checking a local folder on one would prove nothing.
   if (core.accounting.query({ name: "box", id: core.box })?.role === "observer")
     return refuse("box-observes");

@@ -4,6 +4,7 @@
 import { rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { Accounting } from "../../accounting.ts";
+import type { Core } from "../../core.ts";
 import type { Actor } from "../../domain/access/actor.ts";
 import { dateAt } from "../../domain/calendar.ts";
 import type { ClockTrust } from "../../domain/boxes/clock-trust.ts";
@@ -16,10 +17,8 @@ import {
   type NightlyBackup,
 } from "../../domain/boxes/nightly-backup.ts";
 import { daysAgo } from "../../domain/people/personal-data-retention.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Clock } from "../../runtime/clock.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { isFault } from "../../runtime/faults.ts";
-import type { Log } from "../../runtime/log.ts";
 import { toSafeFileName } from "../../runtime/outgoing/smb-client.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
@@ -35,10 +34,7 @@ import type { BackupResult } from "./backup-file.ts";
 import { UnusableBackup } from "./flaw.ts";
 import { verifyBackup } from "./restore/verify-backup.ts";
 
-export interface NightlyBackupsParts {
-  /** The data directory. */
-  readonly data: string;
-  readonly box: BoxId;
+export interface NightlyBackupsParts extends Pick<Core, "data" | "box" | "clock" | "log"> {
   readonly boxName: () => string;
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "unseal">;
@@ -46,8 +42,6 @@ export interface NightlyBackupsParts {
   /** Records a backup that has been stored successfully. `file` is its path, if it is on a local disk. */
   readonly record: (backup: BackupResult, file: string | undefined) => Promise<void>;
   readonly trust: () => ClockTrust;
-  readonly clock: Clock;
-  readonly log: Log;
 }
 
 const checkIntervalMs = 60_000;
@@ -84,8 +78,7 @@ export class NightlyBackups {
 
   /** Makes a backup now and resolves when it is stored in the backup folder. */
   async run(): Promise<Refusal | undefined> {
-    if (!this.#parts.accounting.query({ name: "nightly-backup" }))
-      return refuse("bad-input", { field: "folder", detail: "missing" });
+    if (!this.#parts.accounting.query({ name: "nightly-backup" })) return badInput("folder", "missing");
     const outcome = await this.#begin(true);
     return outcome === undefined || isRefusal(outcome)
       ? outcome

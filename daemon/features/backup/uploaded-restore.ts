@@ -4,17 +4,17 @@ import { open, rm, statfs } from "node:fs/promises";
 import { join } from "node:path";
 import type { Accounting } from "../../accounting.ts";
 import type { Books, Keeper } from "../../books/index.ts";
+import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import type { BoxId } from "../../domain/ids.ts";
 import { isHeld } from "../../domain/jobs/job.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { RestoreDecision } from "../../start-up/restart-state.ts";
 import { dayMs } from "../../domain/time-units.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { makeDirectory } from "../../runtime/files.ts";
-import { type Random, uuidv7 } from "../../runtime/random.ts";
+import { uuidv7 } from "../../runtime/random.ts";
 import { saveErasedList } from "../privacy/index.ts";
 import {
   type PreparedBackup,
@@ -24,15 +24,12 @@ import {
 } from "./restore/restore.ts";
 import type { RestoreView } from "./routes/restore.ts";
 
-export interface RestoreParts {
-  readonly data: string;
-  readonly box: BoxId;
+export interface RestoreParts extends Pick<Core, "data" | "box" | "random"> {
   readonly config: { readonly box: { readonly name: string } };
   readonly accounting: Pick<Accounting, "query">;
   readonly books: Pick<Books, "rows" | "hashOf" | "rowsAfter">;
   readonly keeper: Pick<Keeper, "settled">;
   readonly clock: Pick<Clock, "sleep" | "now" | "after">;
-  readonly random: Random;
   readonly log: Pick<Log, "warn">;
   /** Result of the last restore. */
   readonly restored: RestoreState;
@@ -119,7 +116,7 @@ export function createRestores(parts: RestoreParts): { readonly restores: Restor
         if (uploaded === undefined || uploaded.id !== id || isUnderWay)
           return refuse("backup-unusable", { detail: "backup-gone" });
         if (name.trim().toLowerCase() !== parts.config.box.name.toLowerCase())
-          return refuse("bad-input", { field: "name", detail: "box-name", box: parts.config.box.name });
+          return badInput("name", "box-name", { box: parts.config.box.name });
         isUnderWay = true; // never reset, so no upload can replace this one before the restart
         const { prepared } = uploaded;
         const lost = await summarizeLostRows(parts, prepared);

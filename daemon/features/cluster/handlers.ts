@@ -3,7 +3,7 @@ import type { Core } from "../../core.ts";
 import { mayTakeOver } from "../../domain/boxes/cluster-view.ts";
 import { defined } from "../../domain/defined.ts";
 import type { HeldPayment } from "../../domain/money/held-payment.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, refuse } from "../../domain/refusal.ts";
 import type { Handlers } from "../../http/handler.ts";
 import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";
 import { say } from "../../words/index.ts";
@@ -64,9 +64,9 @@ export const handlers: Handlers<typeof routes, ClusterContext> = {
 
   "POST /api/v1/cluster/invitations": async ({ cluster, clock }, { document, by }) => {
     const rows = await readSheetInWorker(document, clock);
-    if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
+    if (typeof rows === "string") return badInput("file", `list-${rows}`);
     const boxes = parseInvitedBoxes(rows.map(({ cells }) => cells));
-    if (boxes.length === 0) return refuse("bad-input", { field: "file", detail: "list-empty" });
+    if (boxes.length === 0) return badInput("file", "list-empty");
     const invitation = await cluster.invite(boxes, by);
     if (isRefusal(invitation)) return invitation;
     return {

@@ -13,6 +13,7 @@ import { chooseOfferedSides, toCopySequence } from "../../domain/limits/offered-
 import type { OfferRoom } from "../../domain/limits/offer.ts";
 import type { QuotaUnit } from "../../domain/limits/quota.ts";
 import { measures, noUse, type QuotaUse } from "../../domain/limits/quota-usage.ts";
+import { sumBy } from "../../domain/sum.ts";
 import type { UnbookedPages } from "./copier-state-file.ts";
 import { tallySides } from "./made-pages.ts";
 
@@ -85,12 +86,9 @@ export function deductPagesElsewhere(
 }
 
 const sumQuotaUse = (unbooked: readonly UnbookedPages[], terms: CopierTerms): Record<QuotaUnit, number> => ({
-  pages: unbooked.reduce((sum, each) => sum + copiedSidesOf(each), 0),
-  color: unbooked.reduce((sum, each) => sum + each.color, 0),
-  amount: unbooked.reduce(
-    (sum, each) => sum + fullPriceOf(toBatch(each.service, tallySides(each), terms)),
-    0,
-  ),
+  pages: sumBy(unbooked, copiedSidesOf),
+  color: sumBy(unbooked, (each) => each.color),
+  amount: sumBy(unbooked, (each) => fullPriceOf(toBatch(each.service, tallySides(each), terms))),
 });
 
 const fullPriceOf = ({ sides, priceOf }: Batch): Money => priceOf(sides);
@@ -112,7 +110,7 @@ function toBatch(service: CopierService, sides: Tally, { prices, sizePrices }: C
   return {
     service,
     sides,
-    priceOf: (some) => money(some.reduce((sum, each) => sum + each.count * priceOfSide(each), 0)),
+    priceOf: (some) => money(sumBy(some, (each) => each.count * priceOfSide(each))),
   };
 }
 

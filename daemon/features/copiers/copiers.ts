@@ -1,5 +1,6 @@
 // Runs a controller (`CopierPoint`) for each copier whose counters this box reads. A controller is restarted
 // when its copier's configuration changes.
+import type { StartupCore } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { isBudgetAccount, type Purse, payingAccount } from "../../domain/limits/purse.ts";
 import { join } from "node:path";
@@ -19,10 +20,6 @@ import type {
 import type { Job } from "../../domain/jobs/job.ts";
 import { deviceOf } from "../../domain/printers/printing.ts";
 import type { SnmpDeps } from "../../printing/printers/snmp/connection.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
-import type { Guard } from "../../runtime/outgoing/address-guard.ts";
-import type { Random } from "../../runtime/random.ts";
 import { copyRecallsFrom } from "../../state/feature-levels.ts";
 import type { Query } from "../../state/queries.ts";
 import { deductPagesElsewhere, priceUnbookedPages } from "./allowed-functions.ts";
@@ -37,10 +34,9 @@ import { type CopierPanel, createSimulatedMeter } from "./meters/simulated.ts";
 import { createSnmpMeter, proposeMaker } from "./meters/snmp.ts";
 import type { CopierUser } from "./session-totals.ts";
 
-export interface CopiersParts {
-  readonly data: string;
+export interface CopiersParts
+  extends Pick<StartupCore, "data" | "box" | "guard" | "clock" | "random" | "log"> {
   readonly accounting: Pick<Accounting, "query" | "execute" | "follow">;
-  readonly box: BoxId;
   readonly titleOf: CopierPointParts["titleOf"];
   readonly nextNumber: () => Promise<number>;
   readonly isPrinterStopped?: (printer: PrinterName) => boolean;
@@ -48,12 +44,8 @@ export interface CopiersParts {
   /** Requests an allowance of the user's credit, so that they can still copy if this box is cut off. */
   readonly notePresence?: (user: UserId) => void;
   readonly snmp: SnmpDeps;
-  readonly guard: Guard;
   /** If true, addresses that begin with `simulated:` are simulated copiers for the demo. */
   readonly simulated: boolean;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly log: Log;
 }
 
 interface RunningCopier {

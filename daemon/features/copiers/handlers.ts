@@ -3,7 +3,7 @@
 import type { Copier } from "../../domain/printers/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { CopierName } from "../../domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Handlers } from "../../http/handler.ts";
 import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";
 import { say } from "../../words/index.ts";
@@ -83,7 +83,7 @@ export const handlers: Handlers<typeof routes, CopiersContext> = {
   "POST /api/v1/copiers/{copier}/codes": (context, { params, query, document, by }) =>
     withLocalCopier(context, params.copier, async (copier, point) => {
       const rows = await readSheetInWorker(document, context.clock);
-      if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
+      if (typeof rows === "string") return badInput("file", `list-${rows}`);
       return importCounters(context, copier, point, {
         rows: rows.map(({ cells }) => cells),
         reset: query.reset,
@@ -118,14 +118,13 @@ export const handlers: Handlers<typeof routes, CopiersContext> = {
 
   "POST /api/v1/kiosk/copies": ({ copiers }, { terminal, body }) => {
     const panel = copiers.panel(terminal);
-    if (!panel) return refuse("no-such-thing", { kind: "copier", name: terminal });
+    if (!panel) return notFound("copier", terminal);
     return panel.press(body.function, body.pages) ?? { done: true };
   },
 };
 
 const findCopier = ({ accounting }: Pick<CopiersContext, "accounting">, name: CopierName): Copier | Refusal =>
-  accounting.query({ name: "copiers" }).find((each) => each.name === name) ??
-  refuse("no-such-thing", { kind: "copier", name });
+  accounting.query({ name: "copiers" }).find((each) => each.name === name) ?? notFound("copier", name);
 
 /**
  * Runs `act` on a copier and its controller on this box. Refuses if another box reads that copier's counters.

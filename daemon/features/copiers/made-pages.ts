@@ -7,6 +7,7 @@ import {
 } from "../../domain/printers/copier.ts";
 import { addToTally, type Tally } from "../../domain/jobs/document.ts";
 import { isLarge } from "../../domain/jobs/paper-size.ts";
+import { sumBy } from "../../domain/sum.ts";
 import {
   type AnyCounter,
   type CounterAlarm,
@@ -145,7 +146,7 @@ export function addSides(a: Sides, b: Sides): Sides {
 /** Lists sides by colour and size. Sides of unknown size count as A4. */
 export function tallySides({ mono, color, sizes = [] }: Sides): Tally {
   const countSized = (isColor: boolean): number =>
-    sizes.reduce((sum, each) => sum + (each.color === isColor ? each.count : 0), 0);
+    sumBy(sizes, (each) => (each.color === isColor ? each.count : 0));
   const a4: Tally = [
     { color: false, size: "a4", count: mono - countSized(false) },
     { color: true, size: "a4", count: color - countSized(true) },

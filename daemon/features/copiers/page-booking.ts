@@ -1,18 +1,17 @@
 // Books the pages that were counted at a copier in the ledger, each of them once.
 import type { Accounting } from "../../accounting.ts";
+import type { Core } from "../../core.ts";
 import type { Copier, CopierService } from "../../domain/printers/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { JobId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
 import type { Money } from "../../domain/money/money.ts";
 import { isRefusal } from "../../domain/refusal.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
-import { type Random, uuidv7 } from "../../runtime/random.ts";
+import { uuidv7 } from "../../runtime/random.ts";
 import type { CopierFile, CopierRecord, UnbookedPages } from "./copier-state-file.ts";
 import { tallySides } from "./made-pages.ts";
 
-export interface PageBookingParts {
+export interface PageBookingParts extends Pick<Core, "clock" | "random" | "log"> {
   readonly copier: Copier;
   readonly file: CopierFile;
   readonly accounting: Pick<Accounting, "query" | "execute">;
@@ -20,9 +19,6 @@ export interface PageBookingParts {
   /** Returns the title under which a service's pages appear in job lists. */
   readonly titleOf: (service: CopierService | "fax-in") => string;
   readonly nextNumber: () => Promise<number>;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly log: Log;
 }
 
 type BookedListener = (pages: UnbookedPages, charged: Money) => void;

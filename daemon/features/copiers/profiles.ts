@@ -1,5 +1,6 @@
 // Lists the copier profiles for every way of connecting a copier. For each profile, says what it can count
 // and how well that has been verified. Also computes this information for a single copier.
+import { defined } from "../../domain/defined.ts";
 import {
   type Copier,
   type CopierInterface,
@@ -69,7 +70,7 @@ const listProfiles = (
   all.map(({ name, title, brands = [] }) => ({
     interface: interfaceKind,
     name,
-    ...(title === undefined ? {} : { title }),
+    ...defined({ title }),
     brands,
     ...counterSupportOf({ interface: interfaceKind, profile: name }),
   }));

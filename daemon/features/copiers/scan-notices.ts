@@ -1,23 +1,21 @@
 // Tells the box that counts a copier about a scan that a terminal starts there. That box would otherwise
 // charge the scan to whoever has the copier's session.
 import type { Accounting } from "../../accounting.ts";
+import type { Core } from "../../core.ts";
 import type { Copier } from "../../domain/printers/copier.ts";
 import type { BoxId, CopierName, TerminalName } from "../../domain/ids.ts";
 import { minuteMs } from "../../domain/time-units.ts";
 import { type DocumentPeers, readBodyText } from "../../printing/jobs/remote-documents.ts";
 import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
 import { scanNoticesFrom } from "../../state/feature-levels.ts";
 import type { Copiers } from "./copiers.ts";
 import { counterSupportOf } from "./profiles.ts";
 
-interface ScanNoticesParts {
+interface ScanNoticesParts extends Pick<Core, "box" | "log"> {
   readonly accounting: Pick<Accounting, "query">;
-  readonly box: BoxId;
   readonly copiers: Pick<Copiers, "running">;
   readonly peers?: DocumentPeers | undefined;
   readonly clock: Pick<Clock, "timeout">;
-  readonly log: Log;
 }
 
 const peerPath = "terminal-scan";

@@ -8,7 +8,7 @@ import {
 } from "../../domain/money/book-mistakes.ts";
 import { defined } from "../../domain/defined.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
 import { userNameOf } from "../../http/person-names.ts";
 import type { MistakeView } from "./routes/book-mistakes.ts";
 
@@ -35,8 +35,7 @@ export async function correctMistakes(
   by: Actor,
 ): Promise<{ corrected: number } | Refusal> {
   const chosen = (await books.mistakes()).filter((mistake) => row === undefined || mistake.row === row);
-  if (row !== undefined && !books.entry(row as BookMistake["row"]))
-    return refuse("no-such-thing", { kind: "receipt", name: row });
+  if (row !== undefined && !books.entry(row as BookMistake["row"])) return notFound("receipt", row);
   const all = chosen.flatMap((mistake) => buildBookCorrection(mistake) ?? []);
   let corrected = 0;
   for (let first = 0; first < all.length; first += maxCorrectionsAtOnce) {

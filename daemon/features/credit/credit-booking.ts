@@ -6,7 +6,7 @@ import { dateAt, firstDayOfNextSpan } from "../../domain/calendar.ts";
 import { type CreditOrigin, defaultLastDay } from "../../domain/money/credit-origin.ts";
 import { type CommandId, undoIdOf, type UserId } from "../../domain/ids.ts";
 import { type Money, money } from "../../domain/money/money.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, type Refusal } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 
 /** How to book credit. Without an origin it is a correction of the user's own money. */
@@ -38,7 +38,7 @@ type Booked = Promise<{ readonly balance: Money } | Refusal>;
 export function chooseGiftTerms({ clock, zone }: SiteTime, until?: string): GiftTerms | Refusal {
   const now = clock.now();
   return until !== undefined && until < dateAt(now, zone)
-    ? refuse("bad-input", { field: "until", detail: "day-over" })
+    ? badInput("until", "day-over")
     : { origin: "offered", until: until ?? defaultLastDay(now, zone), zone };
 }
 

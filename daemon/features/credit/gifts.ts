@@ -2,7 +2,7 @@
 import type { Core } from "../../core.ts";
 import type { CommandId, UserId } from "../../domain/ids.ts";
 import { money } from "../../domain/money/money.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
 import { type ActSize, creditSize } from "../../http/approvals/request-size.ts";
 import { type ActRequest, applyToEach } from "../../http/bulk-actions.ts";
 import type { BulkResultView } from "../../http/schemas/bulk-actions.ts";
@@ -26,9 +26,9 @@ export const measureGift = (core: Core, gift: Gift): ActSize =>
 export function priceGift(core: Core, gift: Gift): GiftCost | Refusal {
   const terms = chooseGiftTerms(core, gift.until);
   if (isRefusal(terms)) return terms;
-  if (gift.amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
+  if (gift.amount <= 0) return badInput("amount", "positive");
   const people = countRecipients(core, gift);
-  if (people === 0) return refuse("bad-input", { field: "to", detail: "no-members" });
+  if (people === 0) return badInput("to", "no-members");
   return { people, total: gift.amount * people, until: terms.until };
 }
 
@@ -41,8 +41,7 @@ export async function offerGift(
   const cost = priceGift(core, gift);
   if (isRefusal(cost)) return cost;
   const { total, until } = cost;
-  if (shown !== undefined && shown !== total)
-    return refuse("bad-input", { field: "to", detail: "cost-changed", total });
+  if (shown !== undefined && shown !== total) return badInput("to", "cost-changed", { total });
   const terms = { origin: "offered", until, zone: core.zone } as const;
   const result = await bookForRecipients(core, await listRecipients(core, gift), request, (id, user) =>
     bookCredit(core.accounting, terms, { by: request.by, id, user, amount: gift.amount, reason }),
@@ -56,7 +55,7 @@ export function takeBackGift(
   { users, amount, until, reason }: GiftReversal,
   request: ActRequest,
 ): Promise<BulkResultView | Refusal> {
-  if (amount <= 0) return Promise.resolve(refuse("bad-input", { field: "amount", detail: "positive" }));
+  if (amount <= 0) return Promise.resolve(badInput("amount", "positive"));
   const grant = { amount, reason, ...expiryOf({ until, zone: core.zone }) };
   return bookForRecipients(core, users as UserId[], request, (id, user) =>
     core.accounting.execute({ name: "take-back-grant", by: request.by, id, user, ...grant }),

@@ -7,6 +7,7 @@ import type { UserId } from "../../domain/ids.ts";
 import { money } from "../../domain/money/money.ts";
 import { foldForSearch } from "../../domain/search-text.ts";
 import type { User } from "../../domain/people/user.ts";
+import { sumBy } from "../../domain/sum.ts";
 import { type ActSize, sumMoney } from "../../http/approvals/request-size.ts";
 
 /**
@@ -24,7 +25,7 @@ export function measureGrantRaise(
   const matchingGroups = accounting
     .query({ name: "units", kind: "group" })
     .filter(({ unit }) => foldForSearch(unit.name) === foldForSearch(group));
-  const people = matchingGroups.reduce((sum, { members }) => sum + members, 0);
+  const people = sumBy(matchingGroups, ({ members }) => members);
   // Count an empty group as one member, because it could gain members later.
   return { kind: "grant", people, amount: money(yearlyAmount(plan) * Math.max(1, people)) };
 }

@@ -1,17 +1,13 @@
 // Books recurring grants of free credit, and their expiry, on a timer so that the ledger stays up to date.
 // This is needed for users who have not printed or paid since the grant or expiry fell due.
 import type { Accounting } from "../../accounting.ts";
+import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import type { BoxId, UserId } from "../../domain/ids.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
+import type { UserId } from "../../domain/ids.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 
-interface DueGrantsParts {
+interface DueGrantsParts extends Pick<Core, "box" | "clock" | "log"> {
   readonly accounting: Pick<Accounting, "query" | "execute">;
-  readonly box: BoxId;
-  readonly clock: Clock;
-  readonly log: Log;
 }
 
 const checkIntervalMs = 10 * 60_000;

@@ -6,7 +6,7 @@ import { defaultLastDay } from "../../domain/money/credit-origin.ts";
 import type { GrantPlan, GrantPlans } from "../../domain/money/grant-plan.ts";
 import type { CommandId } from "../../domain/ids.ts";
 import type { Money } from "../../domain/money/money.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
 import { foldForSearch } from "../../domain/search-text.ts";
 import type { User } from "../../domain/people/user.ts";
 import type { Call } from "../../http/handler.ts";
@@ -47,7 +47,7 @@ export async function removeGrantPlan(
   by: Actor,
 ): Promise<Outcome<"set-grant-plan">> {
   if (!Object.hasOwn(accounting.query({ name: "grant-plans" }), foldForSearch(group)))
-    return refuse("no-such-thing", { kind: "group", name: group });
+    return notFound("group", group);
   return accounting.execute({ name: "set-grant-plan", by, group });
 }
 

@@ -16,6 +16,7 @@ import {
   refundedPages,
 } from "../../domain/money/refund-amount.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { sumBy } from "../../domain/sum.ts";
 import type { JobMoney } from "./routes/refunds.ts";
 
 export interface JobCharge extends ChargeRows {
@@ -90,7 +91,7 @@ export function summarizeJobMoney(context: Pick<Core, "books">, ending: JobRow |
   const lines = charges[0]?.charge?.lines;
   const refunds = charges.flatMap(({ refund }) => refund ?? []);
   const sum = (partOf: (refund: MoneyRow) => number | undefined): number =>
-    refunds.reduce((total, each) => total + (partOf(each) ?? 0), 0);
+    sumBy(refunds, (each) => partOf(each) ?? 0);
   const pagesGivenBack = sum(({ pages }) => pages);
   const open = charges.find(({ refund }) => !refund);
   const amount = open ? listPriceOfCharge(open, open.whole) : 0;

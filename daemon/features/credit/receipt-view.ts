@@ -4,7 +4,7 @@ import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { type RowId, suspenseAccount, userAccount } from "../../domain/ids.ts";
 import { chargeIdOf } from "../../domain/money/refund-amount.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { notFound, type Refusal } from "../../domain/refusal.ts";
 import type { User } from "../../domain/people/user.ts";
 import { byNameOf } from "../../http/person-names.ts";
 import { refundRowOf } from "./job-refund-lookup.ts";
@@ -16,7 +16,7 @@ export function findReceipt(core: Core, me: User, id: RowId): ReceiptView | Refu
   const found = core.books.entry(id);
   const own = found?.row.legs.find(({ account }) => account === userAccount(me.id));
   if (!found || !own || (found.row.kind !== "charge" && found.row.kind !== "top-up"))
-    return refuse("no-such-thing", { kind: "receipt", name: id });
+    return notFound("receipt", id);
   const { at, by, title, reason = title, lines, login, legs, box, job } = found.row;
   const vat = found.row.vat ?? core.books.correctedVat(found.row.id)[0];
   const refund = job && refundRowOf(core, chargeIdOf({ ...found.row, job }));

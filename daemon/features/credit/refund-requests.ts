@@ -7,7 +7,7 @@ import type { Actor } from "../../domain/money/ledger.ts";
 import type { Money } from "../../domain/money/money.ts";
 import { orderOfCharge, priceOfPages } from "../../domain/money/refund-amount.ts";
 import type { RefundRequest } from "../../domain/money/refund-request.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import { chargesOfJob, withCurrentPayer } from "./job-refund-lookup.ts";
 import type { MyRefundRequestView, RefundRequestView } from "./routes/refund-requests.ts";
 
@@ -84,7 +84,7 @@ export async function decideRefund(
   by: Actor,
 ): Promise<RefundRequestView | Refusal> {
   const plan = planDecision(core, reservation, body);
-  if (!plan) return refuse("no-such-thing", { kind: "refund request", name: reservation });
+  if (!plan) return notFound("refund request", reservation);
   const { request, before, charge, pages, amount } = plan;
   const decided = await core.accounting.execute({
     name: "decide-refund",

@@ -31,8 +31,12 @@ export const toStatementRows = (
         n: leg.n ?? 0,
         by: row.by.name,
         ...namesInRow(core, row),
-        ...defined({ reason: describeMovementReason(language, row), means: row.means, job: row.job }),
-        ...defined({ origin: unpaidOriginOf(row) }),
+        ...defined({
+          reason: describeMovementReason(language, row),
+          means: row.means,
+          job: row.job,
+          origin: unpaidOriginOf(row),
+        }),
       })),
   );
 

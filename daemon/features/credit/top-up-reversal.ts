@@ -3,7 +3,7 @@ import type { Core } from "../../core.ts";
 import { type CommandId, requestCommandId, rowId, type UserId, undoIdOf } from "../../domain/ids.ts";
 import { movementOfRow } from "../../domain/money/ledger.ts";
 import { money } from "../../domain/money/money.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
 import { type ActRequest, applyToEach } from "../../http/bulk-actions.ts";
 import type { BulkResultView } from "../../http/schemas/bulk-actions.ts";
 import type { Command } from "../../state/commands.ts";
@@ -46,5 +46,5 @@ async function correctPayment(
   const amount = row?.user === reversal.user && movementOfRow(row) === "top-up" ? row.legs[0]?.amount : 0;
   return amount && amount > 0
     ? core.accounting.execute({ name: "adjust", ...reversal, amount: money(-amount), own: true })
-    : refuse("no-such-thing", { kind: "receipt", name: payment });
+    : notFound("receipt", payment);
 }

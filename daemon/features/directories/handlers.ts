@@ -1,6 +1,6 @@
 // The API handlers of the directories feature.
 import { directoryPresets } from "../../domain/people/person-fields.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound } from "../../domain/refusal.ts";
 import type { Handlers } from "../../http/handler.ts";
 import type { routes } from "./routes.ts";
 import { scimAttributes } from "./scim/scim-settings.ts";
@@ -49,7 +49,7 @@ export const handlers: Handlers<typeof routes, DirectoriesContext> = {
 
   "GET /api/v1/sources/{source}": (context, { params, language }) => {
     const source = context.accounting.query({ name: "source", source: params.source });
-    if (!source) return noSuchSource(params.source);
+    if (!source) return notFound("source", params.source);
     return {
       source: buildSourceView(context, source, language),
       refused: describeProblems(language, context.sources.problems(source.name)),
@@ -69,7 +69,7 @@ export const handlers: Handlers<typeof routes, DirectoriesContext> = {
     const source = context.accounting.query({ name: "source", source: params.source });
     return source
       ? context.accounting.execute({ name: "remove-source", by, source: source.name })
-      : noSuchSource(params.source);
+      : notFound("source", params.source);
   },
 
   "POST /api/v1/sources/trial": async (context, { body, language }) => {
@@ -88,7 +88,7 @@ export const handlers: Handlers<typeof routes, DirectoriesContext> = {
 
   "POST /api/v1/sources/{source}/preview": async (context, { params, language }) => {
     const source = context.accounting.query({ name: "source", source: params.source });
-    if (!source) return noSuchSource(params.source);
+    if (!source) return notFound("source", params.source);
     return runPreviewView(await context.sources.preview(source), language);
   },
 
@@ -99,7 +99,7 @@ export const handlers: Handlers<typeof routes, DirectoriesContext> = {
       ? started
       : source
         ? buildSourceView(context, source, language)
-        : noSuchSource(params.source);
+        : notFound("source", params.source);
   },
 
   "POST /api/v1/sources/{source}/file": {
@@ -111,5 +111,3 @@ export const handlers: Handlers<typeof routes, DirectoriesContext> = {
     },
   },
 };
-
-const noSuchSource = (name: string) => refuse("no-such-thing", { kind: "source", name });

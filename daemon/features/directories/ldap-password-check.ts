@@ -1,8 +1,8 @@
 // Checks a user's password against the directories that they are synchronised from.
 import type { Accounting } from "../../accounting.ts";
+import type { Core } from "../../core.ts";
 import type { Source } from "../../domain/people/user-source.ts";
 import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import type { PasswordDirectories, PasswordVerdict } from "../sign-in/index.ts";
 import type { FailedServers } from "./sources/ldap-connection.ts";
@@ -10,11 +10,9 @@ import { directoryOptions } from "./sources/ldap-settings.ts";
 import { accountProblemOf, isSourceProblem } from "./sources/source-problem.ts";
 import { unsealSource } from "./sources/source-secrets.ts";
 
-interface DirectoryCheckParts {
+interface DirectoryCheckParts extends Pick<Core, "clock" | "log"> {
   readonly accounting: Pick<Accounting, "query">;
   readonly secrets: Pick<Secrets, "unseal">;
-  readonly clock: Clock;
-  readonly log: Log;
 }
 
 /** An unresponsive directory is skipped for this long, so that not every sign-in waits for its timeout. */

@@ -3,7 +3,7 @@ import type { Core } from "../../core.ts";
 import type { Actor } from "../../domain/access/actor.ts";
 import { defined } from "../../domain/defined.ts";
 import type { SourceName } from "../../domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Source } from "../../domain/people/user-source.ts";
 import type { Call } from "../../http/handler.ts";
 import { listKeysFrom } from "../../state/feature-levels.ts";
@@ -67,10 +67,8 @@ export async function saveSource(
 function checkClientCertificate(directory: DirectoryOptions | undefined, key = ""): Refusal | undefined {
   if (directory?.clientCertificate === undefined) return undefined;
   if (!directory.startTls && listServers(directory).some(({ address }) => address.startsWith("ldap:")))
-    return refuse("bad-input", { field: "clientCertificate", detail: "needs-tls" });
-  return isKeyOf(directory.clientCertificate, key)
-    ? undefined
-    : refuse("bad-input", { field: "clientKey", detail: "client-key" });
+    return badInput("clientCertificate", "needs-tls");
+  return isKeyOf(directory.clientCertificate, key) ? undefined : badInput("clientKey", "client-key");
 }
 
 /** Refuses settings of a list that some box of the cluster cannot read yet. */

@@ -1,7 +1,7 @@
 // The API handlers of the first-run feature.
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, refuse } from "../../domain/refusal.ts";
 import type { Handlers } from "../../http/handler.ts";
 import { openSession } from "../sign-in/index.ts";
 import { claimBox } from "./box-claim.ts";
@@ -52,7 +52,7 @@ export const handlers: Handlers<typeof routes, FirstRunContext> = {
 
   "POST /api/v1/terminals/{terminal}/card-readings": async (context, { params, signal }) => {
     if (!context.accounting.query({ name: "terminal", terminal: params.terminal }))
-      return refuse("no-such-thing", { kind: "terminal", name: params.terminal });
+      return notFound("terminal", params.terminal);
     const number = await context.terminals.nextCard(
       params.terminal,
       AbortSignal.any([signal, context.clock.timeout(cardWaitMs)]),

@@ -1,6 +1,7 @@
 // Guards the creation of the first administrator with a setup code that only someone at the box can read. The
 // code works once. Its use is recorded in the replicated state, so the box still counts as set up after a
 // backup is restored.
+import type { Core } from "../../core.ts";
 import { addressGroupOf } from "../../runtime/address-group.ts";
 import { timingSafeEqual } from "node:crypto";
 import { mkdir, readFile, rm } from "node:fs/promises";
@@ -25,10 +26,7 @@ export interface Setup {
   done(): Promise<void>;
 }
 
-export interface SetupParts extends AttemptParts {
-  readonly data: string;
-  readonly random: Random;
-}
+export interface SetupParts extends AttemptParts, Pick<Core, "data" | "random"> {}
 
 /** Omits characters that are easily confused: 0 and O; 1, I and L; 2 and Z; 5 and S; 8 and B. */
 const letters = "ACDEFGHJKMNPQRTUVWXY34679";

@@ -1,7 +1,7 @@
 // Submits the test print of the first-run wizard.
 
 import type { Job } from "../../domain/jobs/job.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { notFound, type Refusal } from "../../domain/refusal.ts";
 import { type Language, say } from "../../words/index.ts";
 import type { FirstRunContext } from "./service.ts";
 
@@ -12,9 +12,9 @@ export async function submitTestPrint(
   { address, language }: { readonly address: string; readonly language: Language },
 ): Promise<Job | Refusal> {
   const user = context.accounting.query({ name: "user-by-login", login });
-  if (!user || user.closed) return refuse("no-such-thing", { kind: "user", name: login });
+  if (!user || user.closed) return notFound("user", login);
   const queue = context.accounting.query({ name: "default-queue" });
-  if (!queue) return refuse("no-such-thing", { kind: "queue", name: "" });
+  if (!queue) return notFound("queue", "");
   const title = say(language, "first-run.test.title");
   return context.upload({
     user,

@@ -9,9 +9,10 @@ import { isHeld, type Job } from "../../domain/jobs/job.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
 import { money } from "../../domain/money/money.ts";
 import type { Purse } from "../../domain/limits/purse.ts";
-import { type Refusal, refuse, isRefusal } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { ReservationAnswer } from "../../domain/jobs/reservation.ts";
 import type { User } from "../../domain/people/user.ts";
+import { sumBy } from "../../domain/sum.ts";
 import type { Call } from "../../http/handler.ts";
 import { isOnSite } from "../../http/on-site.ts";
 import { printerDisplayName } from "../../http/printer-titles.ts";
@@ -21,8 +22,7 @@ import type { myJobRoutes } from "./routes/my-jobs.ts";
 import type { JobsContext } from "./service.ts";
 
 /** The total amount reserved for printing a job, over all paying accounts. */
-export const reservedAmount = ({ holds }: ReservationAnswer): number =>
-  holds.reduce((sum, hold) => sum + hold.amount, 0);
+export const reservedAmount = ({ holds }: ReservationAnswer): number => sumBy(holds, (hold) => hold.amount);
 
 export const releaseView = (reservation: ReservationAnswer) => ({
   reservation: reservation.id,
@@ -49,7 +49,7 @@ export async function chooseActivity(
       search: activity,
       limit: 1,
     }).activities;
-    if (found?.name !== activity) return refuse("no-such-thing", { kind: "activity", name: activity });
+    if (found?.name !== activity) return notFound("activity", activity);
   }
   if (job && isHeld(job) && job.activity !== activity)
     await accounting.execute({ name: "change-job", by, job: id, activity });

@@ -3,7 +3,7 @@
 import type { CloudKind } from "../../domain/jobs/cloud.ts";
 import type { QueueName } from "../../domain/ids.ts";
 import type { Job } from "../../domain/jobs/job.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
 import type { User } from "../../domain/people/user.ts";
 import type { Language } from "../../words/index.ts";
 import type { CloudFile } from "./clouds/storage.ts";
@@ -30,7 +30,7 @@ export async function uploadCloudFile(
   { cloud, path, queue: queueName, address }: CloudUpload,
 ): Promise<Job | Refusal> {
   const queue = chooseUploadQueue(context, me, queueName);
-  if (!queue) return refuse("no-such-thing", { kind: "queue", name: queueName ?? "" });
+  if (!queue) return notFound("queue", queueName ?? "");
   const file = await context.clouds.read(me.id, cloud, path);
   if (isRefusal(file)) return file;
   try {

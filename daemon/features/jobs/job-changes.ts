@@ -9,7 +9,7 @@ import type { Job } from "../../domain/jobs/job.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
 import { parseRanges } from "../../domain/jobs/page-ranges.ts";
 import { type ChosenPaper, selectablePapers } from "../../domain/jobs/paper-size.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
 import type { Call } from "../../http/handler.ts";
 import { changeJobOptions } from "./print-options-view.ts";
 import type { myJobRoutes } from "./routes/my-jobs.ts";
@@ -47,13 +47,13 @@ export async function changeOwnJob(
  * never picked.
  */
 export function chooseQueue({ accounting }: Core, job: Job, printer?: PrinterName): QueueName | Refusal {
-  if (printer === undefined) return refuse("bad-input", { field: "queue", detail: "too-short", n: 1 });
+  if (printer === undefined) return badInput("queue", "too-short", { n: 1 });
   const queues = accounting
     .query({ name: "queues" })
     .filter(({ mode, printers }) => mode !== "tracked" && printers.includes(printer));
   const queue =
     queues.find(({ name }) => name === job.queue) ?? queues.find(({ mode }) => mode === "pull") ?? queues[0];
-  return queue?.name ?? refuse("no-such-thing", { kind: "printer", name: printer });
+  return queue?.name ?? notFound("printer", printer);
 }
 
 /**
@@ -77,12 +77,12 @@ function applyTicketChanges(
   const { pageRanges, ...rest } = layout === undefined ? changed : withLayout(changed, layout);
   if (pages === undefined) return pageRanges ? { ...rest, pageRanges } : rest;
   const ranges = parseRanges(pages);
-  if (!ranges) return refuse("bad-input", { field: "pages", detail: "page-list" });
+  if (!ranges) return badInput("pages", "page-list");
   const last = document?.facts?.pages.length ?? Number.MAX_SAFE_INTEGER;
   if (ranges.length === 0) return rest;
   return ranges.some(([from]) => from <= last)
     ? { ...rest, pageRanges: ranges }
-    : refuse("bad-input", { field: "pages", detail: "too-big", n: last });
+    : badInput("pages", "too-big", { n: last });
 }
 
 function withPaper(ticket: Ticket, paper: "own" | ChosenPaper | undefined): Ticket {

@@ -5,7 +5,7 @@ import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { RowId } from "../../domain/ids.ts";
 import { isHeld, isUnowned, type Job } from "../../domain/jobs/job.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal } from "../../domain/refusal.ts";
 import { withUser } from "../../http/find-user.ts";
 import type { Call } from "../../http/handler.ts";
 import { encodeCursor, type ListSource, paginateRows, parseListQuery } from "../../http/lists.ts";
@@ -68,7 +68,7 @@ async function listEndedJobs(
   { sort, search, after, limit, from, to, state, printer, printed, saved, ...query }: JobsQuery,
   ownerFilter: Pick<EndedJobsQuery, "user" | "review">,
 ) {
-  if (sort !== "since") return refuse("bad-input", { field: "sort", detail: "ended" });
+  if (sort !== "since") return badInput("sort", "ended");
   const paging = parseListQuery({ sort: "-ended", limit, ...defined({ after }) });
   if (isRefusal(paging)) return paging;
   const { group, department, activity, format, source } = query;

@@ -72,8 +72,7 @@ export function printersForJob(
             price: quote.total,
             ...defined({ offer: quote.offered }),
             ...toEffectField(quote),
-            ...defined({ purse: quote.purse }),
-            ...defined({ missing: computeMissingCredit([quote], explanation.credit) }),
+            ...defined({ purse: quote.purse, missing: computeMissingCredit([quote], explanation.credit) }),
             ...describeShortage(core, certainRefusalOf(explanation), language),
             ...describeOmissions(core, job, printer, quote, language),
             ...describeRuleEffects(core, job, printer, quote, findAllowedQuote),
@@ -125,7 +124,7 @@ function describeRuleEffects(
   const suggestedQuote = suggested && findAllowedQuote(suggested);
   return {
     ...(becomes.length === 0 ? {} : { ruled: [...becomes] }),
-    ...(activity === undefined ? {} : { ruledActivity: activity }),
+    ...defined({ ruledActivity: activity }),
     ...(becomes.includes("black") && mayKeepColor(accounting, job, printer)
       ? { keepsColor: true as const }
       : {}),

@@ -10,6 +10,7 @@ import type { Quote } from "../../domain/jobs/price.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 import { certainRefusalOf, computeMissingCredit, missingCreditOf } from "../../domain/jobs/release-step.ts";
 import { toEffectField } from "../../domain/limits/rule-effect.ts";
+import { sumBy } from "../../domain/sum.ts";
 import type { Language } from "../../words/index.ts";
 import { refusalSentence } from "../../words/refusal-sentence.ts";
 import { isPrinterDown, mapPrinterStates } from "./job-printers.ts";
@@ -100,8 +101,7 @@ function* quoteAtPrinter(core: Core, jobs: readonly Job[], printer: PrinterName,
 const isPayable = ({ refusal, credit }: PricedJob): boolean =>
   !refusal || (missingCreditOf(refusal) !== undefined && credit !== undefined);
 
-const sumPrices = (jobs: readonly PricedJob[]): Money =>
-  money(jobs.reduce((sum, { quote }) => sum + quote.total, 0));
+const sumPrices = (jobs: readonly PricedJob[]): Money => money(sumBy(jobs, ({ quote }) => quote.total));
 
 function sumPrintable(jobs: readonly PricedJob[]) {
   // The first job that lacks credit uses up all there is, so the later ones lack their whole price.

@@ -6,7 +6,7 @@ import { type BoxRecord, shortenBoxId } from "../../domain/boxes/box.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/jobs/job.ts";
 import type { JobRow } from "../../domain/money/ledger.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 
 import type { User } from "../../domain/people/user.ts";
 import { jobIdPrefixOf, watermarkNumberOf } from "../../domain/jobs/watermark.ts";
@@ -22,8 +22,7 @@ export type JobRef =
   | { readonly watermark: string };
 
 /** Refusal for a job that is neither live nor in the ledger, usually because of a typing error. */
-export const unknownJob = (ref: JobRef): Refusal =>
-  refuse("no-such-thing", { kind: "job", name: nameOf(ref) });
+export const unknownJob = (ref: JobRef): Refusal => notFound("job", nameOf(ref));
 
 const nameOf = (ref: JobRef): string =>
   "id" in ref ? ref.id : "watermark" in ref ? ref.watermark : [ref.number, ref.box].filter(Boolean).join("@");

@@ -12,6 +12,7 @@ import { countSides, tallyFirstSides } from "../../domain/jobs/output-order.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
 import type { Savings } from "../../domain/reports/saving.ts";
 import { watermarkNumberOf } from "../../domain/jobs/watermark.ts";
+import { sumBy } from "../../domain/sum.ts";
 import { userNameOf, byNameOf } from "../../http/person-names.ts";
 import type { EndedJob } from "../../state/job-index.ts";
 import { type Language, say } from "../../words/index.ts";
@@ -95,8 +96,7 @@ function countImpressions({
   if (!document?.facts) return undefined;
   const facts = document.facts;
   const impressions = countSides(facts, ticket);
-  const countColored = (sides: Tally): number =>
-    sides.reduce((sum, { color, count }) => sum + (color ? count : 0), 0);
+  const countColored = (sides: Tally): number => sumBy(sides, ({ color, count }) => (color ? count : 0));
   const impressionsColor = ticket.resumeAt
     ? countColored(tallyFirstSides(facts, ticket, impressions))
     : countColored(tallyOfCopy(facts, ticket)) * copiesOf(facts, ticket);

@@ -1,7 +1,7 @@
 // Mail-to-print: verifies the sender, submits each document of the mail as a job, and has the mail answered.
 
 import { hasStrength, type IdentityStrength } from "../../domain/jobs/job.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/people/user.ts";
 import { isFault } from "../../runtime/faults.ts";
 import {
@@ -162,7 +162,7 @@ async function submitDocuments(
   for (const { title: named, declared, content } of documents.slice(0, maxDocuments)) {
     const title = named || subject || say(context.config.language, "portal.untitled");
     const submit = async (): Promise<SubmittedDocument["outcome"]> => {
-      if (!queue) return refuse("no-such-thing", { kind: "queue", name: "" });
+      if (!queue) return notFound("queue", "");
       if (!hasStrength(strength, queue.leastStrength)) return refuse("strength-too-low");
       const job = await context.upload({
         user,

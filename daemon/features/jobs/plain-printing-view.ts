@@ -1,4 +1,5 @@
 // The list of those who print without TLS, as the API shows it.
+import { defined } from "../../domain/defined.ts";
 import type { PlainPrintingView } from "./routes/encryption.ts";
 import type { JobsContext } from "./service.ts";
 
@@ -9,7 +10,7 @@ import type { JobsContext } from "./service.ts";
 export function buildPlainPrintingView(context: JobsContext): PlainPrintingView {
   const { accounting, plainSenders, settings } = context;
   const senders = plainSenders.list().flatMap(({ user: id, ...sender }) => {
-    if (!accounting.query({ name: "is-in-scope", ...(id === undefined ? {} : { user: id }) })) return [];
+    if (!accounting.query({ name: "is-in-scope", ...defined({ user: id }) })) return [];
     const user = id === undefined ? undefined : accounting.query({ name: "user", id });
     return [user ? { ...sender, user: { login: user.login, name: user.name } } : sender];
   });

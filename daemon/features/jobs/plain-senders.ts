@@ -4,14 +4,13 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
 import type { Accounting } from "../../accounting.ts";
+import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
 import type { JobSource, Sender } from "../../domain/jobs/job.ts";
 import type { Queue } from "../../domain/printers/printing.ts";
 import { dayMs } from "../../domain/time-units.ts";
-import type { Clock } from "../../runtime/clock.ts";
 import { replaceFile } from "../../runtime/files.ts";
-import type { Log } from "../../runtime/log.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 
 /** The list keeps this many senders, those who printed last. */
@@ -33,11 +32,8 @@ const storedList = z.object({ since: z.number(), senders: z.array(plainSender) }
 
 export type PlainSender = z.output<typeof plainSender>;
 
-interface PlainSendersParts {
-  readonly data: string;
+interface PlainSendersParts extends Pick<Core, "data" | "clock" | "log"> {
   readonly accounting: Pick<Accounting, "query">;
-  readonly clock: Clock;
-  readonly log: Log;
 }
 
 interface PlainJob {

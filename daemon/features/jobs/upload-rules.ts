@@ -3,7 +3,7 @@ import type { Core } from "../../core.ts";
 import type { QueueName } from "../../domain/ids.ts";
 import type { Job } from "../../domain/jobs/job.ts";
 import type { Queue } from "../../domain/printers/printing.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/people/user.ts";
 import { maxVisitDocuments } from "../../domain/people/visit.ts";
 import type { Upload } from "./listeners/uploads.ts";
@@ -34,7 +34,7 @@ export async function uploadDocument(
   upload: Omit<Upload, "user" | "queue">,
 ): Promise<Job | Refusal> {
   const queue = chooseUploadQueue(context, me, queueName);
-  if (!queue) return refuse("no-such-thing", { kind: "queue", name: queueName ?? "" });
+  if (!queue) return notFound("queue", queueName ?? "");
   if (hasReachedVisitLimit(context, me)) return refuse("spool-quota-reached");
   return context.upload({ ...upload, user: me, queue });
 }

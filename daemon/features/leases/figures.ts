@@ -11,6 +11,7 @@ import {
 import { splitByIncludedPeriod } from "../../domain/printers/lease.ts";
 import { copierOfMeter, listMeterSteps } from "../../domain/printers/meter-reading.ts";
 import { costOf, noSums, type PeriodSums, pagesOf, type ReportSums } from "../../domain/reports/report.ts";
+import { sumBy } from "../../domain/sum.ts";
 import { beginningOf } from "../../runtime/days.ts";
 import type { LeaseOfDevice } from "../../state/queries/printers/leases.ts";
 import { readMeterReadings } from "../meters/index.ts";
@@ -34,7 +35,7 @@ export async function computeFigures(core: Core, found: LeaseOfDevice): Promise<
   const pages = (await countByMeter(core, found, year)) ?? (await countByJobs(core, found, year));
   if (!pages) return {};
   const { known, spans, jobs, basis, hasBreak } = pages;
-  const sum = (pick: (sums: ReportSums) => number): number => jobs.reduce((all, each) => all + pick(each), 0);
+  const sum = (pick: (sums: ReportSums) => number): number => sumBy(jobs, pick);
   const sheetsPerClick = sum(({ sheets }) => sheets) / sum(pagesOf) || 1;
   return {
     cost: {

@@ -1,7 +1,7 @@
 // Handlers for leases and their invoices.
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
 import type { Handlers } from "../../http/handler.ts";
 import type { LeaseOfDevice } from "../../state/queries/printers/leases.ts";
 import { describeReplaced } from "../../words/leases.ts";
@@ -71,5 +71,5 @@ async function withLease<Answer>(
   use: (found: LeaseOfDevice) => Promise<Answer>,
 ): Promise<Answer | Refusal> {
   const found = accounting.query({ name: "lease", device });
-  return found ? use(found) : refuse("no-such-thing", { kind: "lease", name: device });
+  return found ? use(found) : notFound("lease", device);
 }

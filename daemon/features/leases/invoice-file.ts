@@ -3,7 +3,7 @@ import { Readable } from "node:stream";
 import type { Core } from "../../core.ts";
 import { addDays, dateAt } from "../../domain/calendar.ts";
 import { maxInvoiceDays } from "../../domain/printers/lease.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
 import { finishInTurns, mapInTurns } from "../../runtime/event-loop.ts";
 import { makeFileInThread } from "../../runtime/file-threads/runner.ts";
 import { readSheetInWorker, readUploadBytes } from "../../runtime/sheets/sheet-reader.ts";
@@ -36,7 +36,7 @@ interface InvoiceContent {
   readonly remark?: string;
 }
 
-const refuseFile = (detail: string): Refusal => refuse("bad-input", { field: "file", detail });
+const refuseFile = (detail: string): Refusal => badInput("file", detail);
 
 export async function readInvoiceFile(
   core: Core,

@@ -14,7 +14,8 @@ import {
   type LeaseTerms,
 } from "../../domain/printers/lease.ts";
 import type { ChainedReading } from "../../domain/printers/meter-reading.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, notFound, type Refusal } from "../../domain/refusal.ts";
+import { sumBy } from "../../domain/sum.ts";
 import type { FileAnswer } from "../../http/handler.ts";
 import { beginningOf } from "../../runtime/days.ts";
 import { inTurns } from "../../runtime/event-loop.ts";
@@ -37,9 +38,9 @@ export function completeInvoice(typed: TypedInvoice): Invoice | Refusal {
     const { clicks, oldIndex, newIndex } = typed[kind] ?? {};
     const field = `${kind}-clicks`;
     if (oldIndex !== undefined && newIndex !== undefined) {
-      if (newIndex < oldIndex) return refuse("bad-input", { field, detail: "index-order" });
+      if (newIndex < oldIndex) return badInput(field, "index-order");
       counters[kind] = { clicks: clicks ?? newIndex - oldIndex, oldIndex, newIndex };
-    } else if (oldIndex !== newIndex) return refuse("bad-input", { field, detail: "index-pair" });
+    } else if (oldIndex !== newIndex) return badInput(field, "index-pair");
     else if (clicks !== undefined) counters[kind] = { clicks };
   }
   return { ...head, ...counters };
@@ -93,9 +94,7 @@ export async function sumOverbilled(
   for await (const invoice of inTurns(invoices)) checks.push(await runCheck(core, found, invoice, readings));
   const verdict = checks.some((check) => check.verdict === "over") ? "over" : "above";
   const count = checks.filter((check) => check.verdict === verdict).length;
-  return count > 0
-    ? { verdict, count, amount: checks.reduce((sum, { amount }) => sum + amount, 0) }
-    : undefined;
+  return count > 0 ? { verdict, count, amount: sumBy(checks, ({ amount }) => amount) } : undefined;
 }
 
 export const buildCheckView = async (
@@ -132,7 +131,7 @@ export async function renderReply(
   const { lease, device } = found;
   const { currency, zone } = core;
   const invoice = lease.invoices.find((each) => invoiceIdOf(each) === id);
-  if (!invoice) return refuse("no-such-thing", { kind: "invoice", name: id });
+  if (!invoice) return notFound("invoice", id);
   const check = await runCheck(core, found, invoice);
   const request: ReplyRequest = {
     letterhead: core.accounting.query({ name: "letterhead" }) ?? { name: core.config.box.name },

@@ -1,6 +1,7 @@
 // Imports shared accounts from another print-management product. Each becomes a department or an activity,
 // with its remaining balance as a budget and its users as members.
 import type { Accounting } from "../../accounting.ts";
+import type { Core } from "../../core.ts";
 import type { Span } from "../../domain/calendar.ts";
 import { defined } from "../../domain/defined.ts";
 import { yearlyAmount } from "../../domain/money/grant-plan.ts";
@@ -9,11 +10,10 @@ import type { Actor } from "../../domain/money/ledger.ts";
 import type { Money } from "../../domain/money/money.ts";
 import type { BudgetOwner } from "../../domain/limits/purse.ts";
 import type { Quota } from "../../domain/limits/quota.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { User } from "../../domain/people/user.ts";
 import { sumMoney } from "../../http/approvals/request-size.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { type Random, uuidv7 } from "../../runtime/random.ts";
+import { uuidv7 } from "../../runtime/random.ts";
 import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";
 import { ignoredColumns } from "../../runtime/sheets/table.ts";
 import { budgetsFrom } from "../../state/feature-levels.ts";
@@ -31,14 +31,11 @@ import {
 import type { ImportRecords } from "./undo-records.ts";
 import { finishInTurns } from "../../runtime/event-loop.ts";
 
-export interface AccountImporterDeps {
+export interface AccountImporterDeps extends Pick<Core, "clock" | "random" | "currency"> {
   readonly accounting: Pick<Accounting, "query" | "execute">;
-  readonly clock: Clock;
-  readonly random: Random;
   readonly records: ImportRecords;
   /** The time zone in which budget periods start at midnight. */
   readonly zone: string;
-  readonly currency: string;
   /** The language of the reason in the ledger. */
   readonly language: Language;
 }
@@ -154,7 +151,7 @@ export class AccountImporter {
 
   async #parseAndPlan(file: AsyncIterable<Uint8Array>, { fields, kind, span }: AccountChoices) {
     const rows = await readSheetInWorker(file, this.#deps.clock);
-    if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
+    if (typeof rows === "string") return badInput("file", `list-${rows}`);
     const list = await finishInTurns(parseAccountList(rows, this.#deps.currency, fields));
     const { accounting, zone } = this.#deps;
     const quotas = new Map<string, Quota>();

@@ -3,6 +3,7 @@ import { defined } from "../../domain/defined.ts";
 import type { UnitView } from "../../domain/people/organisational-unit.ts";
 import { foldForSearch } from "../../domain/search-text.ts";
 import type { User } from "../../domain/people/user.ts";
+import { sumBy } from "../../domain/sum.ts";
 import { type ExistingMoney, type MoneyPlan, planMoney } from "./account-money.ts";
 import type { CreditSums } from "./opening-credit.ts";
 import type {
@@ -72,8 +73,7 @@ export function* planAccounts(
     ...units.flatMap(({ row, name, remark }) => (remark ? [{ row, why: remark, what: name }] : [])),
   ];
   const members = yield* planMemberships(accounts, units, existing, (remark) => remarks.push(remark));
-  const sum = (field: "listed" | "before" | "added"): number =>
-    units.reduce((total, unit) => total + unit[field], 0);
+  const sum = (field: "listed" | "before" | "added"): number => sumBy(units, (unit) => unit[field]);
   return {
     units,
     members,

@@ -1,7 +1,7 @@
 // Turns what an operator says of a list's balances into the terms under which they are booked.
 import type { Accounting } from "../../accounting.ts";
 import { type CreditOrigin, creditOrigins, defaultLastDay } from "../../domain/money/credit-origin.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Source } from "../../domain/people/user-source.ts";
 import { creditOriginsFrom } from "../../state/feature-levels.ts";
 import { type CreditTerms, chooseGiftTerms, type SiteTime } from "../credit/index.ts";
@@ -26,7 +26,7 @@ export function chooseCreditTerms(
   { creditAs, creditUntil }: CreditChoice,
 ): CreditTerms | Refusal {
   if (creditAs === "offered") return chooseGiftTerms(deps, creditUntil);
-  if (creditUntil !== undefined) return refuse("bad-input", { field: "until", detail: "only-offered" });
+  if (creditUntil !== undefined) return badInput("until", "only-offered");
   if (creditAs === undefined) return {};
   if (deps.accounting.query({ name: "level" }) >= creditOriginsFrom) return { origin: creditAs };
   return creditAs === "carried-over" ? {} : refuse("upgrade-under-way");

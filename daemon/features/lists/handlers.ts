@@ -2,7 +2,7 @@
 import type { Core } from "../../core.ts";
 import { includesGroup, subtractGroups } from "../../domain/people/group-nesting.ts";
 import type { User } from "../../domain/people/user.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal } from "../../domain/refusal.ts";
 import { withActiveOrClosedUser, withUser } from "../../http/find-user.ts";
 import type { Handlers } from "../../http/handler.ts";
 import { describeRefusedRows } from "../../http/refused-rows.ts";
@@ -71,10 +71,9 @@ export const handlers: Handlers<typeof routes, ListsContext> = {
 
   "POST /api/v1/prices/preview": async ({ clock, currency }, { document, query, language }) => {
     const rows = await readSheetInWorker(document, clock);
-    if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
+    if (typeof rows === "string") return badInput("file", `list-${rows}`);
     const { table, prices, refused } = parsePriceList(rows, currency, query.columns);
-    if (prices.length > maxShownRows)
-      return refuse("bad-input", { field: "file", detail: "too-many", n: maxShownRows });
+    if (prices.length > maxShownRows) return badInput("file", "too-many", { n: maxShownRows });
     return {
       columns: [...table.columns],
       prices: prices.map(({ row: _row, ...price }) => price),

@@ -4,6 +4,7 @@ import { createHash } from "node:crypto";
 import { appendFile, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { Accounting } from "../../accounting.ts";
+import type { Core } from "../../core.ts";
 import type { UserId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
@@ -11,18 +12,14 @@ import type { User } from "../../domain/people/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { isFault } from "../../runtime/faults.ts";
 import { replaceFile } from "../../runtime/files.ts";
-import type { Log } from "../../runtime/log.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import { recallSender, rememberSender, type WaitingSender } from "./waiting-sender.ts";
 
-interface ImportedPinsParts {
+interface ImportedPinsParts extends Pick<Core, "log" | "data"> {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "seal" | "unseal" | "hashSecret">;
   readonly clock: Pick<Clock, "sleep">;
-  readonly log: Log;
   readonly box: string;
-  /** The data directory. */
-  readonly data: string;
 }
 
 interface WaitingPin {

@@ -1,5 +1,6 @@
 // Adds and updates users in bulk from a spreadsheet, and records what is needed to undo the import.
 import type { Accounting } from "../../accounting.ts";
+import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { isOpenPayment } from "../../domain/people/erasure-blockers.ts";
 import { type UserId, uuidTimeOf } from "../../domain/ids.ts";
@@ -11,11 +12,10 @@ import {
   personFieldNames,
   pickFields,
 } from "../../domain/people/person-fields.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
 import type { User } from "../../domain/people/user.ts";
 import { flatMapInTurns, mapInTurns } from "../../runtime/event-loop.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { type Random, uuidv7 } from "../../runtime/random.ts";
+import { uuidv7 } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import type { ImportedPins } from "./imported-pins.ts";
 import { forEachConcurrently } from "./concurrency.ts";
@@ -43,15 +43,14 @@ import { filterRecordByUser, type PrintHistory, spareWhoPrinted } from "./undo-s
 import { undoUnitStep } from "./unit-steps.ts";
 import type { ImportPlan, PersonRow, RefusedRow, RowProblem } from "./user-import-plan.ts";
 
-interface ImporterDeps extends OpeningCreditDeps, PrintHistory {
+interface ImporterDeps
+  extends OpeningCreditDeps,
+    PrintHistory,
+    Pick<Core, "clock" | "random" | "currency" | "zone"> {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "cardIndex" | "cardIndexes" | "codeIndex" | "codeIndexes" | "mac">;
-  readonly clock: Clock;
-  readonly random: Random;
   readonly pins: Pick<ImportedPins, "add" | "takeBack">;
   readonly records: ImportRecords;
-  readonly currency: string;
-  readonly zone: string;
 }
 
 export interface ImportPreview extends ListPlan {
@@ -142,7 +141,7 @@ export class PeopleImporter {
     const preview = await this.preview(file, choices);
     if (isRefusal(preview)) return preview;
     const { plan, terms, reading } = preview;
-    if (reading.needsColumns) return refuse("bad-input", { field: "file", detail: "list-no-login" });
+    if (reading.needsColumns) return badInput("file", "list-no-login");
     const keySteps = await this.#planKeys(plan);
     const steps = [
       ...(await mapInTurns(plan.added, (row) => this.#planAddition(row))),
@@ -219,7 +218,7 @@ export class PeopleImporter {
     { only, undone = new Set(), kept: retained = new Set() }: UndoOptions = {},
   ): Promise<ImportUndoResult | Refusal> {
     const whole = await this.#deps.records.read(id);
-    if (!whole) return refuse("no-such-thing", { kind: "import", name: id });
+    if (!whole) return notFound("import", id);
     const { accounting, caughtUp } = this.#deps;
     await caughtUp();
     const selected = only === undefined ? whole : filterRecordByUser(whole, (user) => user === only);

@@ -1,9 +1,9 @@
 // Reads a list of people and plans its import, without changing anything.
 import type { Accounting } from "../../accounting.ts";
+import type { Core } from "../../core.ts";
 import { normalizeLogin } from "../../domain/people/login.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, type Refusal } from "../../domain/refusal.ts";
 import { flatMapInTurns } from "../../runtime/event-loop.ts";
-import type { Clock } from "../../runtime/clock.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import type { SheetRow } from "../../runtime/sheets/sheet.ts";
 import { cellsOfField, ignoredColumns } from "../../runtime/sheets/table.ts";
@@ -13,12 +13,9 @@ import { type ListSheet, readListSheet } from "./list-sheet.ts";
 import { type IdentityChoices, identifyRows, type RowIdentities } from "./row-identities.ts";
 import { type ImportPlan, type KnownPeople, planImport } from "./user-import-plan.ts";
 
-export interface ListPlanDeps {
+export interface ListPlanDeps extends Pick<Core, "clock" | "currency" | "zone"> {
   readonly accounting: Pick<Accounting, "query">;
   readonly secrets: Pick<Secrets, "cardIndexes" | "codeIndexes" | "mac">;
-  readonly clock: Clock;
-  readonly currency: string;
-  readonly zone: string;
 }
 
 /** How the operator wants a list to be read. */
@@ -60,7 +57,7 @@ export async function planList(
 ): Promise<ListPlan | Refusal> {
   const { accounting, secrets, clock, currency, zone } = deps;
   const found = await readListSheet(file, clock, { ...choices, currency });
-  if (typeof found === "string") return refuse("bad-input", { field: "file", detail: `list-${found}` });
+  if (typeof found === "string") return badInput("file", `list-${found}`);
   const { list: whole, sheets, sheet } = found;
   const needsColumns = !namesPeople(whole);
   const list = needsColumns ? { ...whole, rows: [] } : whole;

@@ -7,7 +7,7 @@ import { type CommandId, undoIdOf, type UserId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
 import { type Money, money } from "../../domain/money/money.ts";
 import type { Quota } from "../../domain/limits/quota.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
 import { foldForSearch } from "../../domain/search-text.ts";
 import { isUserActive, type User } from "../../domain/people/user.ts";
 import { filterInTurns, flatMapInTurns, inTurns, yieldToEventLoop } from "../../runtime/event-loop.ts";
@@ -76,8 +76,7 @@ export class SchoolYear {
     const { group, leaveAt, grant, quota } = choices;
     const preview = await this.#deps.importer.preview(file, { ...choices, keepsListedGroups: true });
     if (isRefusal(preview)) return preview;
-    if (quota && wouldWidenOffer(this.#quotaOf(group), quota.span))
-      return refuse("bad-input", { field: "pages", detail: "other-period" });
+    if (quota && wouldWidenOffer(this.#quotaOf(group), quota.span)) return badInput("pages", "other-period");
     const rows = rowsOf(preview);
     const { mentioned, needsColumns } = preview.reading;
     const listed = new Set([...listAllRows(preview).map(({ login }) => login), ...mentioned]);
@@ -106,7 +105,7 @@ export class SchoolYear {
   async run(file: AsyncIterable<Uint8Array>, by: Actor, choices: YearChoices): Promise<YearResult | Refusal> {
     const { accounting, zone, importer, records } = this.#deps;
     const bytes = await readUploadBytes(file);
-    if (bytes === "too-large") return refuse("bad-input", { field: "file", detail: "list-too-large" });
+    if (bytes === "too-large") return badInput("file", "list-too-large");
     const preview = await this.preview(asSingleChunk(bytes), choices);
     if (isRefusal(preview)) return preview;
     const imported = await importer.run(asSingleChunk(bytes), by, { ...choices, keepsListedGroups: true });

@@ -1,7 +1,7 @@
 // Reads the choices for an import or a new school year from a request.
 import { defined } from "../../domain/defined.ts";
 import { money } from "../../domain/money/money.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, type Refusal } from "../../domain/refusal.ts";
 import { type Language, say } from "../../words/index.ts";
 import type { ImportQuery } from "./routes/imports.ts";
 import type { ImportChoices } from "./importer.ts";
@@ -19,8 +19,7 @@ export const toImportChoices = ({
 /** Converts the query to the options of a new school year. Refuses credit that has no expiry date. */
 export function toYearChoices(query: SchoolYearQuery, language: Language): YearChoices | Refusal {
   const { group, leave: leaveAt, amount, until, pages, span, ...others } = query;
-  if (amount !== undefined && until === undefined)
-    return refuse("bad-input", { field: "until", detail: "credit-end" });
+  if (amount !== undefined && until === undefined) return badInput("until", "credit-end");
   return {
     ...toImportChoices(others),
     group,

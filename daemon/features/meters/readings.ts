@@ -9,7 +9,7 @@ import {
   type MeterBreakCause,
 } from "../../domain/printers/meter-reading.ts";
 import { listMeteredDevices, type MeteredDevice } from "../../domain/printers/metered-device.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import { forecastToner, isToOrder } from "../../domain/printers/toner-forecast.ts";
 import { dayAt } from "../../runtime/days.ts";
 import { flatMapInTurns } from "../../runtime/event-loop.ts";
@@ -36,7 +36,7 @@ export const readMeterReadings = (
 export async function checkMeterName(core: Core, printer: string | undefined): Promise<Refusal | undefined> {
   if (printer === undefined || listDevices(core).some(({ name }) => name === printer)) return undefined;
   const [reading] = await core.books.meterReadings({ ...allDays, printers: [printer] }, 1);
-  return reading ? undefined : refuse("no-such-thing", { kind: "printer", name: printer });
+  return reading ? undefined : notFound("printer", printer);
 }
 
 const selectPrinter = (printer: string | undefined) => (printer === undefined ? {} : { printers: [printer] });
@@ -49,7 +49,7 @@ export async function readMeterPeriods(
   const unknown = await checkMeterName(core, printer);
   if (unknown) return unknown;
   const periods = await core.books.meterPeriods({ ...query, ...selectPrinter(printer) }, maxSummedReadings);
-  if (!periods) return refuse("bad-input", { field: "from", detail: "too-big", n: maxSummedReadings });
+  if (!periods) return badInput("from", "too-big", { n: maxSummedReadings });
   const names = new Set([printer, ...listDevices(core).map(({ name }) => name)]);
   return periods.filter(({ last }) => names.has(last.printer) || last.day >= query.from);
 }
@@ -77,7 +77,7 @@ export async function listReadings(
     return { readings: found.slice(0, limit).map(({ last }) => last), more: found.length > limit };
   }
   const { from = allDays.from, to = dayAt(core.clock.now(), core.zone) } = period;
-  if (from > to) return refuse("bad-input", { field: "from", detail: "period" });
+  if (from > to) return badInput("from", "period");
   const unknown = await checkMeterName(core, printer);
   if (unknown) return unknown;
   const found = await core.books.meterReadings({ from, to, ...selectPrinter(printer) }, limit + 1);
@@ -102,8 +102,7 @@ export async function listToner(
   only: string | undefined,
 ): Promise<{ supplies: TonerView[] } | Refusal> {
   const devices = listDevices(core).filter(({ name }) => (only ?? name) === name);
-  if (only !== undefined && devices.length === 0)
-    return refuse("no-such-thing", { kind: "printer", name: only });
+  if (only !== undefined && devices.length === 0) return notFound("printer", only);
   const daysOf = ({ days = Number.MAX_SAFE_INTEGER }: { days?: number }): number => days;
   const supplies = await flatMapInTurns(devices, ({ name: printer }) => {
     const record = core.accounting.query({ name: "meter", printer });

@@ -4,12 +4,10 @@
 import { timingSafeEqual } from "node:crypto";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
+import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Clock } from "../../runtime/clock.ts";
 import { replaceFile } from "../../runtime/files.ts";
-import type { Log } from "../../runtime/log.ts";
-import type { Random } from "../../runtime/random.ts";
 import {
   formatLinkFile,
   formatTimeFile,
@@ -56,12 +54,9 @@ export interface Network {
   stop(): void;
 }
 
-interface NetworkParts {
+interface NetworkParts extends Pick<Core, "clock" | "random" | "log"> {
   /** The directory for the network files. Undefined if the operating system manages the network. */
   readonly directory: string | undefined;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly log: Log;
 }
 
 /**

@@ -1,7 +1,7 @@
 // Converts network settings to and from the drop-in files for systemd-networkd and systemd-timesyncd. Pure.
 import { isIPv4 } from "node:net";
 import { defined } from "../../domain/defined.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, type Refusal } from "../../domain/refusal.ts";
 
 /** Network settings of an appliance. */
 export interface NetworkPlan {
@@ -37,7 +37,7 @@ export function validateNetworkPlan({
   timeServers,
 }: NetworkPlan): Refusal | undefined {
   const refuseField = (field: string, detail: string, facts = {}): Refusal =>
-    refuse("bad-input", { field, detail, ...facts });
+    badInput(field, detail, { ...facts });
   if (fixed) {
     if (!isIPv4(fixed.address) || !isHost(fixed.address)) return refuseField("address", "ipv4");
     if (!Number.isInteger(fixed.prefix) || fixed.prefix < 8 || fixed.prefix > 30)

@@ -1,7 +1,7 @@
 // Tries, saves and ends mail through Microsoft 365 or Google.
 import { type Config, listChangedValues } from "../../../config/index.ts";
 import type { Core } from "../../core.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
 import { changeSettings } from "../../http/change-settings.ts";
 import { CloudTokens } from "../../runtime/clouds/cloud-tokens.ts";
 import { listUnread } from "../../runtime/mail/received/imap-connection.ts";
@@ -22,16 +22,14 @@ interface Asker {
 
 /** Returns the settings that a setup leads to, unless something is missing or the saved secret may not serve. */
 function planSetup(config: Config, setup: OAuthSetup): Config | Refusal {
-  if (setup.sender === undefined && setup.mailbox === undefined)
-    return refuse("bad-input", { field: "sender", detail: "mail-no-address" });
+  if (setup.sender === undefined && setup.mailbox === undefined) return badInput("sender", "mail-no-address");
   const lacking = (["tenant", "clientId"] as const).find((field) => !setup[field]);
-  if (setup.provider === "microsoft" && lacking)
-    return refuse("bad-input", { field: lacking, detail: "missing" });
+  if (setup.provider === "microsoft" && lacking) return badInput(lacking, "missing");
   const planned = withOAuth(config, setup);
   if (setup.secret !== undefined) return planned;
-  if (config.mail.oauth.secret === "") return refuse("bad-input", { field: "secret", detail: "missing" });
+  if (config.mail.oauth.secret === "") return badInput("secret", "missing");
   return setup.provider !== config.mail.oauth.provider || findStrayOAuthSecret(config, planned).length > 0
-    ? refuse("bad-input", { field: "secret", detail: "mail-secret-again" })
+    ? badInput("secret", "mail-secret-again")
     : planned;
 }
 

@@ -1,7 +1,7 @@
 // Tests a payment contract against its provider, and translates the results into the caller's language.
 import { resultsOfTrialNotes, trialResults } from "../../domain/money/contract-trial.ts";
 import { defined } from "../../domain/defined.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
 import { type Language, say } from "../../words/index.ts";
 import { publicOrigin } from "../network/index.ts";
 import type { TrialRequest } from "./contract-trial.ts";
@@ -19,7 +19,7 @@ export async function runContractTrial(
   const contract = context.accounting.query({ name: "payment-contract", contract: request.contract });
   const currencies = findPaymentProvider(contract?.provider ?? "")?.currencies;
   if (currencies && !currencies.includes(context.currency))
-    return refuse("bad-input", { field: "currency", detail: "options", options: currencies.join(", ") });
+    return badInput("currency", "options", { options: currencies.join(", ") });
   const outcome = await context.payments.act("test", {
     ...request,
     ...defined({ notified: publicOrigin(context) }),

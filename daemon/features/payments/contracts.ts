@@ -4,7 +4,7 @@ import { defined } from "../../domain/defined.ts";
 import type { ContractName } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
 import type { PaymentContract } from "../../domain/money/payment.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { HandlerInput } from "../../http/route.ts";
 import type { Outcome } from "../../state/commands.ts";
 import { isSafeAddress } from "../sign-in/index.ts";
@@ -41,18 +41,15 @@ function validateCredentials(
   contractExists: boolean,
 ): Refusal | undefined {
   const unknown = Object.keys(typed).find((name) => !fields.some((field) => field.name === name));
-  if (unknown !== undefined) return refuse("bad-input", { field: unknown, detail: "unknown" });
+  if (unknown !== undefined) return badInput(unknown, "unknown");
   for (const { name, pattern, optional, secret } of fields) {
     const value = credentials[name];
     // An observer box (a box that does not vote in the cluster) cannot read secrets, so there an existing
     // payment contract appears to have none. A missing secret is therefore accepted if the contract already
     // exists.
-    if (value === undefined && !optional && !(secret && contractExists))
-      return refuse("bad-input", { field: name, detail: "missing" });
-    if (value !== undefined && !pattern.test(value))
-      return refuse("bad-input", { field: name, detail: "characters" });
-    if (name === "address" && value !== undefined && !isSafeAddress(value))
-      return refuse("bad-input", { field: name, detail: "https" });
+    if (value === undefined && !optional && !(secret && contractExists)) return badInput(name, "missing");
+    if (value !== undefined && !pattern.test(value)) return badInput(name, "characters");
+    if (name === "address" && value !== undefined && !isSafeAddress(value)) return badInput(name, "https");
   }
   return undefined;
 }
@@ -92,11 +89,7 @@ export async function saveContract(
   const of = chosen ?? before?.provider ?? "";
   const provider = findPaymentProvider(of);
   if (!provider)
-    return refuse("bad-input", {
-      field: "provider",
-      detail: "options",
-      options: Object.keys(paymentProviders).join(", "),
-    });
+    return badInput("provider", "options", { options: Object.keys(paymentProviders).join(", ") });
   const account = buildCredentials(core, name, provider, { ...before?.fields, ...typed });
   const refused = validateCredentials(provider, account, typed, before?.provider === of);
   if (refused) return refused;
@@ -129,8 +122,7 @@ export async function removeContract(
   contract: ContractName,
   by: Actor,
 ): Promise<Outcome<"remove-payment-contract"> | Refusal> {
-  if (!accounting.query({ name: "payment-contract", contract }))
-    return refuse("no-such-thing", { kind: "contract", name: contract });
+  if (!accounting.query({ name: "payment-contract", contract })) return notFound("contract", contract);
   // Refuse while payments are open, because checking their status needs the contract's secrets.
   const isUsed = accounting
     .query({ name: "payments-open" })

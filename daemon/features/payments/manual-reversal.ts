@@ -4,7 +4,7 @@ import { reversalCommandId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
 import type { Money } from "../../domain/money/money.ts";
 import type { Payment } from "../../domain/money/payment.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { notFound, type Refusal } from "../../domain/refusal.ts";
 
 /**
  * Reverses a payment up to `total`. That amount includes earlier reversals, so entering the same total again
@@ -17,7 +17,7 @@ export async function reversePayment(
   by: Actor,
 ): Promise<{ readonly balance: number } | Refusal> {
   const { id, user, state, reversed = 0, reinstatements } = payment;
-  if (state !== "paid") return refuse("no-such-thing", { kind: "payment", name: id });
+  if (state !== "paid") return notFound("payment", id);
   if (total <= reversed)
     return { balance: core.accounting.query({ name: "user-credit", user })?.balance ?? 0 };
   const act = reversalCommandId(id, total, reinstatements);

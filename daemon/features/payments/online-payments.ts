@@ -3,8 +3,9 @@
 // this work to a voting box.
 import { join } from "node:path";
 import type { Accounting } from "../../accounting.ts";
+import type { Core } from "../../core.ts";
 import { errorMessage } from "../../domain/error-message.ts";
-import { type BoxId, type ContractName, type PaymentId, paymentId, type UserId } from "../../domain/ids.ts";
+import { type ContractName, type PaymentId, paymentId, type UserId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
 import type { Money } from "../../domain/money/money.ts";
 import {
@@ -13,14 +14,11 @@ import {
   type PaymentContract,
   paymentPollIntervalMs,
 } from "../../domain/money/payment.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import { dayMs, hourMs } from "../../domain/time-units.ts";
 import type { User } from "../../domain/people/user.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
-import type { HttpClient } from "../../runtime/outgoing/http-client.ts";
 import { runEvery } from "../../runtime/periodic-tasks.ts";
-import { type Random, uuidv7 } from "../../runtime/random.ts";
+import { uuidv7 } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import type { Language } from "../../words/index.ts";
 import { reviewPayments } from "./chargeback-polling.ts";
@@ -85,17 +83,13 @@ export type CallVoter = <N extends PaymentOperation>(
   input: PaymentOperations[N][0],
 ) => Promise<PaymentOperations[N][1] | undefined>;
 
-interface OnlinePaymentsParts extends Pick<FolderParts, "openFolder"> {
+interface OnlinePaymentsParts
+  extends Pick<FolderParts, "openFolder">,
+    Pick<Core, "box" | "data" | "http" | "clock" | "random" | "log"> {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "seal" | "unseal">;
   readonly books: RecordParts["books"];
-  readonly box: BoxId;
-  readonly data: string;
   readonly config: { readonly currency: string };
-  readonly http: HttpClient;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly log: Log;
 }
 
 /** A contract with its provider and decrypted credentials. */
@@ -291,7 +285,7 @@ export class OnlinePayments {
     },
     ask: async ({ payment: id, user }) => {
       const payment = this.records.find(id, user);
-      if (!payment) return refuse("no-such-thing", { kind: "payment", name: id });
+      if (!payment) return notFound("payment", id);
       return (await this.#bookkeeper.refreshPayment(payment)) ?? { done: true };
     },
     test: async (request) => {
@@ -348,13 +342,12 @@ export class OnlinePayments {
     const user = accounting.query({ name: "user", id });
     const openContract = this.#openContract(name);
     if (isRefusal(openContract)) return openContract;
-    if (!user) return refuse("no-such-thing", { kind: "user", name: id });
+    if (!user) return notFound("user", id);
     const { contract, provider } = openContract;
     const minAmount = provider.minAmount(config.currency);
     if (amount < minAmount) return refuse("payment-least", { total: minAmount });
     const step = provider.step(config.currency, contract.mode);
-    if (amount % step !== 0)
-      return refuse("bad-input", { field: "amount", detail: "multiple-money", total: step });
+    if (amount % step !== 0) return badInput("amount", "multiple-money", { total: step });
     const now = clock.now();
     const open = accounting
       .query({ name: "payments-open" })

@@ -3,10 +3,10 @@
 // even if several boxes run it.
 import { hash } from "node:crypto";
 import type { Accounting } from "../../accounting.ts";
+import type { Core } from "../../core.ts";
 import { reversalRound } from "../../domain/money/booked-payment.ts";
 import { defined } from "../../domain/defined.ts";
 import {
-  type BoxId,
   type ContractName,
   type PaymentId,
   paymentCreditCommandId,
@@ -31,7 +31,6 @@ import {
 } from "../../domain/money/payment-finding.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
 import type { PaymentRecords } from "./payment-records.ts";
 import { findPaymentProvider } from "./registry.ts";
 import type { PaymentReportLog } from "./report-log.ts";
@@ -55,17 +54,15 @@ export interface ReportOrigin {
   readonly subject: string;
 }
 
-interface BookkeeperParts {
+interface BookkeeperParts extends Pick<Core, "box" | "log"> {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly records: PaymentRecords;
   readonly reportLog: Pick<PaymentReportLog, "append">;
   readonly fetchReport: (
     payment: Pick<Payment, "id" | "contract" | "reference">,
   ) => Promise<PaymentReport | Refusal>;
-  readonly box: BoxId;
   readonly config: { readonly currency: string };
   readonly clock: Pick<Clock, "now">;
-  readonly log: Log;
 }
 
 type FindingAmounts = Pick<NewPaymentFinding, "amount" | "reversed" | "detail">;

@@ -6,7 +6,7 @@ import { dateAt } from "../../domain/calendar.ts";
 import { type ContractName, type PaymentId, paymentPrefixAt } from "../../domain/ids.ts";
 import { money } from "../../domain/money/money.ts";
 import type { Payment } from "../../domain/money/payment.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, notFound, type Refusal } from "../../domain/refusal.ts";
 import { userNameOf } from "../../http/person-names.ts";
 import { describeRefusedRows } from "../../http/refused-rows.ts";
 import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";
@@ -103,15 +103,14 @@ export async function compareStatementFile(
   language: Language,
 ): Promise<StatementComparison | Refusal> {
   const { accounting, clock, currency, payments } = context;
-  if (!accounting.query({ name: "payment-contract", contract }))
-    return refuse("no-such-thing", { kind: "contract", name: contract });
+  if (!accounting.query({ name: "payment-contract", contract })) return notFound("contract", contract);
   const rows = await readSheetInWorker(document, clock);
-  if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
+  if (typeof rows === "string") return badInput("file", `list-${rows}`);
   const file = readStatement(rows, {
     currency,
     amountHere: (id) => payments.records.find(id as PaymentId)?.amount,
   });
-  if (!file) return refuse("bad-input", { field: "file", detail: "no-statement" });
+  if (!file) return badInput("file", "no-statement");
   const { lines, refused, others, inCents } = file;
   return {
     lines: lines.length,

@@ -2,14 +2,14 @@
 
 import { defined } from "../../domain/defined.ts";
 import type { Payment } from "../../domain/money/payment.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
 import type { Call } from "../../http/handler.ts";
 import type { paymentRoutes } from "./routes/payments.ts";
 import type { PaymentsContext } from "./service.ts";
 
 /** Finds a payment of any age, by our id or the provider's. */
 export function findPayment({ payments }: PaymentsContext, name: string): Payment | Refusal {
-  return payments.records.search(name) ?? refuse("no-such-thing", { kind: "payment", name });
+  return payments.records.search(name) ?? notFound("payment", name);
 }
 
 type PaymentsQuery = Call<(typeof paymentRoutes)["GET /api/v1/payments"]>["query"];

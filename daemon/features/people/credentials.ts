@@ -5,7 +5,7 @@ import { hashChosenPassword } from "../../runtime/chosen-password.ts";
 import type { Core } from "../../core.ts";
 import type { Actor } from "../../domain/access/actor.ts";
 import type { QueueName } from "../../domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/people/user.ts";
 import type { Source } from "../../domain/people/user-source.ts";
 import type { Outcome } from "../../state/commands.ts";
@@ -68,7 +68,7 @@ async function checkFormerPassword(
   typed: string | undefined,
   { address }: Browser,
 ): Promise<Refusal | undefined> {
-  if (typed === undefined) return refuse("bad-input", { field: "before", detail: "missing" });
+  if (typed === undefined) return badInput("before", "missing");
   const found = await signIn.byPassword(login, typed, { at: "session", address });
   return isRefusal(found) && found.refused !== "first-password" ? found : undefined;
 }
@@ -121,6 +121,6 @@ export async function removeQueueToken(
 ): Promise<Outcome<"remove-queue-token">> {
   const hash = secrets.tokenHash(token);
   const user = accounting.query({ name: "user-by-token", hash });
-  if (!user) return refuse("no-such-thing", { kind: "personal queue", name: "" });
+  if (!user) return notFound("personal queue", "");
   return accounting.execute({ name: "remove-queue-token", by, user: user.id, hash });
 }

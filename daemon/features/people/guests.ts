@@ -1,27 +1,26 @@
 // Creates guest accounts with a random login, an expiry date, credit, and one code that works both at
 // printers and as the password.
 import type { Accounting } from "../../accounting.ts";
+import type { Core } from "../../core.ts";
 import { defaultLastDay, type NewCreditOrigin } from "../../domain/money/credit-origin.ts";
 import { findGrantPlan, yearlyAmount } from "../../domain/money/grant-plan.ts";
 import type { CommandId, UserId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
 import { type Money, money } from "../../domain/money/money.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { User } from "../../domain/people/user.ts";
 import { type ActSize, creditSize } from "../../http/approvals/request-size.ts";
 import type { Clock } from "../../runtime/clock.ts";
-import { type Random, uuidv7 } from "../../runtime/random.ts";
+import { uuidv7 } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import { type Language, say } from "../../words/index.ts";
 import { bookCredit, type CreditTerms } from "../credit/index.ts";
 import { assignUserCode, randomDigits } from "./sign-in-code-generator.ts";
 
-interface GuestParts {
+interface GuestParts extends Pick<Core, "zone" | "random"> {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "codeIndex" | "hashSecret">;
   readonly clock: Pick<Clock, "now">;
-  readonly zone: string;
-  readonly random: Random;
   readonly config: { readonly language: Language };
 }
 
@@ -64,9 +63,8 @@ export async function addGuest(
 ): Promise<Guest | Refusal> {
   const { accounting, secrets, clock, random, config } = parts;
   const { name, credit, creditAs: _creditAs, ...profile } = request;
-  if (request.endsAt <= clock.now()) return refuse("bad-input", { field: "endsAt", detail: "past" });
-  if (credit !== undefined && credit < 0)
-    return refuse("bad-input", { field: "credit", detail: "too-small", n: 0 });
+  if (request.endsAt <= clock.now()) return badInput("endsAt", "past");
+  if (credit !== undefined && credit < 0) return badInput("credit", "too-small", { n: 0 });
   const id = uuidv7(clock.now(), random) as UserId;
   const login = generateFreeLogin(parts, say(config.language, "guest.login"));
   const created = await accounting.execute({

@@ -3,7 +3,7 @@ import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
 import { type UnitKind, unitKinds } from "../../domain/people/organisational-unit.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import { noSuchUser, withActiveOrClosedUser, withUser } from "../../http/find-user.ts";
 import type { Caller, Handlers } from "../../http/handler.ts";
 import { encodeCursor, type ListQuery, paginateRows, parseListQuery } from "../../http/lists.ts";
@@ -68,7 +68,7 @@ const createUnitHandlers = (kind: UnitKind) => ({
 
   one: (core: Core, { params }: NamedUnit) => {
     const found = listUnits(core, kind).find(({ unit }) => unit.name === params.name);
-    return found ? buildUnitDetails(core, found) : refuse("no-such-thing", { kind, name: params.name });
+    return found ? buildUnitDetails(core, found) : notFound(kind, params.name);
   },
 
   set: async (
@@ -173,7 +173,7 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
 
   "POST /api/v1/me/cards": async (context, { me, body, by, browser: { address } }) => {
     const number = body.number ?? context.cardReading.of(me.id)?.number;
-    if (number === undefined) return refuse("no-such-thing", { kind: "card", name: me.login });
+    if (number === undefined) return notFound("card", me.login);
     const user = await (body.number === undefined
       ? addCard(context, me, by, { number })
       : addTypedCard(context, me, number, { by, address }));
@@ -194,8 +194,7 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
 
   "POST /api/v1/me/cards/reading": (context, { me, body }) => {
     const { terminal } = body;
-    if (!context.accounting.query({ name: "terminal", terminal }))
-      return refuse("no-such-thing", { kind: "terminal", name: terminal });
+    if (!context.accounting.query({ name: "terminal", terminal })) return notFound("terminal", terminal);
     return context.cardReading.begin(me.id, terminal)
       ? { done: true }
       : refuse("still-in-use", { kind: "terminal", name: terminal });
@@ -419,8 +418,7 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
 
   "GET /api/v1/me/visit": ({ visits }, { me }) => {
     const code = me.visit === undefined ? undefined : visits.codeOf(me);
-    if (code === undefined || me.endsAt === undefined)
-      return refuse("no-such-thing", { kind: "visit", name: me.login });
+    if (code === undefined || me.endsAt === undefined) return notFound("visit", me.login);
     return { endsAt: me.endsAt, code };
   },
 
@@ -437,7 +435,7 @@ function parseUnitFilter(
   const [unit, another] = unitKinds.flatMap((kind) =>
     query[kind] === undefined ? [] : [{ kind, name: query[kind] }],
   );
-  if (another) return refuse("bad-input", { field: another.kind, detail: "one-unit" });
+  if (another) return badInput(another.kind, "one-unit");
   return unit ? { unit } : {};
 }
 

@@ -5,7 +5,7 @@ import { defined } from "../../domain/defined.ts";
 import { includesGroup } from "../../domain/people/group-nesting.ts";
 import { money } from "../../domain/money/money.ts";
 import type { Unit, UnitKind, UnitView } from "../../domain/people/organisational-unit.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import { foldForSearch } from "../../domain/search-text.ts";
 import type { ActSize } from "../../http/approvals/request-size.ts";
 import { nestedGroupsFrom } from "../../state/feature-levels.ts";
@@ -40,8 +40,7 @@ export function resolveLinks(core: Core, name: string, typed: Links): Links | Re
   ];
   const isNew = typed.department && typed.department !== before?.department;
   const department = isNew ? findUnit(core, "department", typed.department)?.unit.name : typed.department;
-  if (isNew && department === undefined)
-    return refuse("no-such-thing", { kind: "department", name: typed.department });
+  if (isNew && department === undefined) return notFound("department", typed.department);
   if (core.accounting.query({ name: "level" }) >= nestedGroupsFrom) return defined({ parents, department });
   // A box of an older version, if it decided the command, would store the links without following them.
   return parents?.length || department ? refuse("upgrade-under-way") : {};
@@ -74,7 +73,7 @@ export async function ensureDepartmentGroup(
 ): Promise<UnitView | Refusal> {
   const { accounting } = core;
   const department = findUnit(core, "department", name);
-  if (!department) return refuse("no-such-thing", { kind: "department", name });
+  if (!department) return notFound("department", name);
   const groups = accounting.query({ name: "units", kind: "group" });
   const [linked] = listLinkedGroups(core, department.unit);
   const known = linked === undefined ? undefined : findByName(groups, linked);

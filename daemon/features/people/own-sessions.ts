@@ -1,7 +1,7 @@
 // Lets a user sign out their other browsers.
 import type { Core } from "../../core.ts";
 import type { Actor } from "../../domain/access/actor.ts";
-import { refuse } from "../../domain/refusal.ts";
+import { notFound } from "../../domain/refusal.ts";
 import type { User } from "../../domain/people/user.ts";
 import type { Outcome } from "../../state/commands.ts";
 
@@ -13,6 +13,6 @@ export async function endOwnSession(
   by: Actor,
 ): Promise<Outcome<"end-session">> {
   const session = accounting.query({ name: "session", id });
-  if (session?.user !== me.id) return refuse("no-such-thing", { kind: "session", name: id });
+  if (session?.user !== me.id) return notFound("session", id);
   return accounting.execute({ name: "end-session", by, hash: session.id });
 }

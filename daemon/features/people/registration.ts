@@ -6,7 +6,7 @@ import { addressGroupOf } from "../../runtime/address-group.ts";
 import type { Config } from "../../../config/index.ts";
 import type { UserId } from "../../domain/ids.ts";
 import { isLogin, normalizeEmail, normalizeLogin } from "../../domain/people/login.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { countOf } from "../../domain/access/sign-in-lockout.ts";
 import type { User } from "../../domain/people/user.ts";
 import type { Mailer } from "../../runtime/mail/outgoing-mail-queue.ts";
@@ -76,7 +76,7 @@ export class Registration {
     const { accounting, secrets, mailer, clock, random, box } = this.#parts;
     if (!this.isOpen) return refuse("registration-closed");
     const login = normalizeLogin(request.login);
-    if (!isLogin(login)) return refuse("bad-input", { field: "login", detail: "login" });
+    if (!isLogin(login)) return badInput("login", "login");
     const email = normalizeEmail(request.email);
     if (!this.#isAccepted(email)) return refuse("registration-domain", { domains: this.domains.join(", ") });
     // Count every email against the rate limit, so that this form cannot be used to flood someone's mailbox.

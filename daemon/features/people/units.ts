@@ -6,7 +6,7 @@ import { defined } from "../../domain/defined.ts";
 import type { BoxId, SourceName } from "../../domain/ids.ts";
 import type { Unit, UnitKind, UnitView } from "../../domain/people/organisational-unit.ts";
 import { displayName } from "../../domain/printers/printing.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import { foldForSearch } from "../../domain/search-text.ts";
 import { withUser } from "../../http/find-user.ts";
 import type { Outcome } from "../../state/commands.ts";
@@ -99,7 +99,7 @@ export async function removeUnit(
   by: Actor,
 ): Promise<Outcome<"remove-unit">> {
   const found = core.accounting.query({ name: "unit", kind, unit: name });
-  if (!found) return refuse("no-such-thing", { kind, name });
+  if (!found) return notFound(kind, name);
   const printer =
     kind === "site"
       ? core.accounting.query({ name: "printers" }).find(({ site }) => site === name)

@@ -3,7 +3,7 @@ import type { Core } from "../../core.ts";
 import type { Actor } from "../../domain/access/actor.ts";
 import type { OrderId } from "../../domain/ids.ts";
 import { isOpenOrder, type PrintRoomOrder } from "../../domain/jobs/print-room-order.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { notFound, type Refusal } from "../../domain/refusal.ts";
 import type { User } from "../../domain/people/user.ts";
 import type { Call } from "../../http/handler.ts";
 import { uuidv7 } from "../../runtime/random.ts";
@@ -19,9 +19,7 @@ export const listOrders = ({ accounting }: Core): PrintRoomOrder[] =>
 /** Finds an order. An order of a user whom the operator may not see is reported as unknown. */
 export function findOrder({ accounting }: Core, id: OrderId): PrintRoomOrder | Refusal {
   const order = accounting.query({ name: "orders" }).find((each) => each.id === id);
-  return order && accounting.query({ name: "user", id: order.user })
-    ? order
-    : refuse("no-such-thing", { kind: "order", name: id });
+  return order && accounting.query({ name: "user", id: order.user }) ? order : notFound("order", id);
 }
 
 type OrderRequest = Call<(typeof routes)["POST /api/v1/me/orders"]>["body"];

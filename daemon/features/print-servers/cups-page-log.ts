@@ -1,6 +1,7 @@
 // Parses CUPS's page_log, as written by `cupsdLogPage`. CUPS quotes nothing, so user, billing code, title and
 // paper may contain spaces, be empty, or be "-".
 import { maxEarlierLines } from "../../domain/jobs/counted-print.ts";
+import { sumBy } from "../../domain/sum.ts";
 import { parseTimestamp } from "../../runtime/clock.ts";
 import { inTurns } from "../../runtime/event-loop.ts";
 import {
@@ -75,7 +76,7 @@ function printOf(lastLine: PageLine): LoggedPrint {
   for (let line: PageLine | undefined = lastLine; line; line = line.previous) lines.push(line);
   const { print, isTotal } = lines.find((line) => line.isTotal) ?? lastLine;
   const prints = lines.map((line) => line.print).reverse();
-  const impressions = isTotal ? print.impressions : prints.reduce((sum, each) => sum + each.impressions, 0);
+  const impressions = isTotal ? print.impressions : sumBy(prints, (each) => each.impressions);
   const earlier = prints.filter((each) => each.impressions > 0 && each.at < print.at);
   const earlierAt = [...new Set(earlier.map(({ at }) => at))].slice(-maxEarlierLines);
   return { ...print, impressions, ...(earlierAt.length > 0 ? { earlierAt } : {}) };

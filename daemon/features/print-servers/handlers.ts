@@ -1,5 +1,5 @@
 // The API handlers of the print-servers feature.
-import { refuse } from "../../domain/refusal.ts";
+import { badInput, refuse } from "../../domain/refusal.ts";
 import type { Handlers } from "../../http/handler.ts";
 import { readUploadBytes } from "../../runtime/sheets/sheet-reader.ts";
 import { findOwnAuthority } from "../printers/index.ts";
@@ -35,7 +35,7 @@ export const handlers: Handlers<typeof routes, PrintServersContext> = {
 
   "POST /api/v1/print-servers/windows/preview": async (context, { document, language }) => {
     const bytes = await readUploadBytes(document);
-    if (bytes === "too-large") return refuse("bad-input", { field: "file", detail: "list-too-large" });
+    if (bytes === "too-large") return badInput("file", "list-too-large");
     return previewWindowsQueues(context, bytes, language);
   },
 
@@ -59,7 +59,7 @@ export const handlers: Handlers<typeof routes, PrintServersContext> = {
   "POST /api/v1/print-logs": async (context, { document, query, by, language }) => {
     const bytes = await readUploadBytes(document);
     const log = bytes === "too-large" ? bytes : await readPrintLog(bytes);
-    if (log === "too-large") return refuse("bad-input", { field: "file", detail: "log-too-large" });
+    if (log === "too-large") return badInput("file", "log-too-large");
     return countLog(context, log, { by, language, server: query.server });
   },
 };

@@ -11,7 +11,7 @@ import {
 } from "../../domain/jobs/counted-print.ts";
 import type { JobId, PrinterName } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
 import { suggestUnusedName } from "../../domain/unused-name.ts";
 import { inTurns } from "../../runtime/event-loop.ts";
 import { type Language, say } from "../../words/index.ts";
@@ -53,8 +53,7 @@ export async function countLog(
     byPrinter.set(uri, logged);
     found++;
   }
-  if (byPrinter.size > maxPrinters)
-    return refuse("bad-input", { field: "file", detail: "too-many-printers" });
+  if (byPrinter.size > maxPrinters) return badInput("file", "too-many-printers");
   const outcome = { found, counted: 0, impressions: 0, printers: [] as string[] };
   for (const [uri, logged] of byPrinter) {
     const printer = await findOrAddPrinter(context, by, uri, logged[0]?.printer ?? "");

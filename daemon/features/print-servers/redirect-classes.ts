@@ -3,6 +3,7 @@
 // pool. The former members are redirected through the box under their own names.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { defined } from "../../domain/defined.ts";
 import {
   addForwarder,
   type CupsClass,
@@ -199,7 +200,7 @@ async function poolClass(
   await addForwarder(context.socket, {
     name: plan.forwarder,
     address: to,
-    ...(driver.ppd === undefined ? {} : { ppd: driver.ppd }),
+    ...defined({ ppd: driver.ppd }),
   });
   await setClassMembers(context.cups, name, [plan.forwarder]);
   return driver.isShared ? { to } : { to, driverOf: driver.member };

@@ -2,7 +2,7 @@
 
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal } from "../../domain/refusal.ts";
 import { suggestUnusedName } from "../../domain/unused-name.ts";
 import { inTurns } from "../../runtime/event-loop.ts";
 import { findJsonExcess, isJson } from "../../runtime/json-limits.ts";
@@ -17,7 +17,7 @@ const maxRows = 4 * maxQueues;
 /** PowerShell writes about 200 values for a printer. Each value takes far more memory than its text. */
 const maxJsonValues = 500_000;
 
-const tooLarge = refuse("bad-input", { field: "file", detail: "too-many-queues" });
+const tooLarge = badInput("file", "too-many-queues");
 
 export async function previewWindowsQueues(core: Core, bytes: Uint8Array, language: Language) {
   const text = decodeText(bytes);
@@ -27,7 +27,7 @@ export async function previewWindowsQueues(core: Core, bytes: Uint8Array, langua
   if (listed.length > maxRows) return tooLarge;
   const found = toWindowsQueues(listed);
   if (found.length > maxQueues) return tooLarge;
-  if (found.length === 0) return refuse("bad-input", { field: "file", detail: "no-print-server" });
+  if (found.length === 0) return badInput("file", "no-print-server");
   const printers = core.accounting.query({ name: "printers" });
   const taken = new Set<string>(
     [...printers, ...core.accounting.query({ name: "queues" })].map(({ name }) => name),
@@ -51,7 +51,7 @@ export async function previewWindowsQueues(core: Core, bytes: Uint8Array, langua
 
 async function sheetRows({ clock }: Core, bytes: Uint8Array) {
   const rows = await readSheetInWorker(toStream(bytes), clock);
-  if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
+  if (typeof rows === "string") return badInput("file", `list-${rows}`);
   return rows.length > maxRows ? tooLarge : rowsOfSheet(rows);
 }
 

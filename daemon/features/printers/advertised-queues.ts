@@ -1,8 +1,7 @@
 // Describes this box's queues for DNS-SD: for multicast on the local network, and as records for a DNS
 // server.
 import { hostname } from "node:os";
-import type { Accounting } from "../../accounting.ts";
-import type { BoxId } from "../../domain/ids.ts";
+import type { Core } from "../../core.ts";
 import {
   type AdvertisedQueue,
   buildAdvertisement,
@@ -14,9 +13,7 @@ import type { Printing } from "../../printing/start.ts";
 import { type Addresses, isExternalHost, portOf } from "../../runtime/addresses.ts";
 import { checkDiscoveryZone, type ExpectedService, type ZoneFinding } from "../network/index.ts";
 
-interface Parts {
-  readonly accounting: Accounting;
-  readonly box: BoxId;
+interface Parts extends Pick<Core, "accounting" | "box"> {
   readonly printing: Pick<Printing, "reads">;
   readonly addresses: Addresses;
   readonly settings: Pick<BoxSettings, "config" | "follow">;

@@ -1,7 +1,7 @@
 // Finds printers that are not set up yet, and suggests a name for each.
 
 import { defined } from "../../domain/defined.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
 import { suggestUnusedName } from "../../domain/unused-name.ts";
 import { type Language, say } from "../../words/index.ts";
 import { reasonSentence } from "../../words/reasons.ts";
@@ -18,7 +18,7 @@ export async function probeAddress(
   language: Language,
 ): Promise<{ printers: FoundPrinter[]; sentence?: string } | Refusal> {
   const answers = await context.discovery.at(address);
-  if (answers === undefined) return refuse("bad-input", { field: "address", detail: "network-address" });
+  if (answers === undefined) return badInput("address", "network-address");
   const printers = answers.flatMap(({ uri, printer }) =>
     printer
       ? [

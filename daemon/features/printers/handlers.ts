@@ -1,7 +1,7 @@
 // The API handlers of the printers feature.
 import { defined } from "../../domain/defined.ts";
 import type { JobId, PrinterName } from "../../domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
 import type { Handlers } from "../../http/handler.ts";
 import { mapInTurns } from "../../runtime/event-loop.ts";
 import { addPersonalAddress, listQueueAddresses } from "./addresses.ts";
@@ -82,23 +82,21 @@ export const handlers: Handlers<typeof routes, PrintersContext> = {
 
   "GET /api/v1/printers/{printer}/history": (context, { params, query }) => {
     const printer = context.accounting.query({ name: "printer", printer: params.printer });
-    return printer
-      ? readPrinterHistory(context, printer, query.limit)
-      : refuse("no-such-thing", { kind: "printer", name: params.printer });
+    return printer ? readPrinterHistory(context, printer, query.limit) : notFound("printer", params.printer);
   },
 
   "GET /api/v1/printers/{printer}": (context, { params }) => findPrinterView(context, params.printer),
 
   "GET /api/v1/printers/{printer}/unexplained": async (context, { params }) => {
     const printer = context.accounting.query({ name: "printer", printer: params.printer });
-    if (!printer) return refuse("no-such-thing", { kind: "printer", name: params.printer });
+    if (!printer) return notFound("printer", params.printer);
     const days = await findUnexplainedPages(context, printer);
     return { counted: days !== undefined, days: [...(days ?? [])] };
   },
 
   "GET /api/v1/printers/{printer}/ways-in": async (context, { params }) => {
     const printer = context.accounting.query({ name: "printer", printer: params.printer });
-    if (!printer) return refuse("no-such-thing", { kind: "printer", name: params.printer });
+    if (!printer) return notFound("printer", params.printer);
     return { open: [...(await context.printers.openPorts(printer))] };
   },
 
@@ -119,11 +117,11 @@ export const handlers: Handlers<typeof routes, PrintersContext> = {
   "POST /api/v1/printers/{printer}/test-page": (context, { params, by }) =>
     context.accounting.query({ name: "printer", printer: params.printer })
       ? context.printers.testPage(params.printer, by)
-      : refuse("no-such-thing", { kind: "printer", name: params.printer }),
+      : notFound("printer", params.printer),
 
   "POST /api/v1/printers/{printer}/calibration": async (context, { params }) => {
     if (!context.accounting.query({ name: "printer", printer: params.printer }))
-      return refuse("no-such-thing", { kind: "printer", name: params.printer });
+      return notFound("printer", params.printer);
     const counting = await context.printers.calibrate(params.printer);
     return isRefusal(counting) ? counting : findPrinterView(context, params.printer);
   },
@@ -160,5 +158,5 @@ export const handlers: Handlers<typeof routes, PrintersContext> = {
 
 function findPrinterView(context: PrintersContext, name: PrinterName): PrinterView | Refusal {
   const printer = context.accounting.query({ name: "printer", printer: name });
-  return printer ? buildPrinterView(context, printer) : refuse("no-such-thing", { kind: "printer", name });
+  return printer ? buildPrinterView(context, printer) : notFound("printer", name);
 }

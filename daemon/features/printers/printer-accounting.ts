@@ -6,7 +6,7 @@ import {
   isValidCodeForMake,
   type PrinterAccounting,
 } from "../../domain/printers/accounting-code.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, type Refusal } from "../../domain/refusal.ts";
 import { unsealCode } from "../../printing/printers/accounting-codes.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import { refuseWithoutSecret } from "../../domain/access/secret-destination.ts";
@@ -36,14 +36,12 @@ export function parsePrinterAccounting(
 ): PrinterAccounting | "none" | Refusal {
   const { make } = input;
   if (make === "none") return "none";
-  if (make === "other" && !/^ipps?:/.test(uri))
-    return refuse("bad-input", { field: "accounting.make", detail: "code-needs-ipp" });
+  if (make === "other" && !/^ipps?:/.test(uri)) return badInput("accounting.make", "code-needs-ipp");
   const stored = before && unsealCode(secrets, before);
   if (isMoved && input.code === undefined && stored?.code) return refuseWithoutSecret("accounting.code");
   const code = input.code ?? stored?.code ?? "";
   const account = input.account ?? stored?.account ?? "";
-  if (!isValidCodeForMake(make, code))
-    return refuse("bad-input", { field: "accounting.code", detail: "accounting-code" });
+  if (!isValidCodeForMake(make, code)) return badInput("accounting.code", "accounting-code");
   const secret: CodeSecret = account === "" ? { code } : { code, account };
   const isSame = before !== undefined && JSON.stringify(stored) === JSON.stringify(secret);
   const payers = input.payers ?? before?.payers;

@@ -4,7 +4,7 @@ import { defined } from "../../domain/defined.ts";
 import type { PrinterName } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
 import type { Printer, SnmpReader } from "../../domain/printers/printing.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal } from "../../domain/refusal.ts";
 import type { Call } from "../../http/handler.ts";
 import { toClusterUri } from "../../printing/printers/drivers/registry.ts";
 import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
@@ -35,8 +35,7 @@ export async function savePrinter(
   const uri = toClusterUri(context.box, settings.uri);
   const { snmp: who, kept: sealedSettings, hours, groups: typed, accounting: coded, ...rest } = settings;
   // SNMP version 3 does not allow encryption without authentication.
-  if (who?.encryption && who.password === "")
-    return refuse("bad-input", { field: "snmp.password", detail: "too-short", n: 8 });
+  if (who?.encryption && who.password === "") return badInput("snmp.password", "too-short", { n: 8 });
   const snmp: SnmpReader | "none" | undefined =
     who && (who.user === "" ? "none" : sealSnmpUser(deriveSnmpUser(who), context.secrets.seal));
   const open = hours === undefined ? {} : { open: { hours, zone: context.zone } };

@@ -25,8 +25,17 @@ export function saveQueue(
     name,
     mode,
     printers,
-    ...defined({ title, trustedComputers, leastStrength: least, release, tell, closed, defaults }),
-    ...defined({ driver: driver && toStoredDriver(driver, printers), raw }),
+    ...defined({
+      title,
+      trustedComputers,
+      leastStrength: least,
+      release,
+      tell,
+      closed,
+      defaults,
+      driver: driver && toStoredDriver(driver, printers),
+      raw,
+    }),
     ...(paused === undefined
       ? {}
       : buildPauseField(paused, accounting.query({ name: "queue", queue: name }))),

@@ -7,6 +7,7 @@ import { type Money, money } from "../../domain/money/money.ts";
 import { pricesAt } from "../../domain/jobs/price.ts";
 import { deviceOf, type Printer } from "../../domain/printers/printing.ts";
 import { findUnexplainedPagesByDay } from "../../domain/printers/unexplained-pages.ts";
+import { sumBy } from "../../domain/sum.ts";
 import { lastDays } from "../../runtime/days.ts";
 import type { PrintersContext } from "./service.ts";
 import { yieldToEventLoop } from "../../runtime/event-loop.ts";
@@ -113,12 +114,12 @@ async function computeUnexplainedTotals(
   for (const printer of devices.values()) {
     await yieldToEventLoop();
     const days = (await findUnexplainedPages(context, printer)) ?? [];
-    const pages = days.reduce((sum, day) => sum + day.pages, 0);
+    const pages = sumBy(days, (day) => day.pages);
     if (pages > 0)
       totals.push({
         printer: printer.name,
         pages,
-        amount: money(days.reduce((sum, day) => sum + day.amount, 0)),
+        amount: money(sumBy(days, (day) => day.amount)),
       });
   }
   return totals.sort((a, b) => b.pages - a.pages);

@@ -4,6 +4,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Accounting } from "../../accounting.ts";
 import { hashUserIdentifiers } from "../../books/index.ts";
+import type { Core } from "../../core.ts";
 import { checkNoOpenMoney, isOpenPayment } from "../../domain/people/erasure-blockers.ts";
 import type { CommandId, UserId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
@@ -13,7 +14,6 @@ import type { RefundRequest } from "../../domain/money/refund-request.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { listIdentifiers, type User } from "../../domain/people/user.ts";
 import { replaceFile } from "../../runtime/files.ts";
-import type { Log } from "../../runtime/log.ts";
 import { closeUser } from "../people/index.ts";
 
 type PeopleState = Pick<Accounting, "query" | "execute">;
@@ -151,11 +151,9 @@ async function addErased(directory: string, erased: ErasedList): Promise<void> {
     );
 }
 
-interface RepeatParts {
-  readonly data: string;
+interface RepeatParts extends Pick<Core, "data" | "log"> {
   readonly box: string;
   readonly accounting: PeopleState;
-  readonly log: Log;
 }
 
 /** Erases again the users who reappeared because the state was restored from an older backup. */

@@ -4,13 +4,12 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { BoxAccounting } from "../../accounting.ts";
 import { type Books, ErasedPeople, findFieldsDueForDeletion } from "../../books/index.ts";
+import type { Core } from "../../core.ts";
 import type { Erasure } from "../../domain/people/erasure.ts";
-import type { BoxId, UserId } from "../../domain/ids.ts";
+import type { UserId } from "../../domain/ids.ts";
 import { daysAfter, daysAgo } from "../../domain/people/personal-data-retention.ts";
-import type { Clock } from "../../runtime/clock.ts";
 import { isFault } from "../../runtime/faults.ts";
 import { replaceFile } from "../../runtime/files.ts";
-import type { Log } from "../../runtime/log.ts";
 import type { LogFiles } from "../../runtime/log-files.ts";
 import { parseLogLine } from "../../runtime/log-line.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
@@ -23,9 +22,7 @@ import { deleteLeftovers } from "./leftovers.ts";
 import { removeSpentVouchers } from "./spent-vouchers.ts";
 import { createStateLookup, eraseFromState } from "./erased-in-state.ts";
 
-export interface PrivacyUpkeepParts {
-  readonly data: string;
-  readonly box: BoxId;
+export interface PrivacyUpkeepParts extends Pick<Core, "data" | "box" | "clock" | "log"> {
   readonly accounting: Pick<
     BoxAccounting,
     "query" | "amend" | "forgetTitles" | "follow" | "execute" | "outbox" | "trim" | "walk"
@@ -54,8 +51,6 @@ export interface PrivacyUpkeepParts {
   readonly forgetInFiles: (erased: ErasedPeople, undatedAt: number) => Promise<void>;
   /** Compacts the store's files, which otherwise keep traces of deleted records. */
   readonly rewriteState: () => Promise<void>;
-  readonly clock: Clock;
-  readonly log: Log;
 }
 
 /** The run interval, so data is deleted at most six hours after it expires. */

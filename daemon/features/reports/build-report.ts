@@ -4,7 +4,7 @@ import { addDays, firstDayOfSpan, type Period, previousPeriod } from "../../doma
 import { defined } from "../../domain/defined.ts";
 import { type AccountId, type PrinterName, type RowId, type UserId, userAccount } from "../../domain/ids.ts";
 import type { UnitKind } from "../../domain/people/organisational-unit.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import {
   isDeviceReport,
   isJobReport,
@@ -78,7 +78,7 @@ export async function buildReportTable(
     ...only
   } = query;
   const period = resolvePeriod(context, name, query);
-  if (period.from > period.to) return refuse("bad-input", { field: "to", detail: "period" });
+  if (period.from > period.to) return badInput("to", "period");
   if (isDeviceReport(name))
     return buildDeviceTable(context, { name, language, currency: context.currency, period }, query);
   if (box !== undefined || cause !== undefined)
@@ -93,7 +93,7 @@ export async function buildReportTable(
   if (name === "statement")
     return reportUser
       ? truncateTable(await buildStatement(context, parts, reportUser), query.limit)
-      : refuse("bad-input", { field: "user", detail: "too-short", n: 1 });
+      : badInput("user", "too-short", { n: 1 });
   const range = { from, to, ...defined({ upTo }) };
   const buildLateQuery = (last: number): LateRowsQuery | undefined =>
     after === undefined
@@ -252,8 +252,7 @@ async function buildStatement(core: Core, parts: TableParts, user: User): Promis
   const account = userAccount(user.id);
   const { from, to } = toTimeRange(core, parts.period);
   const rows = await finishInTurns(readStatementRows(core, account, { from, to: to - 1 }));
-  if (rows.length > maxStatementEntries)
-    return refuse("bad-input", { field: "from", detail: "too-big", n: maxStatementEntries });
+  if (rows.length > maxStatementEntries) return badInput("from", "too-big", { n: maxStatementEntries });
   const lines = await mapInTurns(rows, (each) =>
     toStatementRows(core, parts.language, [each], account).map((row) => ({
       ...row,

@@ -1,5 +1,6 @@
 // Formats a report's numbers for display.
 import { money } from "../../domain/money/money.ts";
+import { sumBy } from "../../domain/sum.ts";
 import { formatCount, formatDecimal, formatMoney, formatWhen } from "../../words/format.ts";
 import { type Language, locales } from "../../words/say.ts";
 import type { ColumnKind } from "./job-report-definitions.ts";
@@ -41,4 +42,4 @@ export const formatReportRow = (
  * Returns the length of a report row's bar in the chart: the sum of the columns that are stacked in the bar.
  */
 export const barLengthOf = ({ bars }: ReportTable, { values }: ReportTableRow): number =>
-  bars.reduce((sum, at) => sum + (values[at] ?? 0), 0);
+  sumBy(bars, (at) => values[at] ?? 0);

@@ -16,6 +16,7 @@ import {
   type ReportSums,
   totalSavingsOf,
 } from "../../domain/reports/report.ts";
+import { sumBy } from "../../domain/sum.ts";
 import { dayAt } from "../../runtime/days.ts";
 import { toTimeRange } from "./report-period.ts";
 import type { CostTrend, Measures } from "./routes/reports.ts";
@@ -95,7 +96,7 @@ export async function computeCostTrend(
   const scale = (measure: keyof Measures): number =>
     yearBefore && yearBefore[measure] > 0 ? Math.max(0, yearNow[measure]) / yearBefore[measure] : 0;
   const sumMonths = (line: "now" | "before", end: number, measure: keyof Measures): number =>
-    ofMonths.slice(0, end).reduce((sum, month) => sum + (month[line]?.[measure] ?? 0), 0);
+    sumBy(ofMonths.slice(0, end), (month) => month[line]?.[measure] ?? 0);
   /** Returns the expected total of the year's first `end` months. */
   const forecastUpTo = (end: number, measure: keyof Measures): number =>
     (months[end - 1]?.to ?? "") < today

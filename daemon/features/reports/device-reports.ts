@@ -9,7 +9,7 @@ import {
   noAlerts,
 } from "../../domain/reports/alert.ts";
 import { defined } from "../../domain/defined.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import { wallTimeOf } from "../../runtime/days.ts";
 import { formatDay } from "../../words/format.ts";
 import { say } from "../../words/index.ts";
@@ -39,8 +39,7 @@ export async function buildDeviceReport(
   const alertQuery = { ...period, ...defined({ device, cause: query.cause }) };
   if (parts.name === "alerts") {
     const found = await core.books.alerts(alertQuery, maxAlerts + 1);
-    if (found.count > maxAlerts)
-      return refuse("bad-input", { field: "from", detail: "too-big", n: maxAlerts });
+    if (found.count > maxAlerts) return badInput("from", "too-big", { n: maxAlerts });
     const known = listKnownDevices(core);
     const end = period.upTo === undefined ? now : found.at;
     const timeOf = (at: number): number => wallTimeOf(at, core.zone);
@@ -84,7 +83,7 @@ function resolveDevice(
   if (printer !== undefined) return { kind: "printer", name: printer };
   if (box === undefined) return undefined;
   const found = accounting.query({ name: "boxes" }).findLast(({ name }) => name === box);
-  return found ? { kind: "box", name: found.id } : refuse("no-such-thing", { kind: "box", name: box });
+  return found ? { kind: "box", name: found.id } : notFound("box", box);
 }
 
 /** Adds a note with the date from which alerts are recorded, if the period starts before that date. */

@@ -7,6 +7,7 @@ import {
   noAlerts,
 } from "../../domain/reports/alert.ts";
 import { defined } from "../../domain/defined.ts";
+import { sumAll } from "../../domain/sum.ts";
 import { hourMs } from "../../domain/time-units.ts";
 import { type Language, say } from "../../words/index.ts";
 import { standstillSentence } from "../../words/standstill.ts";
@@ -88,8 +89,7 @@ export function operationsTable({
   const { columns, bars } = operationsReport;
   const valuesOf = (line: DeviceSums, observedMs: number): ReportTableRow["values"] =>
     columns.map(({ value }) => value(line, observedMs) ?? null);
-  const alertsOf = ({ counts }: DeviceSums): number =>
-    Object.values(counts).reduce((sum, count) => sum + count, 0);
+  const alertsOf = ({ counts }: DeviceSums): number => sumAll(Object.values(counts));
   const sorted = lines.toSorted(
     (a, b) => b.outMs - a.outMs || alertsOf(b) - alertsOf(a) || (a.title < b.title ? -1 : 1),
   );
@@ -158,7 +158,7 @@ export function alertsTable(parts: AlertsTableParts): ReportTable {
     total: {
       key: "",
       name: say(language, "report.total"),
-      values: [null, null, hours.reduce((all, each) => all + each, 0)],
+      values: [null, null, sumAll(hours)],
     },
   };
 }

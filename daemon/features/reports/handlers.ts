@@ -1,6 +1,6 @@
 // The API handlers of the reports feature.
 import { defined } from "../../domain/defined.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound } from "../../domain/refusal.ts";
 import type { ReportMail } from "../../domain/reports/report-mail.ts";
 import { withCurrentOrFormerUser } from "../../http/find-user.ts";
 import type { Handlers } from "../../http/handler.ts";
@@ -71,8 +71,7 @@ export const handlers: Handlers<typeof routes, ReportsContext> = {
   },
 
   "GET /api/v1/report-files/{file}": ({ backgroundFiles }, { params, by }) =>
-    backgroundFiles.find(params.file, by.name) ??
-    refuse("no-such-thing", { kind: "report", name: params.file }),
+    backgroundFiles.find(params.file, by.name) ?? notFound("report", params.file),
 
   // Set which reports are mailed to whom.
 
@@ -91,7 +90,7 @@ export const handlers: Handlers<typeof routes, ReportsContext> = {
 
   "POST /api/v1/report-mails/{mail}/send": async (context, { params }) => {
     const mail = context.accounting.query({ name: "report-mails" }).find(({ id }) => id === params.mail);
-    if (!mail) return refuse("no-such-thing", { kind: "report", name: params.mail });
+    if (!mail) return notFound("report", params.mail);
     return sendReportNow(context, mail);
   },
 

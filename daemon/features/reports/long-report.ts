@@ -1,6 +1,6 @@
 // Reads a report for a file, in pages, so that a long one does not hold up the box.
 import { assert } from "../../domain/bug.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { ReportName } from "../../domain/reports/report.ts";
 import type { Language } from "../../words/index.ts";
 import { buildReportTable, isPaged, type ReportQuery } from "./build-report.ts";
@@ -83,7 +83,7 @@ export async function prepareReportFile(
   if (isRefusal(found)) return found;
   const { table, more } = found;
   if (as === "pdf" && countReportRows(table) > maxPdfRows)
-    return refuse("bad-input", { field: "file", detail: "report-too-long", n: maxPdfRows });
+    return badInput("file", "report-too-long", { n: maxPdfRows });
   const order = {
     table,
     as,

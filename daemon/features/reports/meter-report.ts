@@ -4,6 +4,7 @@ import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { detailCounters } from "../../domain/printers/meter-reading.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { sumBy } from "../../domain/sum.ts";
 import { parseTimestamp } from "../../runtime/clock.ts";
 import { dayAt } from "../../runtime/days.ts";
 import { flatMapInTurns } from "../../runtime/event-loop.ts";
@@ -34,7 +35,7 @@ export async function buildMeterReport(
   const counters = ["total", ...detailCounters] as const;
   const today = dayAt(core.clock.now(), core.zone);
   const [lastDay = today] = [period.to, today].sort();
-  const pages = lines.reduce((sum, { clicks }) => sum + (clicks?.total ?? 0), 0);
+  const pages = sumBy(lines, ({ clicks }) => clicks?.total ?? 0);
   return {
     title: say(language, "report.meters"),
     ...period,

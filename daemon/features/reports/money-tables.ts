@@ -2,6 +2,7 @@
 import type { UnpaidOrigin } from "../../domain/money/credit-origin.ts";
 import { findMovement, movements, type PaymentMeans } from "../../domain/money/movement.ts";
 import { noSums, type ReportResult, type ReportSums } from "../../domain/reports/report.ts";
+import { sumBy } from "../../domain/sum.ts";
 import { movementLabelOf } from "../../words/movement-label.ts";
 import { type Language, say } from "../../words/say.ts";
 import type { ReportTable, TableParts } from "./table.ts";
@@ -18,7 +19,7 @@ export function transactionsTable(
   const hasBudgets = [...lines, late].some(({ budgets }) => budgets !== 0);
   const valuesOf = (...sums: readonly ReportSums[]): number[] =>
     (["jobs", "charged", ...(hasBudgets ? ["budgets" as const] : [])] as const).map((field) =>
-      sums.reduce((all, each) => all + each[field], 0),
+      sumBy(sums, (each) => each[field]),
     );
   return {
     title: say(language, `report.${name}`),
@@ -111,7 +112,7 @@ export function statementTable(
     total: {
       key: "",
       name: say(language, "report.total"),
-      values: [null, lines.reduce((sum, { amount }) => sum + amount, 0), lines[0]?.balance ?? null],
+      values: [null, sumBy(lines, ({ amount }) => amount), lines[0]?.balance ?? null],
     },
   };
 }

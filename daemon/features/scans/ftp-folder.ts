@@ -2,11 +2,10 @@
 // minutes, across connections. A scan is stored at once but briefly stays provisional, which means that the
 // scanner can still rename, extend or delete it. Test and lock files are kept in memory only.
 import { posix } from "node:path";
+import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { ScanId, ScannerName, UserId } from "../../domain/ids.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
 import {
   isSmallScan,
   isTemporaryName,
@@ -18,10 +17,8 @@ import { hasEndMark } from "./scan-receiving.ts";
 import type { Scan } from "./scan-store.ts";
 import type { Scans } from "./scans.ts";
 
-export interface FtpFolderParts {
+export interface FtpFolderParts extends Pick<Core, "clock" | "log"> {
   readonly scans: Pick<Scans, "take" | "provisional" | "confirm" | "discard" | "rename" | "read" | "usersAt">;
-  readonly clock: Clock;
-  readonly log: Log;
 }
 
 export type FtpEntry = { readonly at: number; readonly bytes: number } & (

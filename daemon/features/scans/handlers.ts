@@ -5,7 +5,7 @@ import { Readable } from "node:stream";
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { ScanId } from "../../domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/people/user.ts";
 import type { Browser } from "../../http/cookies-and-csrf.ts";
 import type { Handlers } from "../../http/handler.ts";
@@ -139,7 +139,7 @@ export const handlers: Handlers<typeof routes, ScansContext> = {
   },
 };
 
-const refuseUnknownScan = (name: string): Refusal => refuse("no-such-thing", { kind: "scan", name });
+const refuseUnknownScan = (name: string): Refusal => notFound("scan", name);
 
 interface OwnScanRequest {
   readonly me: User;
@@ -157,8 +157,5 @@ async function applyScanAction(
 }
 
 function findUserByLogin({ accounting }: Core, login: string): User | Refusal {
-  return (
-    accounting.query({ name: "user-by-login", login }) ??
-    refuse("no-such-thing", { kind: "user", name: login })
-  );
+  return accounting.query({ name: "user-by-login", login }) ?? notFound("user", login);
 }

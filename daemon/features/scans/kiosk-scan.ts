@@ -3,7 +3,7 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { CopierName, ScannerName, TerminalName, UserId } from "../../domain/ids.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import { rightByScanTarget, type Scanner } from "../../domain/jobs/scan.ts";
 import type { Call } from "../../http/handler.ts";
 import type { Language } from "../../words/index.ts";
@@ -24,7 +24,7 @@ export function startKioskScan(
   const user = context.scans.signedIn(terminal);
   if (user === undefined) return refuse("sign-in-failed");
   const scanner = listTerminalScanners(context, terminal).find((each) => each.name === name);
-  if (!scanner) return refuse("no-such-thing", { kind: "scanner", name });
+  if (!scanner) return notFound("scanner", name);
   if (!context.scans.targets(user, name).includes(to))
     return refuse("right-missing", { function: rightByScanTarget[to], name });
   return context.scans.terminal.start(terminal, { ...options, user, scanner, to });

@@ -1,6 +1,7 @@
 // Gives a user access to their scans on all boxes. A scan stays on the box that received it but is reachable
 // through any box's web pages.
 import type { Accounting } from "../../accounting.ts";
+import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { BoxId, ScanId, UserId } from "../../domain/ids.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
@@ -9,7 +10,6 @@ import { isSessionExpired, isSessionOfCurrentStay } from "../../domain/access/se
 import { isUserActive } from "../../domain/people/user.ts";
 import { type DocumentPeers, readBodyText } from "../../printing/jobs/remote-documents.ts";
 import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
 import { tokenHash } from "../../runtime/secrets.ts";
 import type { Scan } from "./scan-store.ts";
 import { type Scans, unknownScan } from "./scans.ts";
@@ -24,9 +24,8 @@ export interface UserScans {
   readonly unclaimed: readonly Scan[];
 }
 
-export interface PersonalScansParts {
+export interface PersonalScansParts extends Pick<Core, "box" | "log"> {
   readonly scans: Pick<Scans, "of" | "claimable" | "assign" | "keep" | "removeSoon" | "send" | "read">;
-  readonly box: BoxId;
   readonly accounting: Pick<Accounting, "query">;
   /** Access to the other boxes. Absent if this box is not in a cluster. */
   readonly others?:
@@ -36,7 +35,6 @@ export interface PersonalScansParts {
       }
     | undefined;
   readonly clock: Pick<Clock, "timeout" | "now">;
-  readonly log: Log;
 }
 
 type PeerCall = Parameters<Parameters<DocumentPeers["serve"]>[1]>[0];

@@ -1,6 +1,7 @@
 // Has the waiting scans made searchable, one at a time and behind printing. The scans' records are the queue, so
 // it outlasts a restart. Whatever goes wrong, a scan stays as it came and is delivered so.
 import type { Accounting } from "../../accounting.ts";
+import type { Core } from "../../core.ts";
 import type { DocumentFormat } from "../../domain/jobs/document.ts";
 import type { ScanId, UserId } from "../../domain/ids.ts";
 import {
@@ -9,23 +10,19 @@ import {
   type RecognitionFailure,
 } from "../../domain/jobs/scan-recognition.ts";
 import { minuteMs, secondMs } from "../../domain/time-units.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import { NotRecognized } from "./recognition/protocol.ts";
 import type { Recognizer } from "./recognition/recognition-process.ts";
 import type { Scan, ScanStore } from "./scan-store.ts";
 import { scanPreferencesOf } from "./scanners.ts";
 
-export interface RecognitionQueueParts {
+export interface RecognitionQueueParts extends Pick<Core, "clock" | "log"> {
   readonly store: ScanStore;
   readonly accounting: Pick<Accounting, "query">;
   /** Undefined if this box cannot recognise text. */
   readonly recognizer: Recognizer | undefined;
   /** Resolves once this box is not printing. */
   readonly printingIdle: () => Promise<unknown>;
-  readonly clock: Clock;
-  readonly log: Log;
 }
 
 const recognizedFormats: readonly DocumentFormat[] = ["application/pdf", "image/jpeg", "image/tiff"];

@@ -1,26 +1,22 @@
 // Charges each scan and Internet fax to its owner, exactly once. Those that are already counted by the
 // copier's own counters are not charged here.
 import type { Accounting } from "../../accounting.ts";
+import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import type { BoxId, CopierName, JobId } from "../../domain/ids.ts";
+import type { CopierName, JobId } from "../../domain/ids.ts";
 import { isRefusal } from "../../domain/refusal.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import type { ScanStore } from "./scan-store.ts";
 import { isCountedByCopier } from "./scanners.ts";
 import type { Scans } from "./scans.ts";
 
-export interface ScanBookingsParts {
+export interface ScanBookingsParts extends Pick<Core, "box" | "clock" | "log"> {
   readonly store: ScanStore;
   readonly scans: Pick<Scans, "follow">;
   readonly accounting: Pick<Accounting, "query" | "execute">;
-  readonly box: BoxId;
   readonly nextNumber: () => Promise<number>;
   /** Returns the title under which scans or faxes appear in job lists. */
   readonly title: (service: "scan" | "fax") => string;
-  readonly clock: Clock;
-  readonly log: Log;
 }
 
 /** The retry interval, for when the box is cut off from the cluster. */

@@ -2,6 +2,7 @@
 // whole file server, all deliveries to that server are paused. Otherwise a wrong password would be tried once
 // for every scan, which would lock the box's account on that server.
 import type { Accounting } from "../../accounting.ts";
+import type { Core } from "../../core.ts";
 import type { ScanId } from "../../domain/ids.ts";
 import {
   findScanFolder,
@@ -14,8 +15,6 @@ import {
 import { isRecipientAllowed } from "../../domain/jobs/scan-preferences.ts";
 import { secondMs } from "../../domain/time-units.ts";
 import type { User } from "../../domain/people/user.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
 import type { Mailer } from "../../runtime/mail/outgoing-mail-queue.ts";
 import { deliverToFolder, type FolderFile, type FolderOutcome } from "../../runtime/outgoing/smb-client.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
@@ -25,15 +24,13 @@ import { buildTrialFile, type CloudFolders } from "./cloud-folders.ts";
 import { deliveredScanName, describeCut } from "./incomplete-scans.ts";
 import type { Scan, ScanStore } from "./scan-store.ts";
 
-export interface ScanDeliveriesParts {
+export interface ScanDeliveriesParts extends Pick<Core, "clock" | "log"> {
   readonly store: ScanStore;
   readonly accounting: Pick<Accounting, "query">;
   readonly mailer: Pick<Mailer, "isSetUp" | "attempt">;
   readonly secrets: Pick<Secrets, "unseal">;
   readonly clouds: Pick<CloudFolders, "deliver">;
   readonly language: () => Language;
-  readonly clock: Clock;
-  readonly log: Log;
 }
 
 const pollIntervalMs = 2 * secondMs;

@@ -5,7 +5,7 @@ import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { ScannerName } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
 import {
   isHomePath,
   listFolderServers,
@@ -83,7 +83,7 @@ export async function removeScanner(
 ): Promise<{ done: true } | Refusal> {
   const { version = 0, ...scanning } = core.accounting.query({ name: "scanning" });
   const scanners = scanning.scanners.filter((each) => each.name !== name);
-  if (scanners.length === scanning.scanners.length) return refuse("no-such-thing", { kind: "scanner", name });
+  if (scanners.length === scanning.scanners.length) return notFound("scanner", name);
   const set = await core.accounting.execute({
     name: "set-scanning",
     by,

@@ -3,20 +3,21 @@
 import { createSecretKey, hkdfSync, type KeyObject } from "node:crypto";
 import { type FileHandle, open, readdir, readFile, statfs } from "node:fs/promises";
 import { join, parse } from "node:path";
+import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { DocumentFormat } from "../../domain/jobs/document.ts";
 import type { JobId, ScanId, ScannerName, UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { CutReason, ScanProblem, ScanTarget } from "../../domain/jobs/scan.ts";
 import type { RecognitionState, TextLayerFacts } from "../../domain/jobs/scan-recognition.ts";
+import { sumBy } from "../../domain/sum.ts";
 import { destroyFile } from "../../printing/spool/disk.ts";
 import { deriveSpoolKeys, type SpoolKeys, sealRecord, unseal } from "../../printing/spool/format.ts";
 import { readDocument } from "../../printing/spool/reader.ts";
 import { SpoolFileSealer } from "../../printing/spool/spool-encryption.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { makeDirectory, replaceFile, syncDirectory } from "../../runtime/files.ts";
-import type { Log } from "../../runtime/log.ts";
-import { type Random, uuidv7 } from "../../runtime/random.ts";
+import { uuidv7 } from "../../runtime/random.ts";
 
 export interface Scan {
   readonly id: ScanId;
@@ -90,7 +91,7 @@ interface DocumentWriter extends Omit<ArrivingScan, "end"> {
   end(format: DocumentFormat): Promise<number>;
 }
 
-export interface ScanStoreParts {
+export interface ScanStoreParts extends Pick<Core, "random" | "log"> {
   /** The store's own folder inside the data directory. */
   readonly directory: string;
   readonly boxKey: Uint8Array;
@@ -100,8 +101,6 @@ export interface ScanStoreParts {
     readonly keepFreeBytes: number;
   };
   readonly clock: Pick<Clock, "now">;
-  readonly random: Random;
-  readonly log: Log;
 }
 
 const documentSuffix = ".scan";
@@ -322,9 +321,8 @@ export class ScanStore {
   async refuses(totalBytes: number, addedBytes: number): Promise<Refusal | undefined> {
     const { directory, limits } = this.#parts;
     if (totalBytes > limits.documentBytes) return refuse("document-too-large", { bytes: totalBytes });
-    const stored = [...this.#scans.values()].reduce(
-      (sum, { bytes, arrived, isGone }) => sum + (arrived || isGone ? 0 : bytes),
-      0,
+    const stored = sumBy([...this.#scans.values()], ({ bytes, arrived, isGone }) =>
+      arrived || isGone ? 0 : bytes,
     );
     if (stored + this.#arriving + addedBytes > limits.totalBytes) return refuse("spool-full");
     const { bavail, bsize } = await statfs(directory);

@@ -1,17 +1,16 @@
 // Manages this box's scans: receives them, assigns owners, counts pages, and keeps them encrypted until they
 // are delivered, downloaded or expire.
 import type { Accounting } from "../../accounting.ts";
+import type { Core } from "../../core.ts";
 import { panelPlaceOf } from "../../domain/printers/copier-panel.ts";
 import { defined } from "../../domain/defined.ts";
 import type { DocumentFacts, DocumentFormat } from "../../domain/jobs/document.ts";
-import type { BoxId, ScanId, ScannerName, TerminalName, UserId } from "../../domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { ScanId, ScannerName, TerminalName, UserId } from "../../domain/ids.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import { type CutReason, rightByScanTarget, type Scanner, type ScanTarget } from "../../domain/jobs/scan.ts";
 import { isRecipientAllowed, maxScanRecipients } from "../../domain/jobs/scan-preferences.ts";
 import { dayMs, minuteMs } from "../../domain/time-units.ts";
 import type { HoldTimes } from "../../printing/jobs/held-time-counter.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
 import { toSafeFileName } from "../../runtime/outgoing/smb-client.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import type { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
@@ -27,8 +26,10 @@ import {
   listScanners,
 } from "./scanners.ts";
 
-export interface ScansParts extends Omit<ScanDeliveriesParts, "accounting">, RecognitionQueueParts {
-  readonly box: BoxId;
+export interface ScansParts
+  extends Omit<ScanDeliveriesParts, "accounting">,
+    RecognitionQueueParts,
+    Pick<Core, "box" | "clock" | "log"> {
   readonly store: ScanStore;
   readonly accounting: Pick<Accounting, "query">;
   readonly visits: Pick<TerminalSessionLog, "listRecentUsers" | "follow">;
@@ -43,8 +44,6 @@ export interface ScansParts extends Omit<ScanDeliveriesParts, "accounting">, Rec
   readonly holds: Pick<HoldTimes, "count" | "of" | "keep">;
   /** The site's time zone, used in file names. */
   readonly zone: string;
-  readonly clock: Clock;
-  readonly log: Log;
 }
 
 /** A scan that is about to be received. */
@@ -488,7 +487,7 @@ const cutFields = (cutReason: CutReason | undefined): Pick<Scan, "isCut" | "cutR
   cutReason ? { isCut: true, cutReason } : {};
 
 /** Builds the refusal for a scan that does not exist. */
-export const unknownScan = (name: string): Refusal => refuse("no-such-thing", { kind: "scan", name });
+export const unknownScan = (name: string): Refusal => notFound("scan", name);
 
 const extensionsByFormat: Readonly<Partial<Record<DocumentFormat, string>>> = {
   "application/pdf": "pdf",

@@ -1,25 +1,20 @@
 // Starts the services that receive, store and deliver scans.
+import type { Core } from "../../core.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import { countOf } from "../../domain/access/sign-in-lockout.ts";
 import { SignInAttempts } from "../../access/sign-in-rate-limit.ts";
-import type { RecordSecurityEvent } from "../../runtime/security-events.ts";
 import { lookup } from "node:dns/promises";
 import { isIP } from "node:net";
 import { join } from "node:path";
-import type { Config } from "../../../config/index.ts";
-import type { Accounting } from "../../accounting.ts";
 
-import type { BoxId, TerminalName, UserId } from "../../domain/ids.ts";
+import type { TerminalName, UserId } from "../../domain/ids.ts";
 import type { Scanner } from "../../domain/jobs/scan.ts";
 import { zoneOf } from "../../settings/layered-settings.ts";
 import { HoldTimes, type HoldTimesDeps } from "../../printing/jobs/held-time-counter.ts";
 import { openTrust } from "../../printing/printers/drivers/certificate-pinning.ts";
 import type { Printing } from "../../printing/start.ts";
-import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { Mailer } from "../../runtime/mail/outgoing-mail-queue.ts";
-import type { HttpClient } from "../../runtime/outgoing/http-client.ts";
-import type { Random } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import type { Shutdown } from "../../runtime/shutdown.ts";
 import type { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
@@ -35,24 +30,19 @@ import { listScanners } from "./scanners.ts";
 import { Scans } from "./scans.ts";
 import { TerminalScans } from "./terminal-scans.ts";
 
-export interface ScansStart {
-  readonly data: string;
-  readonly config: Config;
-  readonly accounting: Accounting;
+export interface ScansStart
+  extends Pick<
+    Core,
+    "data" | "config" | "accounting" | "http" | "box" | "recordSecurityEvent" | "clock" | "random" | "log"
+  > {
   readonly secrets: Pick<Secrets, "boxKey" | "unseal" | "verifySecret">;
   readonly mailer: Pick<Mailer, "isSetUp" | "attempt">;
   readonly printing: Pick<Printing, "inspect" | "guard" | "spool" | "releases">;
-  readonly http: HttpClient;
   readonly visits: TerminalSessionLog;
   readonly stay: (terminal: TerminalName) => void;
   readonly copiers: Pick<Copiers, "running">;
-  readonly box: BoxId;
-  readonly recordSecurityEvent: RecordSecurityEvent;
   readonly others?: PersonalScansParts["others"];
-  readonly clock: Clock;
   readonly time: HoldTimesDeps["time"];
-  readonly random: Random;
-  readonly log: Log;
   readonly shutdown: Shutdown;
 }
 

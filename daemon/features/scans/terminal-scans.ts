@@ -2,12 +2,11 @@
 // terminal's screen. A finished scan waits while its owner is shown its page count, size and price, and
 // chooses to send or discard it. If the owner leaves without choosing, the scan is sent.
 import type { BlockList } from "node:net";
+import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { ScanId, ScannerName, TerminalName, UserId } from "../../domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { CutReason, Scanner, ScanTarget } from "../../domain/jobs/scan.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
 import type { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
 import type { ScanNotices } from "../copiers/index.ts";
 import { EsclScanner } from "./escl-client.ts";
@@ -17,7 +16,7 @@ import { streamScanPdf } from "./scan-pdf.ts";
 import type { Scan } from "./scan-store.ts";
 import type { Scans } from "./scans.ts";
 
-export interface TerminalScansParts {
+export interface TerminalScansParts extends Pick<Core, "clock" | "log"> {
   readonly scans: Pick<Scans, "take" | "confirm" | "discard" | "hasRoom">;
   readonly visits: Pick<TerminalSessionLog, "now" | "followEnds">;
   readonly closed: (port: number) => BlockList;
@@ -25,8 +24,6 @@ export interface TerminalScansParts {
   /** Keeps the user signed in at the terminal while a scan runs. */
   readonly stay: (terminal: TerminalName) => void;
   readonly notices?: Pick<ScanNotices, "send">;
-  readonly clock: Clock;
-  readonly log: Log;
 }
 
 export interface TerminalScan {
@@ -68,8 +65,7 @@ export class TerminalScans {
 
   /** Starts a scan and returns immediately. Use `of` to follow its progress. */
   start(terminal: TerminalName, request: TerminalScanRequest): Refusal | undefined {
-    if (request.scanner.escl === undefined)
-      return refuse("no-such-thing", { kind: "scanner", name: request.scanner.name });
+    if (request.scanner.escl === undefined) return notFound("scanner", request.scanner.name);
     if (this.#scans.get(terminal)?.state === "scanning")
       return refuse("scan-not-made", { detail: "scan-busy" });
     void this.#send(terminal);

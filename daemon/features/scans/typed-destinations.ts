@@ -1,5 +1,5 @@
 // Reads the servers, folders and recipients that people type, into the one form in which they are compared.
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, type Refusal } from "../../domain/refusal.ts";
 
 /** Reads a web address without credentials or a query. One without a scheme is HTTPS. */
 function parseWebAddress(typed: string): URL | undefined {
@@ -16,19 +16,18 @@ export function parseCloudServers(typed: readonly string[]): readonly string[] |
   const urls = typed.map(parseWebAddress);
   return urls.every((url): url is URL => url?.pathname === "/")
     ? [...new Set(urls.map(({ origin }) => origin))]
-    : refuse("bad-input", { field: "cloudServers", detail: "cloud-servers" });
+    : badInput("cloudServers", "cloud-servers");
 }
 
 export function parseRecipients(typed: readonly string[]): readonly string[] | Refusal {
   const recipients = typed.map((each) => each.toLowerCase().replace(/^@/, ""));
   return recipients.every((each) => /^([\w.+'-]+@)?[a-z0-9-]+(\.[a-z0-9-]+)+$/.test(each))
     ? [...new Set(recipients)]
-    : refuse("bad-input", { field: "recipients", detail: "scan-recipients" });
+    : badInput("recipients", "scan-recipients");
 }
 
 export const parseWebdavFolder = (typed: string): string | Refusal =>
-  parseWebAddress(typed)?.href.replace(/\/?$/, "/") ??
-  refuse("bad-input", { field: "url", detail: "webdav-folder" });
+  parseWebAddress(typed)?.href.replace(/\/?$/, "/") ?? badInput("url", "webdav-folder");
 
 export function parseNextcloudFolder(typed: string): string | Refusal {
   const names = typed
@@ -36,6 +35,6 @@ export function parseNextcloudFolder(typed: string): string | Refusal {
     .map((name) => name.trim())
     .filter(Boolean);
   return names.length === 0 || names.some((name) => /^\.+$|[\\\p{Cc}\p{Cs}]/u.test(name))
-    ? refuse("bad-input", { field: "path", detail: "cloud-path" })
+    ? badInput("path", "cloud-path")
     : names.join("/");
 }

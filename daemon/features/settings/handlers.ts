@@ -37,7 +37,7 @@ export const handlers: Handlers<typeof routes, SettingsContext> = {
       by,
       title: name,
       ...rest,
-      ...(logo === undefined ? {} : { logo }),
+      ...defined({ logo }),
     });
     return isRefusal(saved) ? saved : toEstablishmentView(saved);
   },

@@ -1,12 +1,11 @@
 // Checks the passwords of users who come from an LDAP directory. A hash of each user's last correct password
 // is cached for use while the directory is down. The cache stays on this box: it is never in the replicated
 // store or a backup. Passwords of users with a role are never cached.
+import type { Core } from "../../core.ts";
 import type { UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/people/user.ts";
-import type { Clock } from "../../runtime/clock.ts";
 import { isFault } from "../../runtime/faults.ts";
-import type { Random } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import { RememberedPasswords } from "./remembered-passwords.ts";
 
@@ -25,13 +24,9 @@ export interface PasswordDirectories {
   check(user: User, password: string): Promise<PasswordVerdict>;
 }
 
-interface DirectoryPasswordsParts {
+interface DirectoryPasswordsParts extends Pick<Core, "clock" | "random" | "data"> {
   readonly directories: PasswordDirectories;
   readonly secrets: Pick<Secrets, "hashSecret" | "verifySecret" | "tokenHash">;
-  readonly clock: Clock;
-  readonly random: Random;
-  /** The data directory. */
-  readonly data: string;
 }
 
 export const passwordCacheMs = 7 * 24 * 60 * 60_000;

@@ -1,6 +1,6 @@
 // Sets up, replaces and removes a user's second factor.
 import type { Actor } from "../../domain/access/actor.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/people/user.ts";
 import type { Call } from "../../http/handler.ts";
 import type { Outcome } from "../../state/commands.ts";
@@ -60,7 +60,7 @@ export async function removeLostSecondFactor(
   by: Actor,
 ): Promise<Outcome<"remove-second-factor">> {
   const user = context.accounting.query({ name: "user-by-name", typed: login });
-  if (!user) return refuse("no-such-thing", { kind: "user", name: login });
+  if (!user) return notFound("user", login);
   // Administrators cannot remove their own second factor here. They must use the route that asks for a
   // code.
   if (user.id === me?.id) return refuse("second-factor-needed");

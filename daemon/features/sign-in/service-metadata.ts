@@ -1,7 +1,7 @@
 // Fills in a SAML service's settings from metadata that an administrator pastes, or names by its address.
 import { defined } from "../../domain/defined.ts";
 import type { IdentityProvider, ProviderKind } from "../../domain/access/identity-provider.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, type Refusal, refuse } from "../../domain/refusal.ts";
 import { federationsFrom } from "../../state/feature-levels.ts";
 import { metadataDetailOf } from "../../words/metadata-problem.ts";
 import { downloadMetadata, isMetadataAddress } from "./providers/metadata-download.ts";
@@ -24,7 +24,7 @@ type Described = Partial<
 type Typed = Described & { readonly metadata?: string };
 
 export const refuseMetadata = (failure: MetadataFailure, field = "metadataAddress"): Refusal =>
-  refuse("bad-input", { field, detail: metadataDetailOf(failure), told: failure.told });
+  badInput(field, metadataDetailOf(failure), { told: failure.told });
 
 /** Returns the settings that metadata decides. They take precedence over those that were typed. */
 export async function describeByMetadata(
@@ -33,17 +33,15 @@ export async function describeByMetadata(
   before: IdentityProvider | undefined,
   typed: Typed,
 ): Promise<Described | Refusal> {
-  if (typed.metadata && typed.metadataAddress)
-    return refuse("bad-input", { field: "metadata", detail: "metadata-twice" });
+  if (typed.metadata && typed.metadataAddress) return badInput("metadata", "metadata-twice");
   const isAvailable = context.accounting.query({ name: "level" }) >= federationsFrom;
   if (typed.metadata) return describePasted(typed.metadata, typed, before, isAvailable);
   const address = typed.metadataAddress ?? before?.metadataAddress ?? "";
-  if (kind !== "saml" && typed.metadataAddress)
-    return refuse("bad-input", { field: "kind", detail: "options", options: "saml" });
+  if (kind !== "saml" && typed.metadataAddress) return badInput("kind", "options", { options: "saml" });
   if (kind !== "saml" && address !== "") return { metadataAddress: "", metadataCertificate: "" };
   if (address !== "")
     return isAvailable ? describeAddress(context, address, before, typed) : refuse("upgrade-under-way");
-  if (typed.metadataCertificate) return refuse("bad-input", { field: "metadataAddress", detail: "missing" });
+  if (typed.metadataCertificate) return badInput("metadataAddress", "missing");
   // The address for answers belongs to the sign-out page with which it came.
   const hasOtherSignOut = (typed.signOut ?? before?.signOut) !== before?.signOut;
   return {
@@ -92,10 +90,9 @@ async function describeAddress(
     issuer === before.issuer
   )
     return defined({ address: before.address, certificate: before.certificate });
-  if (!isMetadataAddress(metadataAddress, signers !== undefined))
-    return refuse("bad-input", { field: "metadataAddress", detail: "https" });
+  if (!isMetadataAddress(metadataAddress, signers !== undefined)) return badInput("metadataAddress", "https");
   if (signers !== undefined && parseCertificates(signers).length === 0)
-    return refuse("bad-input", { field: "metadataCertificate", detail: "certificate" });
+    return badInput("metadataCertificate", "certificate");
   const read = await downloadMetadata(context, metadataAddress, { issuer, signers });
   if ("problem" in read)
     return refuseMetadata(read, read.problem === "not-listed" ? "issuer" : "metadataAddress");

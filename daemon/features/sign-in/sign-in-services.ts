@@ -5,7 +5,7 @@ import type { Actor } from "../../domain/access/actor.ts";
 import { defined } from "../../domain/defined.ts";
 import type { IdentityProvider } from "../../domain/access/identity-provider.ts";
 import type { ProviderName } from "../../domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { HandlerInput } from "../../http/route.ts";
 import type { Outcome } from "../../state/commands.ts";
 import { publicOrigin } from "../network/index.ts";
@@ -23,15 +23,13 @@ function validateProvider({
   client = "",
   certificate = "",
 }: Pick<IdentityProvider, "kind" | "address" | "client" | "certificate">): Refusal | undefined {
-  if (!isSafeAddress(address)) return refuse("bad-input", { field: "address", detail: "https" });
+  if (!isSafeAddress(address)) return badInput("address", "https");
   // These addresses of Microsoft stand for all its tenants, and name none as the issuer of their tokens.
   if (kind === "oidc" && /^https:\/\/login\.microsoftonline\.com\/(common|organizations)\b/i.test(address))
-    return refuse("bad-input", { field: "address", detail: "one-tenant" });
-  if (kind === "oidc" && client === "") return refuse("bad-input", { field: "client", detail: "missing" });
+    return badInput("address", "one-tenant");
+  if (kind === "oidc" && client === "") return badInput("client", "missing");
   const isCertificate = extractSamlCertificates(certificate).some((text) => /^[\w+/]{100,}=*$/.test(text));
-  return kind === "saml" && !isCertificate
-    ? refuse("bad-input", { field: "certificate", detail: "certificate" })
-    : undefined;
+  return kind === "saml" && !isCertificate ? badInput("certificate", "certificate") : undefined;
 }
 
 type ProviderChange = HandlerInput<
@@ -51,7 +49,7 @@ export async function setProvider(
   const { metadata: _metadata, secret, version, forOperators, fenced, kind: typedKind, ...typed } = change;
   const before = context.accounting.query({ name: "provider", provider: name });
   const kind = typedKind ?? before?.kind;
-  if (kind === undefined) return refuse("bad-input", { field: "kind", detail: "missing" });
+  if (kind === undefined) return badInput("kind", "missing");
   const described = await describeByMetadata(context, kind, before, change);
   if (isRefusal(described)) return described;
   const changes = { ...typed, ...described };
@@ -92,8 +90,8 @@ export async function refreshProvider(
   name: ProviderName,
 ): Promise<IdentityProvider | Refusal> {
   const before = context.accounting.query({ name: "provider", provider: name });
-  if (!before) return refuse("no-such-thing", { kind: "provider", name });
-  if (!before.metadataAddress) return refuse("bad-input", { field: "metadataAddress", detail: "missing" });
+  if (!before) return notFound("provider", name);
+  if (!before.metadataAddress) return badInput("metadataAddress", "missing");
   const provider = await context.providers.metadata.refresh(before);
   return isRefusal(provider) || !provider.metadataRead?.failed
     ? provider
@@ -106,8 +104,7 @@ export async function removeProvider(
   provider: ProviderName,
   by: Actor,
 ): Promise<Outcome<"remove-provider">> {
-  if (!accounting.query({ name: "provider", provider }))
-    return refuse("no-such-thing", { kind: "provider", name: provider });
+  if (!accounting.query({ name: "provider", provider })) return notFound("provider", provider);
   const removed = await accounting.execute({ name: "remove-provider", by, provider });
   if (isRefusal(removed)) return removed;
   for (const { id } of accounting.query({ name: "provider-sessions", provider }))

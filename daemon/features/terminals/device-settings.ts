@@ -5,7 +5,7 @@ import type { Actor } from "../../domain/access/actor.ts";
 import { defined } from "../../domain/defined.ts";
 import { buildDeviceNames } from "../../domain/printers/device-name.ts";
 import type { TerminalName } from "../../domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import { changeSettings } from "../../http/change-settings.ts";
 import type { Call } from "../../http/handler.ts";
 import type { Language } from "../../words/index.ts";
@@ -66,7 +66,7 @@ export function changeDevice(
 ): Promise<{ readonly done: true } | Refusal> | Refusal {
   const devices = readTerminalSettings(core).find(({ name }) => name === request.terminal)?.devices ?? [];
   const index = buildDeviceNames(devices).indexOf(request.device);
-  if (index === -1) return refuse("no-such-thing", { kind: "device", name: request.device });
+  if (index === -1) return notFound("device", request.device);
   return changeDevices(core, request, (before) =>
     before.flatMap((device, position) => (position === index ? change(device) : [device])),
   );
@@ -95,7 +95,7 @@ export async function setDeviceProfile(
   profile: string | null,
 ): Promise<{ readonly done: true } | Refusal> {
   if (profile !== null && !Object.hasOwn(core.accounting.query({ name: "reader-profiles" }), profile))
-    return refuse("no-such-thing", { kind: "reader-profile", name: profile });
+    return notFound("reader-profile", profile);
   return changeDevice(core, request, ({ profile: _before, ...device }) => [
     profile === null ? device : { ...device, profile },
   ]);

@@ -13,11 +13,11 @@ import {
   startDevices,
 } from "../../../devices/index.ts";
 import type { Accounting } from "../../accounting.ts";
+import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { TerminalName } from "../../domain/ids.ts";
 import type { CardForm } from "../../domain/printers/reader-profile.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Clock } from "../../runtime/clock.ts";
+import { badInput, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Log } from "../../runtime/log.ts";
 import { type DeviceConfig, planTerminals, type TerminalPlan } from "../../terminals/device-plan.ts";
 import type { TerminalKey } from "../../terminals/states-and-timeouts.ts";
@@ -34,9 +34,8 @@ import { followLines } from "./terminal-displays.ts";
  */
 const maxKeys = 64;
 
-export interface BoxDevicesParts {
+export interface BoxDevicesParts extends Pick<Core, "data" | "clock" | "log"> {
   readonly config: DeviceConfig & Pick<Config, "language">;
-  readonly data: string;
   readonly accounting: Pick<Accounting, "query" | "follow">;
   readonly running: RunningTerminals;
   /** The network addresses at which the box must not connect to a card reader. */
@@ -45,8 +44,6 @@ export interface BoxDevicesParts {
     PaymentDevices,
     "cash" | "cardTerminal" | "vending" | "dispenser" | "dispenserAway" | "troubleOf" | "cardRead"
   >;
-  readonly clock: Clock;
-  readonly log: Log;
 }
 
 export class BoxDevices implements Terminals {
@@ -183,7 +180,7 @@ export class BoxDevices implements Terminals {
     const reader = this.#findSimulated(terminal, "reader");
     if ("refused" in reader) return reader;
     const dropped = await reader.swipe(number);
-    return dropped === undefined ? undefined : refuse("bad-input", { field: "number", detail: "card" });
+    return dropped === undefined ? undefined : badInput("number", "card");
   }
 
   async insert(terminal: TerminalName, cents: number): Promise<Refusal | undefined> {
@@ -194,7 +191,7 @@ export class BoxDevices implements Terminals {
 
   giveBack(terminal: TerminalName): Refusal | undefined {
     const handle = this.#parts.running.handle(terminal);
-    if (!handle) return refuse("no-such-thing", { kind: "terminal", name: terminal });
+    if (!handle) return notFound("terminal", terminal);
     handle.giveBack();
     return undefined;
   }
@@ -210,35 +207,33 @@ export class BoxDevices implements Terminals {
 
   async press(terminal: TerminalName, keys: string, cards?: number): Promise<Refusal | undefined> {
     const handle = this.#parts.running.handle(terminal);
-    return handle
-      ? pressKeys(keys, (key) => handle.key(key, cards))
-      : refuse("no-such-thing", { kind: "terminal", name: terminal });
+    return handle ? pressKeys(keys, (key) => handle.key(key, cards)) : notFound("terminal", terminal);
   }
 
   async signIn(terminal: TerminalName, login: string, secret: string): Promise<Refusal | undefined> {
     const handle = this.#parts.running.handle(terminal);
-    if (!handle) return refuse("no-such-thing", { kind: "terminal", name: terminal });
+    if (!handle) return notFound("terminal", terminal);
     await handle.login(login, secret);
     return undefined;
   }
 
   async unlock(terminal: TerminalName, secret: string): Promise<Refusal | undefined> {
     const handle = this.#parts.running.handle(terminal);
-    if (!handle) return refuse("no-such-thing", { kind: "terminal", name: terminal });
+    if (!handle) return notFound("terminal", terminal);
     await handle.secret(secret);
     return undefined;
   }
 
   async searchActivity(terminal: TerminalName, search: string): Promise<Refusal | undefined> {
     const handle = this.#parts.running.handle(terminal);
-    if (!handle) return refuse("no-such-thing", { kind: "terminal", name: terminal });
+    if (!handle) return notFound("terminal", terminal);
     await handle.search(search);
     return undefined;
   }
 
   async read(terminal: TerminalName, message: string): Promise<Refusal | undefined> {
     const handle = this.#parts.running.handle(terminal);
-    if (!handle) return refuse("no-such-thing", { kind: "terminal", name: terminal });
+    if (!handle) return notFound("terminal", terminal);
     await handle.read(message);
     return undefined;
   }
@@ -321,8 +316,7 @@ export class BoxDevices implements Terminals {
   }
 
   #findSimulated(terminal: TerminalName, kind: DeviceKind) {
-    if (!this.#parts.running.handle(terminal))
-      return refuse("no-such-thing", { kind: "terminal", name: terminal });
+    if (!this.#parts.running.handle(terminal)) return notFound("terminal", terminal);
     for (const { name, driver } of this.#planned.plan.devices) {
       const controls =
         this.#terminalOf(name) === terminal && driver.kind === kind ? this.#devices.hand(name) : undefined;
@@ -386,10 +380,10 @@ class TextWaiters {
 }
 
 async function pressKeys(keys: string, press: (key: TerminalKey) => unknown): Promise<Refusal | undefined> {
-  if (keys.length > maxKeys) return refuse("bad-input", { field: "keys", detail: "too-long", n: maxKeys });
+  if (keys.length > maxKeys) return badInput("keys", "too-long", { n: maxKeys });
   for (const letter of keys) {
     const key = toTerminalKey(letter);
-    if (!key) return refuse("bad-input", { field: "keys", detail: "keys" });
+    if (!key) return badInput("keys", "keys");
     await press(key);
   }
   return undefined;

@@ -2,7 +2,7 @@
 import type { Core } from "../../core.ts";
 import { toCents } from "../../domain/money/money.ts";
 import type { ReaderProfile } from "../../domain/printers/reader-profile.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import { creditSize } from "../../http/approvals/request-size.ts";
 import { refuseFields } from "../../http/error-responses.ts";
 import type { Call, Handlers } from "../../http/handler.ts";
@@ -184,8 +184,7 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
     const simulation = requireSimulation(context);
     if ("refused" in simulation) return simulation;
     const { printer } = call.params;
-    if (!listPrinterNames(context, call).includes(printer))
-      return refuse("no-such-thing", { kind: "printer", name: printer });
+    if (!listPrinterNames(context, call).includes(printer)) return notFound("printer", printer);
     return (await simulation.setTrouble(printer, call.body.trouble)) ?? { done: true };
   },
 
@@ -193,10 +192,7 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
     const simulation = requireSimulation(context);
     if ("refused" in simulation) return simulation;
     const { side } = call.params;
-    return (
-      (await simulation.picture(listPrinterNames(context, call), side)) ??
-      refuse("no-such-thing", { kind: "side", name: side })
-    );
+    return (await simulation.picture(listPrinterNames(context, call), side)) ?? notFound("side", side);
   },
 
   // Set up terminals, show their screens, and send them simulated cards and keys.

@@ -1,13 +1,10 @@
 // Runs the terminals of this box. Each terminal has one session, which gets input from card readers and
 // keypads. Sessions are started and ended as the operator adds, changes and removes terminals.
+import type { Core } from "../../core.ts";
 import { withHiddenTitles } from "../../terminals/untitled-screen.ts";
-import type { Accounting } from "../../accounting.ts";
 import type { PrinterName, TerminalName } from "../../domain/ids.ts";
-import type { CutOff } from "../../domain/boxes/offline-status.ts";
 import { displayName, type Queue, type Terminal } from "../../domain/printers/printing.ts";
 import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
 import { createTerminal, type TerminalHandle } from "../../terminals/terminal.ts";
 import type { TerminalService } from "../../terminals/terminal-service-interface.ts";
 import type { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
@@ -15,14 +12,10 @@ import { drawTextScreen } from "../../terminals/text-screen.ts";
 import { currentPage, drawTwoLinePages } from "../../terminals/two-line-display.ts";
 import type { Terminals } from "./terminal-access.ts";
 
-export interface RunningTerminalsParts {
-  readonly accounting: Accounting;
+export interface RunningTerminalsParts
+  extends Pick<Core, "accounting" | "cutOff" | "clock" | "log" | "currency"> {
   readonly service: TerminalService;
-  readonly cutOff: CutOff;
   readonly monitor: Pick<PrinterMonitor, "follow">;
-  readonly clock: Clock;
-  readonly log: Log;
-  readonly currency: string;
   /** The site's time zone, for displaying times. */
   readonly zone: string;
   readonly visits: Pick<TerminalSessionLog, "begin">;

@@ -3,7 +3,7 @@
 import type { Core } from "../../core.ts";
 import type { Actor } from "../../domain/access/actor.ts";
 import type { TerminalName } from "../../domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
 import type { Outcome } from "../../state/commands.ts";
 
 /** Returns the token with which a screen signs in as the terminal's. Only its hash is stored. */
@@ -30,6 +30,6 @@ export async function removeScreen(
   by: Actor,
 ): Promise<Outcome<"remove-screen">> {
   const screen = accounting.query({ name: "screen", id });
-  if (screen?.terminal !== terminal) return refuse("no-such-thing", { kind: "screen", name: id });
+  if (screen?.terminal !== terminal) return notFound("screen", id);
   return accounting.execute({ name: "remove-screen", by, hash: screen.id });
 }

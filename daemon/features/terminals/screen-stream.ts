@@ -1,6 +1,6 @@
 // Streams a terminal's screen, each time it changes.
 import type { TerminalName } from "../../domain/ids.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, type Refusal } from "../../domain/refusal.ts";
 import type { TerminalsContext } from "./service.ts";
 
 /**
@@ -25,7 +25,7 @@ export function streamScreen(
   signal: AbortSignal,
 ): AsyncGenerator<string> | Refusal | undefined {
   if ((followerCounts.get(context.terminals) ?? 0) >= maxFollowers)
-    return refuse("bad-input", { field: "terminal", detail: "followers", n: maxFollowers });
+    return badInput("terminal", "followers", { n: maxFollowers });
   let wake = (): void => undefined;
   const stop = context.terminals.follow(terminal, () => wake());
   return stop && generateScreenLines(context, draw, signal, stop, (resolve) => (wake = resolve));

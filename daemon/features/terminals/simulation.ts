@@ -6,7 +6,7 @@ import type { Config } from "../../../config/index.ts";
 import type { Accounting } from "../../accounting.ts";
 
 import type { PrinterName } from "../../domain/ids.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { notFound, type Refusal } from "../../domain/refusal.ts";
 import type { Inspection } from "../../printing/documents/inspect/inspector-pool.ts";
 import type {
   PrintedSide,
@@ -52,7 +52,7 @@ export function createSimulation({
       }),
     setTrouble: async (name, trouble) => {
       const simulated = findSimulatedPrinter(name);
-      if (!simulated) return refuse("no-such-thing", { kind: "printer", name });
+      if (!simulated) return notFound("printer", name);
       simulated.setTrouble(trouble);
       await monitor.pollNow(name);
       return undefined;

@@ -5,7 +5,7 @@ import { defined } from "../../domain/defined.ts";
 import { type RowId, rowId, type TillName, takeBackCommandId } from "../../domain/ids.ts";
 import type { MoneyRow } from "../../domain/money/ledger.ts";
 import { money } from "../../domain/money/money.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import { payForms, type TillReceipt } from "../../domain/money/till.ts";
 import type { User } from "../../domain/people/user.ts";
 import { findNameByLogin } from "../../http/person-names.ts";
@@ -29,8 +29,8 @@ export async function handOutReceipt(
   const { accounting, mailer } = core;
   const paid = findPaymentReceipt(core, name, payment);
   const user = paid && accounting.query({ name: "user", id: paid.user });
-  if (!paid || !user) return refuse("no-such-thing", { kind: "receipt", name: payment });
-  if (mail && user.email === undefined) return refuse("bad-input", { field: "email", detail: "missing" });
+  if (!paid || !user) return notFound("receipt", payment);
+  if (mail && user.email === undefined) return badInput("email", "missing");
   if (mail && !mailer.isSetUp) return refuse("mail-failed", { detail: "mail-not-set-up" });
   if (mail && mailer.isFull) return refuse("mail-failed", { detail: "mail-full" });
   const handed = await accounting.execute({ name: "hand-out-receipt", by, till: name, payment });
@@ -127,6 +127,6 @@ export async function findReceipts(
     ({ id }) => !recent.some(({ row }) => row === id),
   );
   const receipts = [...recent, ...older.flatMap((row) => buildReceiptFromRow(core, row) ?? [])];
-  if (receipts.length === 0) return refuse("no-such-thing", { kind: "receipt", name: receipt });
+  if (receipts.length === 0) return notFound("receipt", receipt);
   return { receipts: receipts.map((each) => buildReceiptLine(core, each, found.state?.open?.first)) };
 }

@@ -2,7 +2,7 @@
 import type { Core } from "../../core.ts";
 import type { TillName } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import { addAmounts, noAmounts, sumAmounts } from "../../domain/money/till.ts";
 import { dayMs } from "../../domain/time-units.ts";
 
@@ -44,8 +44,7 @@ export async function explainShortage(
   by: Actor,
 ): Promise<{ done: true } | Refusal> {
   const { till, line } = shortage;
-  if (!core.accounting.query({ name: "till", till }))
-    return refuse("no-such-thing", { kind: "till", name: till });
+  if (!core.accounting.query({ name: "till", till })) return notFound("till", till);
   if (!core.books.tillDifferences(till).some((each) => each.line === line && each.amount < 0))
     return refuse("bad-input", { field: "line" });
   return core.accounting.execute({ name: "explain-till-shortage", by, ...shortage });

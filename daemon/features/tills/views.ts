@@ -4,7 +4,7 @@ import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { TillName } from "../../domain/ids.ts";
 import type { MoneyRow, TillRow } from "../../domain/money/ledger.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
 import {
   excessCashOf,
   newTillState,
@@ -15,7 +15,7 @@ import {
 import { say } from "../../words/index.ts";
 import type { TillLineView, TillReceiptView, TillView } from "./routes.ts";
 
-export const refuseUnknownTill = (name: TillName): Refusal => refuse("no-such-thing", { kind: "till", name });
+export const refuseUnknownTill = (name: TillName): Refusal => notFound("till", name);
 
 export const tillTitleOf = ({ accounting, config }: Core, name: TillName): string =>
   accounting.query({ name: "till", till: name })?.till.title || say(config.language, "till.reason", { name });

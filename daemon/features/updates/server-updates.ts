@@ -1,10 +1,11 @@
 // Installs updates from the site's own server at night. Boxes take turns, so that the rest of the cluster
 // keeps printing.
+import type { Core } from "../../core.ts";
 import type { BoxRecord } from "../../domain/boxes/box.ts";
 import type { BoxId } from "../../domain/ids.ts";
 import { isRefusal } from "../../domain/refusal.ts";
-import { type Clock, localHourAndWeekday } from "../../runtime/clock.ts";
-import { type Log, stripUrlCredentials } from "../../runtime/log.ts";
+import { localHourAndWeekday } from "../../runtime/clock.ts";
+import { stripUrlCredentials } from "../../runtime/log.ts";
 import type { HttpClient } from "../../runtime/outgoing/http-client.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import { maxUpdateHeaderBytes, parseUnverifiedHeader } from "../../update-format/bundle.ts";
@@ -13,17 +14,12 @@ import type { Updates } from "./updates.ts";
 
 type Member = Pick<BoxRecord, "id" | "role">;
 
-export interface ServerUpdateParts {
+export interface ServerUpdateParts extends Pick<Core, "box" | "zone" | "http" | "clock" | "log"> {
   /** The URL of the update file, or undefined if no update server is configured. */
   readonly address: () => string | undefined;
   readonly updates: Updates;
-  readonly box: BoxId;
   /** All boxes of the cluster, this one among them. */
   readonly boxes: () => readonly Member[];
-  readonly zone: string;
-  readonly http: HttpClient;
-  readonly clock: Clock;
-  readonly log: Log;
 }
 
 const checkIntervalMs = 5 * 60_000;

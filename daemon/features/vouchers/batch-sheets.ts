@@ -1,6 +1,6 @@
 // Renders a batch of vouchers as a PDF of cards.
 import { defined } from "../../domain/defined.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { notFound, type Refusal } from "../../domain/refusal.ts";
 import { formatVoucherCode } from "../../domain/money/voucher-code.ts";
 import type { FileAnswer } from "../../http/handler.ts";
 import { mapInTurns } from "../../runtime/event-loop.ts";
@@ -19,8 +19,7 @@ export async function printBatch(
   language: Language,
 ): Promise<FileAnswer | Refusal> {
   const batch = context.accounting.query({ name: "voucher-batch", batch: name });
-  if (!batch || batch.imported || batch.amount === undefined)
-    return refuse("no-such-thing", { kind: "vouchers", name });
+  if (!batch || batch.imported || batch.amount === undefined) return notFound("vouchers", name);
   const { id, title, amount, count, endsAt } = batch;
   const codes = await mapInTurns(await deriveVoucherCodes(context.secrets, id, count), formatVoucherCode);
   const letterhead = context.accounting.query({ name: "letterhead" }) ?? { name: context.config.box.name };

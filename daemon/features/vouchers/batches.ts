@@ -4,7 +4,7 @@ import type { CreditOrigin, NewCreditOrigin } from "../../domain/money/credit-or
 import { defined } from "../../domain/defined.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
 import { type Money, money } from "../../domain/money/money.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
 import { dayMs } from "../../domain/time-units.ts";
 import { maxVouchersPerCommand, type VoucherBatch } from "../../domain/money/voucher.ts";
 import { beginningOf, dayAt } from "../../runtime/days.ts";
@@ -82,8 +82,7 @@ export async function createBatch(
   { title, amount, count, endsAt, creditAs }: BatchOptions,
   by: Actor,
 ): Promise<{ batch: VoucherBatch; codes: string[] } | Refusal> {
-  if (endsAt !== undefined && endsAt <= core.clock.now())
-    return refuse("bad-input", { field: "endsAt", detail: "past" });
+  if (endsAt !== undefined && endsAt <= core.clock.now()) return badInput("endsAt", "past");
   const id = uuidv7(core.clock.now(), core.random);
   const codes = await deriveVoucherCodes(core.secrets, id, count);
   const made = await addBatch(

@@ -1,10 +1,11 @@
 // Parses a file of vouchers and compares it with the existing ones, without changing anything.
 import type { Accounting } from "../../accounting.ts";
+import type { Core } from "../../core.ts";
 import { dateAt } from "../../domain/calendar.ts";
 import { type Money, money } from "../../domain/money/money.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, type Refusal } from "../../domain/refusal.ts";
 import { maxVouchersPerBatch } from "../../domain/money/voucher.ts";
-import type { Clock } from "../../runtime/clock.ts";
+import { sumBy } from "../../domain/sum.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";
 import type { ImportTable, RefusedCell } from "../../runtime/sheets/table.ts";
@@ -18,12 +19,9 @@ import {
 import type { VoucherField } from "./voucher-fields.ts";
 import { mapInTurns } from "../../runtime/event-loop.ts";
 
-interface VoucherImportParts {
+interface VoucherImportParts extends Pick<Core, "clock" | "currency" | "zone"> {
   readonly accounting: Pick<Accounting, "query">;
   readonly secrets: Pick<Secrets, "mac">;
-  readonly clock: Clock;
-  readonly currency: string;
-  readonly zone: string;
 }
 
 export interface VoucherPlan {
@@ -40,10 +38,10 @@ export async function planVoucherImport(
   choices: Omit<VoucherChoices, "currency" | "today">,
 ): Promise<VoucherPlan | Refusal> {
   const rows = await readSheetInWorker(file, clock);
-  if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
+  if (typeof rows === "string") return badInput("file", `list-${rows}`);
   const list = await readVoucherList(rows, { ...choices, currency, today: dateAt(clock.now(), zone) });
   if (list.cards.length > maxVouchersPerBatch)
-    return refuse("bad-input", { field: "vouchers", detail: "too-many", n: maxVouchersPerBatch });
+    return badInput("vouchers", "too-many", { n: maxVouchersPerBatch });
   const areKnown = await mapInTurns(list.cards, ({ code }) =>
     accounting.query({ name: "has-voucher", voucher: voucherIndex(secrets, code) }),
   );
@@ -53,6 +51,6 @@ export async function planVoucherImport(
     ...list.refused,
     ...[...known].map(({ row }) => ({ row, why: "known", what: "" }) as const),
   ];
-  const total = money(cards.reduce((sum, { amount }) => sum + amount, 0));
+  const total = money(sumBy(cards, ({ amount }) => amount));
   return { table: list.table, cards, total, refused: refused.toSorted((a, b) => a.row - b.row) };
 }

@@ -9,7 +9,7 @@ import type { LongWork } from "../../domain/long-work.ts";
 import { everyActivity, type UnitKind } from "../../domain/people/organisational-unit.ts";
 import { type BudgetOwner, budgetAccount, isSameBudget, namesBudget } from "../../domain/limits/purse.ts";
 import { spanAt } from "../../domain/limits/quota.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
 import { foldForSearch, splitSearchWords } from "../../domain/search-text.ts";
 import { describeBudgets } from "../../http/budget-standings.ts";
 import { noSuchUser } from "../../http/find-user.ts";
@@ -40,7 +40,7 @@ function findBudget(core: Core, owner: BudgetOwner, head: UserId | undefined): B
   const standing = core.accounting.query({ name: "budget", owner });
   return standing && (head === undefined || isLedBy(core, standing, head))
     ? standing
-    : refuse("no-such-thing", { kind: "budget", name: owner.name });
+    : notFound("budget", owner.name);
 }
 
 function listMembers(

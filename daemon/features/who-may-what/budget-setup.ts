@@ -6,7 +6,7 @@ import { defined } from "../../domain/defined.ts";
 import type { CommandId } from "../../domain/ids.ts";
 import type { Money } from "../../domain/money/money.ts";
 import { type BudgetOwner, isSameBudget, toBudgetName } from "../../domain/limits/purse.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
 import type { Call } from "../../http/handler.ts";
 import { say } from "../../words/index.ts";
 import type { BudgetView, budgetRoutes } from "./routes/budgets.ts";
@@ -43,9 +43,7 @@ export function toBudgetView({ accounting }: Core, standing: BudgetStanding): Bu
 
 export function showBudget(core: Core, owner: BudgetOwner): BudgetView | Refusal {
   const standing = core.accounting.query({ name: "budget", owner });
-  return standing
-    ? toBudgetView(core, standing)
-    : refuse("no-such-thing", { kind: "budget", name: owner.name });
+  return standing ? toBudgetView(core, standing) : notFound("budget", owner.name);
 }
 
 /** Finds a department or an activity, whatever capitals and accents were typed. */
@@ -93,7 +91,7 @@ export async function allocate(
 ): Promise<{ balance: Money } | Refusal> {
   const owner =
     core.accounting.query({ name: "budget", owner: typed })?.budget.owner ?? findOwner(core, typed);
-  if (!owner) return refuse("no-such-thing", { kind: "budget", name: typed.name });
+  if (!owner) return notFound("budget", typed.name);
   return core.accounting.execute({ name: "allocate-budget", owner, ...allocation });
 }
 

@@ -3,7 +3,7 @@ import type { Core } from "../../core.ts";
 import type { Actor } from "../../domain/access/actor.ts";
 import { defined } from "../../domain/defined.ts";
 import type { QuotaOwner } from "../../domain/limits/quota.ts";
-import { refuse } from "../../domain/refusal.ts";
+import { badInput, notFound, refuse } from "../../domain/refusal.ts";
 import type { Call } from "../../http/handler.ts";
 import type { Outcome } from "../../state/commands.ts";
 import { neverRightsFrom } from "../../state/feature-levels.ts";
@@ -59,7 +59,7 @@ export async function saveRight(
   const { printer, printers, printerGroup: typed, ...rest } = change;
   if (printers) {
     if (printer !== undefined || typed !== undefined)
-      return refuse("bad-input", { field: "printers", detail: "alone", name: "printer, printerGroup" });
+      return badInput("printers", "alone", { name: "printer, printerGroup" });
     return core.accounting.execute({
       name: "set-right-at-printers",
       by,
@@ -69,8 +69,7 @@ export async function saveRight(
     });
   }
   const printerGroup = typed === undefined ? undefined : findPrinterGroup(core, typed);
-  if (typed !== undefined && printerGroup === undefined)
-    return refuse("no-such-thing", { kind: "printer-group", name: typed });
+  if (typed !== undefined && printerGroup === undefined) return notFound("printer-group", typed);
   // A box of an older version, if it decided this command, would drop the value without a word.
   if (
     Object.values(rest.ticks).includes("never") &&

@@ -4,7 +4,7 @@ import type { Actor } from "../../domain/access/actor.ts";
 import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
 import type { OwnedPayerSetting, PayerOwner } from "../../domain/limits/purse.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
 import { withUser } from "../../http/find-user.ts";
 import type { Call } from "../../http/handler.ts";
 import type { PayerView, PursesView, payerRoutes } from "./routes/payers.ts";
@@ -50,7 +50,7 @@ export function showPurses(
   query: { readonly activity?: string; readonly search?: string },
 ): PursesView | Refusal {
   const found = accounting.query({ name: "purses", user, ...query });
-  if (!found) return refuse("no-such-thing", { kind: "user", name: user });
+  if (!found) return notFound("user", user);
   const { purse, because, group } = found.preset;
   return {
     preset: purse,

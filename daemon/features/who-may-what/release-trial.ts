@@ -2,7 +2,7 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { Quote } from "../../domain/jobs/price.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, notFound, type Refusal } from "../../domain/refusal.ts";
 import {
   type Explanation,
   type ReleaseStep,
@@ -27,17 +27,15 @@ export function tryRelease(
   const { accounting } = core;
   const { login: _login, printer, queue, at, ...document } = request;
   const { pages, colorPages, activity } = document;
-  if (colorPages > pages) return refuse("bad-input", { field: "colorPages", detail: "too-big", n: pages });
-  if (queue !== undefined && !accounting.query({ name: "queue", queue }))
-    return refuse("no-such-thing", { kind: "queue", name: queue });
-  if (activity !== undefined && !mayUseActivity(core, user, activity))
-    return refuse("no-such-thing", { kind: "activity", name: activity });
+  if (colorPages > pages) return badInput("colorPages", "too-big", { n: pages });
+  if (queue !== undefined && !accounting.query({ name: "queue", queue })) return notFound("queue", queue);
+  if (activity !== undefined && !mayUseActivity(core, user, activity)) return notFound("activity", activity);
   const answer =
     accounting.query({ name: "printer", printer }) &&
     accounting.query({ name: "try-release", user: user.id, printer, document, ...defined({ queue, at }) });
   return answer
     ? { ...toTrialView(core, answer, language), ...defined({ queue: answer.queue }) }
-    : refuse("no-such-thing", { kind: "printer", name: printer });
+    : notFound("printer", printer);
 }
 
 const mayUseActivity = ({ accounting }: Core, { id }: User, activity: string): boolean =>

@@ -5,7 +5,7 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { Core } from "../../core.ts";
 import { isAwaitingApproval, type LargeAct } from "../../domain/access/approval.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import type { Browser } from "../cookies-and-csrf.ts";
 import { type Call, type HandlerTable, toEndpoint } from "../handler.ts";
@@ -68,7 +68,7 @@ export async function executeApprovedActs(core: Core, handlers: HandlerTable): P
 async function executeAct(core: Core, handlers: HandlerTable, act: LargeAct): Promise<object | Refusal> {
   // An uploaded file can be read only once, so measuring takes a copy of its own.
   const [measured, stored] = await Promise.all([loadStoredAct(core, act.id), loadStoredAct(core, act.id)]);
-  if (!measured || !stored) return refuse("no-such-thing", { kind: "large-act", name: act.id });
+  if (!measured || !stored) return notFound("large-act", act.id);
   const { handle, measure } = toEndpoint(handlers[stored.name]!);
   await core.catchUp();
   const refused = recheckApprovedAct(core, act, stored, await measure?.(core, toCall(measured)));

@@ -6,6 +6,7 @@ import type { LargeAct } from "../../domain/access/approval.ts";
 import { defined } from "../../domain/defined.ts";
 import { type Money, money } from "../../domain/money/money.ts";
 import type { Refusal } from "../../domain/refusal.ts";
+import { sumAll } from "../../domain/sum.ts";
 
 export interface ActSize extends Pick<LargeAct, "kind" | "people" | "amount" | "user" | "rule" | "subject"> {
   /** The request lets somebody print without credit, which is more than any amount. */
@@ -35,5 +36,4 @@ export const userCreditSize = ({ accounting }: Core, login: string, amount: Mone
   ...defined({ user: accounting.query({ name: "user-by-login", login })?.id }),
 });
 
-export const sumMoney = (amounts: readonly number[]): Money =>
-  money(amounts.reduce((sum, amount) => sum + amount, 0));
+export const sumMoney = (amounts: readonly number[]): Money => money(sumAll(amounts));

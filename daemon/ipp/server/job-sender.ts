@@ -64,7 +64,7 @@ export const callerOf = ({ connection, named, proven, tokenHash }: Call): Caller
   address: connection.address,
   named,
   ...(proven === undefined ? {} : { user: proven.id }),
-  ...(tokenHash === undefined ? {} : { tokenHash }),
+  ...defined({ tokenHash }),
 });
 
 /** Says whether the caller of a request may see and change a job. */

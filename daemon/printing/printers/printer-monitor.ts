@@ -10,7 +10,7 @@ import type { PaperLevel } from "../../domain/printers/paper-level.ts";
 import type { Capabilities } from "../../domain/printers/printer-capabilities.ts";
 import type { Supply } from "../../domain/printers/printer-supply.ts";
 import { deviceOf, type Printer, type SnmpReader } from "../../domain/printers/printing.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { authorityOf } from "../../ipp-protocol/client.ts";
 import { Fault, isFault, type PrinterTrouble } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
@@ -140,9 +140,7 @@ export class PrinterMonitor {
   refuses(uri: string): Refusal | undefined {
     const device = openPrinter(uri, this.#deps);
     if (isRefusal(device)) return device;
-    return isHostBased(uri, this.#deps.usb)
-      ? refuse("bad-input", { field: "uri", detail: "needs-driver" })
-      : undefined;
+    return isHostBased(uri, this.#deps.usb) ? badInput("uri", "needs-driver") : undefined;
   }
 
   /**

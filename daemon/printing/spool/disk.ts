@@ -16,6 +16,7 @@ import {
 import { join } from "node:path";
 import { promisify } from "node:util";
 import type { JobId } from "../../domain/ids.ts";
+import { sumBy } from "../../domain/sum.ts";
 import { Fault } from "../../runtime/faults.ts";
 import { keyPlace } from "./format.ts";
 
@@ -72,7 +73,7 @@ export function diskFault(error: unknown, operation: string): Fault {
  * filling up.
  */
 export async function writeAll(file: Descriptor, pieces: readonly Buffer[], offset: number): Promise<number> {
-  const length = pieces.reduce((sum, piece) => sum + piece.length, 0);
+  const length = sumBy(pieces, (piece) => piece.length);
   let { bytesWritten: done } = await writeOnce(file, pieces, offset);
   while (done < length)
     done += (await writeOnce(file, [Buffer.concat(pieces).subarray(done)], offset + done)).bytesWritten;
@@ -81,7 +82,7 @@ export async function writeAll(file: Descriptor, pieces: readonly Buffer[], offs
 
 /** Writes all pieces at an offset synchronously, for a worker thread that may block. */
 export function writeAllSync(file: Descriptor, pieces: readonly Buffer[], offset: number): number {
-  const length = pieces.reduce((sum, piece) => sum + piece.length, 0);
+  const length = sumBy(pieces, (piece) => piece.length);
   let done = writevSync(file, pieces, offset);
   while (done < length) done += writevSync(file, [Buffer.concat(pieces).subarray(done)], offset + done);
   return length;

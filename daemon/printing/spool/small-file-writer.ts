@@ -5,6 +5,7 @@
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import { assert } from "../../domain/bug.ts";
+import { sumBy } from "../../domain/sum.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { Fault } from "../../runtime/faults.ts";
 import type { SpoolKeys } from "./format.ts";
@@ -60,7 +61,7 @@ export class SmallFileWriter {
    * if the file exists. A failure may leave a file behind.
    */
   write(header: PendingDocument["header"], chunks: readonly Uint8Array[]): Promise<StoredFile> {
-    const length = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
+    const length = sumBy(chunks, (chunk) => chunk.length);
     assert(length <= sharedBufferBytes, "only small documents are handed over");
     return new Promise((resolve, reject) => {
       this.#waiting.push({ header, chunks, length, resolve, reject });

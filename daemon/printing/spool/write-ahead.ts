@@ -12,6 +12,7 @@ import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { assert } from "../../domain/bug.ts";
 import type { JobId } from "../../domain/ids.ts";
+import { sumBy } from "../../domain/sum.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Random } from "../../runtime/random.ts";
 import { type Descriptor, datasync, isMissing, jobFile, sync, withFile, writeAllSync } from "./disk.ts";
@@ -234,13 +235,13 @@ const emptyPage = Buffer.alloc(pageBytes);
 
 /** Pads a batch with zeros. To write only a part of a page, the kernel may have to read it from the disk. */
 function fillLastPage(pieces: readonly Buffer[]): Buffer[] {
-  const bytes = pieces.reduce((sum, piece) => sum + piece.length, 0);
+  const bytes = sumBy(pieces, (piece) => piece.length);
   return [...pieces, emptyPage.subarray(0, nextPage(bytes) - bytes)];
 }
 
 function toLoggedDocument({ id, pieces: [slot, ...rest] }: JobFile): LoggedDocument {
   assert(slot?.length === slotBytes, "a file begins with its slot");
-  const bytes = rest.reduce((sum, piece) => sum + piece.length, 0);
+  const bytes = sumBy(rest, (piece) => piece.length);
   return { id, slot: slot.toString("base64"), bytes, sum: rest.reduce((sum, piece) => crc32(piece, sum), 0) };
 }
 

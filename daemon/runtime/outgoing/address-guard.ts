@@ -6,7 +6,7 @@ import { existsSync } from "node:fs";
 import { BlockList, isIP } from "node:net";
 import { networkInterfaces } from "node:os";
 import { dirname, resolve, sep } from "node:path";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { badInput, type Refusal } from "../../domain/refusal.ts";
 
 /**
  * The only allowed ports below 1024, where system services listen. 35 is used by old print servers (CUPS
@@ -133,9 +133,9 @@ export function checkFolderAddress(uri: string, data: string): Refusal | undefin
   const inside = ["secrets", "spool", "store"].some((name) =>
     `${folder}${sep}`.startsWith(`${resolve(data, name)}${sep}`),
   );
-  if (inside || folder === resolve(data)) return refuse("bad-input", { field: "uri", detail: "own-data" });
+  if (inside || folder === resolve(data)) return badInput("uri", "own-data");
   // A folder printer creates its own directory, but not its parents.
   return existsSync(dirname(folder))
     ? undefined
-    : refuse("bad-input", { field: "uri", detail: "no-directory", directory: dirname(folder) });
+    : badInput("uri", "no-directory", { directory: dirname(folder) });
 }

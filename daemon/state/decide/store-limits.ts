@@ -1,5 +1,6 @@
 // Refuses a command whose transaction the store would not take, so that its sender gets a sentence.
 import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { sumBy } from "../../domain/sum.ts";
 import { keys } from "../keys.ts";
 import { mayBeLong } from "../long-records.ts";
 import { hasTables } from "../tables.ts";
@@ -26,8 +27,7 @@ const encoder = new TextEncoder();
 
 /** A UTF-16 unit takes three bytes at most, so short texts pass without being encoded. */
 function exceedsBytes(texts: readonly string[], limit: number): boolean {
-  const sum = (measure: (text: string) => number): number =>
-    texts.reduce((total, text) => total + measure(text), 0);
+  const sum = (measure: (text: string) => number): number => sumBy(texts, measure);
   return sum((text) => 3 * text.length) > limit && sum((text) => encoder.encode(text).length) > limit;
 }
 

@@ -36,7 +36,7 @@ export const nextVersionChanges: readonly Replacement[] = [
   "place-printer": {
     decide: ({ printer, place }, view) => {
       const before = view.get(keys.printer(printer));
-      if (!before) return refuse("no-such-thing", { kind: "printer", name: printer });
+      if (!before) return notFound("printer", printer);
       view.put(keys.printer(printer), { ...before, place } as never);
       return { done: true };
     },

@@ -9,7 +9,7 @@ import { type RestoredBackup, type RestoreInput, recoveryKeyPath } from "../../.
 import { defined } from "../../../domain/defined.ts";
 import { errorMessage } from "../../../domain/error-message.ts";
 import type { BoxId, CommandId } from "../../../domain/ids.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { RestoreDecision, RestoreRequest } from "../../../start-up/restart-state.ts";
 import { makeDirectory } from "../../../runtime/files.ts";
 import type { Log } from "../../../runtime/log.ts";
@@ -84,8 +84,7 @@ export async function restoreBox<Store extends RestoredStore>(
       ...(lost === 0 ? {} : { lost: { rows: lost, in: replacedFolder } }),
     };
   } catch (error) {
-    if (error instanceof UnusableBackup && error.flaw === "no-backup")
-      return refuse("bad-input", { field: "file", detail: error.flaw });
+    if (error instanceof UnusableBackup && error.flaw === "no-backup") return badInput("file", error.flaw);
     if (error instanceof UnusableBackup && passphraseFlaws.has(error.flaw))
       return refuse("backup-unusable", { detail: error.flaw });
     throw error;

@@ -1,6 +1,7 @@
 // Parses the per-user counters exported by a copier's web page or its manufacturer's fleet tool. Pure.
 import { defined } from "../../../domain/defined.ts";
 import type { LongWork } from "../../../domain/long-work.ts";
+import { sumAll } from "../../../domain/sum.ts";
 import type { Counts } from "../counts.ts";
 import { type CounterHeader, type HeaderColor, parseCounterHeader } from "./headers.ts";
 import type { CodeMaker } from "./maker-interface.ts";
@@ -106,7 +107,7 @@ function computeCounts(columns: readonly Column[], valueAt: (place: number) => n
 /** Adds up the defined values. Returns undefined if there are none. */
 function sum(values: readonly (number | undefined)[]): number | undefined {
   const known = values.filter((value) => value !== undefined);
-  return known.length === 0 ? undefined : known.reduce((total, value) => total + value, 0);
+  return known.length === 0 ? undefined : sumAll(known);
 }
 
 /**

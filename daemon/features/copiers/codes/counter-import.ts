@@ -5,7 +5,7 @@ import type { Copier } from "../../../domain/printers/copier.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/money/ledger.ts";
-import { isRefusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, isRefusal, refuse } from "../../../domain/refusal.ts";
 import { finishInTurns, mapInTurns } from "../../../runtime/event-loop.ts";
 import type { CopierPoint } from "../copier-controller.ts";
 import { counterFeaturesOf } from "../counts.ts";
@@ -67,7 +67,7 @@ export async function importCounters(
 ) {
   const maker = findCodeMaker(copier.profile);
   const file = await finishInTurns(readCounterFile(rows, maker));
-  if (!file || file.rows.length === 0) return refuse("bad-input", { field: "file", detail: "no-counters" });
+  if (!file || file.rows.length === 0) return badInput("file", "no-counters");
   // Include users who have left or may no longer copy, because their earlier pages still count.
   const owners = new Map<string, UserId>();
   for await (const users of userBatches(core))

@@ -1,25 +1,22 @@
 // Records in the replicated state which counters were detected on a copier, so that every box can show them
 // and book scans accordingly.
 import type { Accounting } from "../../../accounting.ts";
+import type { Core } from "../../../core.ts";
 import type { Copier, FoundCounters } from "../../../domain/printers/copier.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { Actor } from "../../../domain/money/ledger.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import type { Log } from "../../../runtime/log.ts";
 import { type Counts, counterFeaturesOf } from "../counts.ts";
 import type { CopierMaker } from "../makers/maker-interface.ts";
 import { findLayoutByName, findMakerByName } from "../makers/registry.ts";
 import { standardMaker } from "../makers/standard.ts";
 import type { CopierMeter } from "./meter-interface.ts";
 
-interface ReportingParts {
+interface ReportingParts extends Pick<Core, "clock" | "log"> {
   readonly copier: Copier;
   readonly accounting: Pick<Accounting, "execute">;
   readonly by: Actor;
   readonly proposeMaker: (signal: AbortSignal) => Promise<CopierMaker>;
-  readonly clock: Clock;
-  readonly log: Log;
 }
 
 /**

@@ -1,5 +1,6 @@
 // Reads a copier's counters over SNMP using its manufacturer's profile, and detects which profile fits a
 // machine.
+import { sumAll } from "../../../domain/sum.ts";
 import type { SnmpDeps } from "../../../printing/printers/snmp/connection.ts";
 import { mibColumns, type PrinterState, readState } from "../../../printing/printers/snmp/mib.ts";
 import { Fault } from "../../../runtime/faults.ts";
@@ -116,8 +117,7 @@ export async function sumCounters<Name extends string>(
   const sums: Partial<Record<Name, number>> = {};
   for (const [counter, instances] of places) {
     const answers = instances?.flatMap((instance) => values.get(instance) ?? []) ?? [];
-    if (answers.length > 0 || instances?.length === 0)
-      sums[counter] = answers.reduce((sum, each) => sum + each, 0);
+    if (answers.length > 0 || instances?.length === 0) sums[counter] = sumAll(answers);
   }
   return sums;
 }

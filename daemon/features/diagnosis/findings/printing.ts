@@ -6,6 +6,7 @@ import type { PrinterName } from "../../../domain/ids.ts";
 import { money } from "../../../domain/money/money.ts";
 import type { Supply } from "../../../domain/printers/printer-supply.ts";
 import { countingOf, type Printer } from "../../../domain/printers/printing.ts";
+import { sumBy } from "../../../domain/sum.ts";
 import { printerDisplayName } from "../../../http/printer-titles.ts";
 import { formatCount, formatMoney } from "../../../words/format.ts";
 import { fill, type Language } from "../../../words/say.ts";
@@ -210,7 +211,7 @@ export async function checkUnexplainedPages(
   const found = await listUnexplainedTotals(context);
   const [worst] = found;
   if (worst === undefined) return [];
-  const sum = (field: "pages" | "amount"): number => found.reduce((total, each) => total + each[field], 0);
+  const sum = (field: "pages" | "amount"): number => sumBy(found, (each) => each[field]);
   const titleOf = (printer: string): string => printerDisplayName(context, printer as PrinterName);
   const shownNames = found
     .slice(0, maxNamesShown)

@@ -3,6 +3,7 @@ import type { IdentityProvider } from "../../../domain/access/identity-provider.
 import { money } from "../../../domain/money/money.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { Source } from "../../../domain/people/user-source.ts";
+import { sumBy } from "../../../domain/sum.ts";
 import { finishInTurns } from "../../../runtime/event-loop.ts";
 import { formatCount, formatMoney } from "../../../words/format.ts";
 import { formatRecent } from "../../../words/recent.ts";
@@ -161,7 +162,7 @@ export const vouchers: ServiceEntry = {
   isOn: ({ accounting }) => accounting.query({ name: "has-voucher-batches" }),
   async listFacts({ accounting, currency }, language) {
     const batches = await finishInTurns(accounting.query({ name: "voucher-batches" }));
-    const sum = (field: "used" | "open"): number => batches.reduce((total, each) => total + each[field], 0);
+    const sum = (field: "used" | "open"): number => sumBy(batches, (each) => each[field]);
     return [
       ["service.fact.batches", formatCount(language, batches.length)],
       ["service.fact.redeemed", formatCount(language, sum("used"))],

@@ -3,7 +3,7 @@ import type { Actor } from "../../../domain/access/actor.ts";
 import { keyPrefix } from "../../../domain/access/api-key.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { SourceName } from "../../../domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal } from "../../../domain/refusal.ts";
 import type { Source } from "../../../domain/people/user-source.ts";
 import { publicOrigin } from "../../network/index.ts";
 import type { SourceView } from "../routes/sources.ts";
@@ -64,7 +64,7 @@ export async function samplePushed(
   unsaved: ScimOptions | undefined,
 ): Promise<PushedSample | Refusal> {
   const source = context.accounting.query({ name: "source", source: name });
-  if (source?.kind !== "scim") return refuse("no-such-thing", { kind: "source", name });
+  if (source?.kind !== "scim") return notFound("source", name);
   const options = unsaved ?? scimOptions.parse(source.options);
   const records = new ScimRecords(context, name);
   const [map, groupsOf] = [createScimMapper(options), await loadGroups(records)];

@@ -1,21 +1,17 @@
 // Starts a source's run soon after a push, and deletes pushed records that serve nothing any more.
+import type { Core } from "../../../core.ts";
 import type { Actor } from "../../../domain/access/actor.ts";
-import type { BoxId, SourceName } from "../../../domain/ids.ts";
+import type { SourceName } from "../../../domain/ids.ts";
 import { type ScimResource, scimTypes } from "../../../domain/people/scim.ts";
 import { hourMs, minuteMs } from "../../../domain/time-units.ts";
 import type { Source } from "../../../domain/people/user-source.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import type { Log } from "../../../runtime/log.ts";
 import { runEvery } from "../../../runtime/periodic-tasks.ts";
 import { forEachConcurrently } from "../../lists/index.ts";
 import { deriveUserId } from "../sources/person-id.ts";
 import { hasUnappliedPushes } from "./scim-reader.ts";
 import { inBatches, ScimRecords, type ScimState } from "./scim-records.ts";
 
-interface UpkeepParts extends ScimState {
-  readonly box: BoxId;
-  readonly clock: Clock;
-  readonly log: Log;
+interface UpkeepParts extends ScimState, Pick<Core, "box" | "clock" | "log"> {
   readonly sources: { runDue(only: SourceName): Promise<void> };
 }
 

@@ -2,7 +2,7 @@
 // them back.
 import { Readable } from "node:stream";
 import { type ErasedPeople, plainWord } from "../../../books/index.ts";
-import type { Log } from "../../../runtime/log.ts";
+import type { Core } from "../../../core.ts";
 import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
 import { rowsInTurns } from "../../../runtime/sheets/rows-in-turns.ts";
 import { readListSheet } from "../../lists/index.ts";
@@ -13,10 +13,7 @@ import { toListChoices } from "./list-reader.ts";
 import type { RowIdDeps } from "./list-row-ids.ts";
 import { isSourceProblem } from "./source-problem.ts";
 
-interface ListEraserParts extends RowIdDeps {
-  readonly log: Log;
-  readonly currency: string;
-}
+interface ListEraserParts extends RowIdDeps, Pick<Core, "log" | "currency"> {}
 
 type Cells = SheetRow["cells"];
 

@@ -1,11 +1,11 @@
 // Gives each row of a synchronised list its login and the id by which later runs know the person.
 import type { Accounting } from "../../../accounting.ts";
+import type { Core } from "../../../core.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { SourceName } from "../../../domain/ids.ts";
 import { normalizeLogin } from "../../../domain/people/login.ts";
 import type { User } from "../../../domain/people/user.ts";
 import type { SyncedFields } from "../../../domain/people/user-source.ts";
-import type { Clock } from "../../../runtime/clock.ts";
 import { inTurns } from "../../../runtime/event-loop.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
 import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
@@ -21,11 +21,9 @@ import {
 } from "../../lists/index.ts";
 import type { KnownUsers } from "./known-users.ts";
 
-export interface RowIdDeps {
+export interface RowIdDeps extends Pick<Core, "clock" | "zone"> {
   readonly accounting: Pick<Accounting, "query">;
   readonly secrets: Pick<Secrets, "mac">;
-  readonly clock: Clock;
-  readonly zone: string;
 }
 
 type Known = KnownUsers["known"];

@@ -1,14 +1,11 @@
 // Tells the cluster that a long synchronisation is still going on. One that falls silent counts as interrupted.
 import type { Accounting } from "../../../accounting.ts";
+import type { Core } from "../../../core.ts";
 import { minuteMs } from "../../../domain/time-units.ts";
 import type { SourceRun } from "../../../domain/people/user-source.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import type { Log } from "../../../runtime/log.ts";
 
-interface HeartbeatParts {
+interface HeartbeatParts extends Pick<Core, "clock" | "log"> {
   readonly accounting: Pick<Accounting, "execute">;
-  readonly clock: Clock;
-  readonly log: Log;
 }
 
 /** Several signs of life may get lost before the run's 15 minutes of silence are over. */

@@ -1,8 +1,8 @@
 // Opens a source of users for reading, page by page.
 import { Readable } from "node:stream";
+import type { Core } from "../../../core.ts";
 import type { Actor } from "../../../domain/access/actor.ts";
 import type { Source } from "../../../domain/people/user-source.ts";
-import type { HttpClient } from "../../../runtime/outgoing/http-client.ts";
 import { openPushed } from "../scim/scim-reader.ts";
 import { recallSender } from "../../lists/index.ts";
 import { cloudOptions } from "./clouds/cloud-settings.ts";
@@ -16,11 +16,9 @@ import { isSourceProblem, type SourceProblem } from "./source-problem.ts";
 import { unsealSource } from "./source-secrets.ts";
 import type { SyncWriteDeps } from "./sync-writes.ts";
 
-export interface OpeningDeps extends SyncWriteDeps {
-  readonly http: HttpClient;
+export interface OpeningDeps extends SyncWriteDeps, Pick<Core, "http" | "currency"> {
   /** Time zone of the site. */
   readonly zone: string;
-  readonly currency: string;
 }
 
 export interface OpenSource {

@@ -4,6 +4,7 @@
 import type { UserId } from "../../../domain/ids.ts";
 import type { LongWork } from "../../../domain/long-work.ts";
 import type { SourceRun } from "../../../domain/people/user-source.ts";
+import { sumBy } from "../../../domain/sum.ts";
 import type { CheckedPerson, FoundPerson, PersonProblem } from "./source-person.ts";
 
 /** A user whom an earlier synchronisation imported from this directory or list. */
@@ -108,7 +109,7 @@ export class SourceComparison {
 export const displayNameOf = ({ person }: ChangedPerson): string => person.fields.name || person.login;
 
 export const countPresent = (known: ReadonlyMap<string, KnownPerson>): number =>
-  known.values().reduce((sum, { isGone }) => sum + (isGone ? 0 : 1), 0);
+  sumBy(known.values(), ({ isGone }) => (isGone ? 0 : 1));
 
 const minLeaverLimit = 50;
 const leaverLimitShare = 0.1;
@@ -119,7 +120,7 @@ const leaverLimitShare = 0.1;
  * as one that loses 5,000 at once.
  */
 export function hasTooManyLeavers(leavers: number, people: number, before: SourceRun["left"] = []): boolean {
-  const recentLeavers = before.reduce((sum, { people: left }) => sum + left, 0);
+  const recentLeavers = sumBy(before, ({ people: left }) => left);
   return (
     leavers > 0 &&
     recentLeavers + leavers >

@@ -1,11 +1,12 @@
 // Synchronises users from directories and list files: on schedule, on request, or as a preview. Users are
 // written in small batches, so that printing and web requests are not held up.
 import type { ErasedPeople } from "../../../books/index.ts";
+import type { Core } from "../../../core.ts";
 import type { Actor } from "../../../domain/access/actor.ts";
 import { defined } from "../../../domain/defined.ts";
-import type { BoxId, SourceName } from "../../../domain/ids.ts";
+import type { SourceName } from "../../../domain/ids.ts";
 import type { Money } from "../../../domain/money/money.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import {
   listsEverybody,
   type RunCounts,
@@ -14,7 +15,6 @@ import {
   type SourceRun,
 } from "../../../domain/people/user-source.ts";
 import { finishInTurns, inTurns } from "../../../runtime/event-loop.ts";
-import type { Log } from "../../../runtime/log.ts";
 import { runEvery } from "../../../runtime/periodic-tasks.ts";
 import { closeUser } from "../../people/index.ts";
 import {
@@ -58,9 +58,7 @@ import {
 import { type DueRun, dueRun } from "./sync-schedule.ts";
 import { creditId, type RunContext, setUnitTitles, syncPerson } from "./sync-writes.ts";
 
-export interface SourceRunsDeps extends OpeningDeps {
-  readonly box: BoxId;
-  readonly log: Log;
+export interface SourceRunsDeps extends OpeningDeps, Pick<Core, "box" | "log"> {
   /** The folder of the list files that serve as sources. */
   readonly folder: string;
   /** False on non-voting boxes, which run no scheduled synchronisations. */
@@ -142,7 +140,7 @@ export class SourceRuns {
   /** Starts synchronising a user source, and returns while that continues in the background. */
   async run(name: SourceName, request: RunRequest): Promise<SourceRun | Refusal> {
     const source = this.#deps.accounting.query({ name: "source", source: name });
-    if (!source) return refuse("no-such-thing", { kind: "source", name });
+    if (!source) return notFound("source", name);
     const started = await this.#begin(source, request);
     return isRefusal(started) ? started : started.run;
   }

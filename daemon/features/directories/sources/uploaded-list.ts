@@ -2,7 +2,7 @@
 
 import type { Actor } from "../../../domain/access/actor.ts";
 import type { SourceName } from "../../../domain/ids.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Source } from "../../../domain/people/user-source.ts";
 import { choiceToStore } from "../../lists/index.ts";
 import type { DirectoriesContext } from "../service.ts";
@@ -35,7 +35,7 @@ export async function runUploadedList(
   if (before && before.kind !== "list") return refuse("already-exists", { kind: "source", name });
   const file = (before && listOptions.safeParse(before.options).data?.file) ?? name;
   const bytes = await readUploadBytes(document);
-  if (bytes === "too-large") return refuse("bad-input", { field: "file", detail: "list-too-large" });
+  if (bytes === "too-large") return badInput("file", "list-too-large");
   const choice = checkListOptions(context, toReadingOptions(query)) ?? choiceToStore(context, query.creditAs);
   if (isRefusal(choice)) return choice;
   const options = { ...before?.options, ...toReadingOptions(query), box, file, ...choice };

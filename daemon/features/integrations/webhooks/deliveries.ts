@@ -2,8 +2,9 @@
 // ones.
 import { hash } from "node:crypto";
 import type { Accounting } from "../../../accounting.ts";
+import type { Core } from "../../../core.ts";
 import { defined } from "../../../domain/defined.ts";
-import type { BoxId, RowId } from "../../../domain/ids.ts";
+import type { RowId } from "../../../domain/ids.ts";
 import type { Row } from "../../../domain/money/ledger.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import {
@@ -13,21 +14,16 @@ import {
   webhookLeaseMs,
 } from "../../../domain/reports/webhook.ts";
 import { webhookPauseMs } from "../../../domain/reports/webhook-retries.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import type { Log } from "../../../runtime/log.ts";
 import { formatWebhookBody, toWebhookEvent } from "./events.ts";
 import type { PostWebhook, WebhookAnswer } from "./signed-request.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
 import { sealCredentials } from "./sealed-address.ts";
 
-export interface DeliveryParts {
-  readonly box: BoxId;
+export interface DeliveryParts extends Pick<Core, "box" | "clock" | "log"> {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly books: { rowsAfter(seq: number): Iterable<Row> };
   readonly secrets: Pick<Secrets, "seal" | "unseal">;
   readonly postWebhook: PostWebhook;
-  readonly clock: Clock;
-  readonly log: Log;
 }
 
 const pollIntervalMs = 2_000;

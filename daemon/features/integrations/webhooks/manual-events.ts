@@ -1,6 +1,6 @@
 // Events that an administrator sends by hand: a test, or an earlier delivery once more.
 import type { Core } from "../../../core.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { notFound, type Refusal } from "../../../domain/refusal.ts";
 import type { Webhook } from "../../../domain/reports/webhook.ts";
 import { uuidv7 } from "../../../runtime/random.ts";
 import { webhookEventId } from "./deliveries.ts";
@@ -22,7 +22,5 @@ export function rebuildEvent(
   // Check that the ledger row still belongs to this webhook event id. After a backup is restored, a different
   // ledger row can have the same sequence number.
   const event = row && webhookEventId(hook, row.id) === id ? toWebhookEvent(row) : undefined;
-  return event
-    ? { id, body: formatWebhookBody(event) }
-    : refuse("no-such-thing", { kind: "delivery", name: id });
+  return event ? { id, body: formatWebhookBody(event) } : notFound("delivery", id);
 }

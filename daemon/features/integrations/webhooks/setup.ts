@@ -1,6 +1,6 @@
 // Creates webhooks, and sends them an event on request.
 import type { Actor } from "../../../domain/access/actor.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal } from "../../../domain/refusal.ts";
 import type { Webhook } from "../../../domain/reports/webhook.ts";
 import type { Call } from "../../../http/handler.ts";
 import { uuidv7 } from "../../../runtime/random.ts";
@@ -23,7 +23,7 @@ export async function createWebhook(
 ): Promise<{ readonly hook: Webhook; readonly secret: string } | Refusal> {
   const { accounting, secrets, clock, random, books } = context;
   const problem = context.refusesReceiver(request.url);
-  if (problem !== undefined) return refuse("bad-input", { field: "address", detail: problem });
+  if (problem !== undefined) return badInput("address", problem);
   const secret = newWebhookSecret(random.bytes(secretBytes));
   const hook = {
     id: uuidv7(clock.now(), random),
@@ -43,7 +43,7 @@ export async function sendWebhookNow(
   delivery: string | undefined,
 ) {
   const hook = context.accounting.query({ name: "webhooks" }).find(({ id }) => id === name);
-  if (!hook) return refuse("no-such-thing", { kind: "webhook", name });
+  if (!hook) return notFound("webhook", name);
   const event = delivery === undefined ? buildTestEvent(context) : rebuildEvent(context, hook, delivery);
   if (isRefusal(event)) return event;
   const answer = await context.postWebhook(

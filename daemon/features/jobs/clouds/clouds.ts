@@ -4,7 +4,7 @@ import type { Accounting } from "../../../accounting.ts";
 import { type CloudAccess, type CloudKind, cloudKinds } from "../../../domain/jobs/cloud.ts";
 import type { UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/money/ledger.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
 import { type CloudClientParts, createCloudClient } from "./cloud-client.ts";
 import { createNextcloudStorage } from "./nextcloud.ts";
@@ -118,5 +118,4 @@ export class Clouds {
   }
 }
 
-const refuseUnknownCloud = (kind: CloudKind): Refusal =>
-  refuse("no-such-thing", { kind: "cloud", name: kind });
+const refuseUnknownCloud = (kind: CloudKind): Refusal => notFound("cloud", kind);

@@ -1,10 +1,9 @@
 // Starts the listeners that receive print jobs: IPP, IPPS, and optionally LPD and a raw port.
 import { join } from "node:path";
-import type { Config, Listen } from "../../../../config/index.ts";
-import type { Accounting } from "../../../accounting.ts";
+import type { Listen } from "../../../../config/index.ts";
+import type { Core } from "../../../core.ts";
 import type { LoginKeeper } from "../../../domain/people/erasure.ts";
 import { defined } from "../../../domain/defined.ts";
-import type { BoxId } from "../../../domain/ids.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import { openNotify } from "../../../ipp/server/notify/notify.ts";
 import { openSubscriptionStorage } from "../../../ipp/server/notify/subscription-file.ts";
@@ -12,12 +11,8 @@ import { createIppServer, type IppServerOptions } from "../../../ipp/server/serv
 import type { ListenAddresses } from "../../../settings/listen-addresses.ts";
 import type { Printing } from "../../../printing/start.ts";
 import { type Addresses, portOf } from "../../../runtime/addresses.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import type { Log } from "../../../runtime/log.ts";
 import type { ProxyWatch } from "../../../runtime/proxy-watch.ts";
-import type { Random } from "../../../runtime/random.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
-import type { RecordSecurityEvent } from "../../../runtime/security-events.ts";
 import type { Shutdown } from "../../../runtime/shutdown.ts";
 import type { Tls } from "../../../runtime/tls.ts";
 import { type SignedInPeople, type SignIn, withoutProtectedRoles } from "../../sign-in/index.ts";
@@ -26,23 +21,19 @@ import { startLegacyListener } from "./lpd-listener.ts";
 import { createLegacyJobs } from "./lpd-raw-intake.ts";
 import { withRolesOpenedBy } from "../../../domain/access/credential-trust.ts";
 
-interface JobListenerParts {
-  readonly box: BoxId;
+interface JobListenerParts
+  extends Pick<
+    Core,
+    "box" | "config" | "accounting" | "data" | "random" | "clock" | "log" | "recordSecurityEvent"
+  > {
   readonly version: string;
-  readonly config: Config;
-  readonly accounting: Accounting;
   readonly secrets: Secrets;
   readonly signIn: SignIn;
   readonly signedInPeople: SignedInPeople;
   readonly printing: Printing;
   readonly identify: PrintServiceParts["identify"];
   readonly plainSenders: PrintServiceParts["plainSenders"];
-  readonly data: string;
-  readonly random: Random;
   readonly proxyWatch: ProxyWatch;
-  readonly clock: Clock;
-  readonly log: Log;
-  readonly recordSecurityEvent: RecordSecurityEvent;
   readonly shutdown: Shutdown;
 }
 

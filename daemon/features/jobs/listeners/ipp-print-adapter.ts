@@ -1,8 +1,9 @@
 // The print service behind IPP. Jobs that are still arriving are handled by the intake module; jobs already
 // recorded are handled by the accounting module.
 import type { Accounting } from "../../../accounting.ts";
+import type { Core } from "../../../core.ts";
 import type { DocumentFormat } from "../../../domain/jobs/document.ts";
-import type { BoxId, JobId, QueueName } from "../../../domain/ids.ts";
+import type { JobId, QueueName } from "../../../domain/ids.ts";
 import { restIdOf } from "../../../domain/jobs/job-parts.ts";
 import type { Job, Sender } from "../../../domain/jobs/job.ts";
 import type { Actor } from "../../../domain/money/ledger.ts";
@@ -21,7 +22,6 @@ import type { Stops } from "../../../printing/jobs/stop-printing.ts";
 import type { Submission } from "../../../printing/jobs/submission.ts";
 import type { PrinterMonitor } from "../../../printing/printers/printer-monitor.ts";
 import { createBoundedQueue } from "../../../runtime/bounded-queue.ts";
-import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
 import type { SettlementAnswer } from "../../../state/decide/jobs/settle.ts";
 import type { EndedJob } from "../../../state/job-index.ts";
@@ -29,9 +29,9 @@ import type { SignedInPeople } from "../../sign-in/index.ts";
 import type { PlainSenders } from "../plain-senders.ts";
 import { createOperatorService, progressOf } from "./operator-service.ts";
 
-export interface PrintServiceParts extends Pick<PrintService, "reads"> {
-  readonly accounting: Accounting;
-  readonly box: BoxId;
+export interface PrintServiceParts
+  extends Pick<PrintService, "reads">,
+    Pick<Core, "accounting" | "box" | "clock" | "log"> {
   readonly intake: Intake;
   readonly arrivals: Pick<Arrivals, "resumeUnheld">;
   readonly releases: Pick<Releases, "release" | "running">;
@@ -50,8 +50,6 @@ export interface PrintServiceParts extends Pick<PrintService, "reads"> {
   /** Handles Identify-Printer by signalling on the terminals beside the queue's printers. */
   readonly identify: PrintService["identify"];
   readonly plainSenders: Pick<PlainSenders, "record">;
-  readonly clock: Clock;
-  readonly log: Log;
 }
 
 /**

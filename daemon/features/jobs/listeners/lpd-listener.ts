@@ -2,11 +2,11 @@
 // sends no reply.
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
 import type { Listen } from "../../../../config/index.ts";
+import type { Core } from "../../../core.ts";
 import { handleLpdConnection } from "../../../lpd/conversation.ts";
 import { ClientGone, LpdConnection } from "../../../lpd/wire.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { ConnectionLimiter } from "../../../runtime/connection-limiter.ts";
-import type { Log } from "../../../runtime/log.ts";
 import type { LegacyJobs } from "./lpd-raw-intake.ts";
 
 export interface LegacyListenerLimits {
@@ -25,10 +25,8 @@ const defaultLimits: LegacyListenerLimits = { connections: 128, connectionsPerAd
 /** Time for the last answer to arrive before the connection is cut. */
 const closeGraceMs = 5_000;
 
-export interface LegacyListenerParts {
+export interface LegacyListenerParts extends Pick<Core, "clock" | "log"> {
   readonly machines: LegacyJobs;
-  readonly clock: Clock;
-  readonly log: Log;
   readonly limits?: Partial<LegacyListenerLimits>;
 }
 

@@ -2,6 +2,7 @@
 // known only by an unverified name. The spool must know a job's owner before storing the document, and LPD
 // names the owner in a separate control file. A document that arrives before its control file therefore waits
 // in an encrypted temporary file.
+import type { Core } from "../../../core.ts";
 import { type DocumentFormat, maxTicketCopies } from "../../../domain/jobs/document.ts";
 import { formatAsOriginal } from "../../../domain/jobs/driver-passthrough.ts";
 import type { JobId } from "../../../domain/ids.ts";
@@ -20,10 +21,8 @@ import type { LpdDocument } from "../../../lpd/received-job.ts";
 import { Scratch } from "../../../printing/documents/convert/encrypted-temp-file.ts";
 import { recognizeDocument } from "../../../printing/documents/format-detection.ts";
 import { isFault } from "../../../runtime/faults.ts";
-import type { Log } from "../../../runtime/log.ts";
-import type { Random } from "../../../runtime/random.ts";
 
-export interface LegacyJobsParts {
+export interface LegacyJobsParts extends Pick<Core, "random" | "log"> {
   readonly service: Pick<
     PrintService,
     "box" | "query" | "present" | "reads" | "submit" | "notifyRefusal" | "list"
@@ -35,8 +34,6 @@ export interface LegacyJobsParts {
   readonly directory: string;
   readonly maxDocumentBytes: number;
   readonly keepFreeBytes: number;
-  readonly random: Random;
-  readonly log: Log;
 }
 
 export interface LegacyJobs extends LpdService {

@@ -1,5 +1,5 @@
 // Implements the IPP operations that administrators use on a queue, its printers and its jobs.
-import type { Accounting } from "../../../accounting.ts";
+import type { Core } from "../../../core.ts";
 import { isPool } from "../../../domain/printers/pool.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { OperatorService } from "../../../ipp/server/print-service-interface.ts";
@@ -8,16 +8,13 @@ import type { Pools } from "../../../printing/jobs/pool-release.ts";
 import type { Releases, RunningRelease } from "../../../printing/jobs/release.ts";
 import type { Progress } from "../../../printing/printers/drivers/driver-interface.ts";
 import type { PrinterMonitor } from "../../../printing/printers/printer-monitor.ts";
-import type { Log } from "../../../runtime/log.ts";
 
-export interface OperatorServiceParts {
+export interface OperatorServiceParts extends Pick<Core, "accounting" | "log"> {
   readonly forget: OperatorService["forget"];
-  readonly accounting: Accounting;
   readonly releases: Pick<Releases, "release" | "running">;
   readonly pools: Pick<Pools, "release">;
   readonly delivery: Pick<Delivery, "next">;
   readonly monitor: Pick<PrinterMonitor, "probe">;
-  readonly log: Log;
 }
 
 /** Current progress of a job. */

@@ -4,7 +4,7 @@ import type { PrinterName } from "../../../domain/ids.ts";
 import type { Job } from "../../../domain/jobs/job.ts";
 import { isPrinterStalled } from "../../../domain/printers/pool.ts";
 import type { Printer } from "../../../domain/printers/printing.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { mayChangePrinter } from "../../../domain/access/role-permissions.ts";
 import { mapInTurns } from "../../../runtime/event-loop.ts";
 import { type Language, say } from "../../../words/index.ts";
@@ -46,8 +46,7 @@ export async function refreshPrinters(context: JobsContext, names: readonly Prin
 /** Returns the stopped printer. Refuses if it works, or if `to` cannot take its jobs. */
 export function checkRoute(context: JobsContext, from: PrinterName, to?: PrinterName): Printer | Refusal {
   const find = (name: PrinterName): Printer | Refusal =>
-    context.accounting.query({ name: "printer", printer: name }) ??
-    refuse("no-such-thing", { kind: "printer", name });
+    context.accounting.query({ name: "printer", printer: name }) ?? notFound("printer", name);
   const source = find(from);
   const target = to && find(to);
   if (isRefusal(source)) return source;

@@ -1,9 +1,7 @@
 // Schedules ACME certificate orders, records their results and backs off after failures.
+import type { Core } from "../../../core.ts";
 import { defined } from "../../../domain/defined.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import type { Log } from "../../../runtime/log.ts";
-import type { HttpClient } from "../../../runtime/outgoing/http-client.ts";
 import { AcmeFailure, type AcmeProblem, type AcmeStep, orderCertificate } from "./acme.ts";
 import { renewalTimeOf } from "./authority.ts";
 import type { CertificateBundle } from "./bundle.ts";
@@ -11,14 +9,11 @@ import type { AcmeAccount } from "./certificate-files.ts";
 import type { AcmeState } from "./state.ts";
 import { readCertificateFiles } from "./upload.ts";
 
-export interface AcmeOrdersParts {
-  readonly clock: Clock;
-  readonly log: Log;
+export interface AcmeOrdersParts extends Pick<Core, "clock" | "log" | "http"> {
   /** The configured ACME account, or undefined if ACME is not in use. */
   readonly account: () => AcmeAccount | undefined;
   /** Returns the certificate most recently obtained through ACME, if any. */
   readonly ordered: () => CertificateBundle | undefined;
-  readonly http: HttpClient;
   readonly failed: (account: AcmeAccount) => Promise<void>;
   readonly arrived: (bundle: CertificateBundle, account: AcmeAccount) => Promise<void>;
 }

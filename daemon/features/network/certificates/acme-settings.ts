@@ -1,6 +1,6 @@
 // Checks the settings of an ACME order before it is placed.
 import { X509Certificate } from "node:crypto";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, type Refusal } from "../../../domain/refusal.ts";
 import type { NetworkContext } from "../service.ts";
 import type { AcmeSettings } from "./acme.ts";
 import { isDnsName } from "./host-names.ts";
@@ -11,7 +11,7 @@ export function validateAcmeSettings(
   { directory, email, names, keyId, hmac, root }: AcmeSettings,
 ): Refusal | undefined {
   const refuseField = (field: string, facts: Record<string, string> = {}): Refusal =>
-    refuse("bad-input", { field: `acme-${field}`, detail: `acme-${field}`, ...facts });
+    badInput(`acme-${field}`, `acme-${field}`, { ...facts });
   if (URL.parse(directory)?.protocol !== "https:") return refuseField("directory");
   if (!/^[^\s@,]+@[^\s@,]+\.[^\s@,]+$/.test(email)) return refuseField("email");
   const wrong = names.find((name) => !isDnsName(name));

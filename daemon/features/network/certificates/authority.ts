@@ -3,9 +3,10 @@
 import { createPrivateKey, createPublicKey, webcrypto, X509Certificate } from "node:crypto";
 import type { Name } from "@peculiar/x509";
 import type { Environment } from "../../../../config/index.ts";
+import type { Core } from "../../../core.ts";
 import type { BoxId } from "../../../domain/ids.ts";
 import { dayMs } from "../../../domain/time-units.ts";
-import { type Clock, dateOf } from "../../../runtime/clock.ts";
+import { dateOf } from "../../../runtime/clock.ts";
 import { type Random, uuidv7 } from "../../../runtime/random.ts";
 import {
   type CertificateBundle,
@@ -35,9 +36,7 @@ const firstReleaseAt = 1_795_651_200_000;
 
 const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" } as const;
 
-export interface CertificateParts {
-  readonly clock: Clock;
-  readonly random: Random;
+export interface CertificateParts extends Pick<Core, "clock" | "random"> {
   /** Shorter lifetimes than the usual ones, for trials. */
   readonly lifetimes?: Environment["lifetimes"];
 }

@@ -3,9 +3,9 @@
 // replaced without restarting the listeners.
 import { X509Certificate } from "node:crypto";
 import { createSecureContext, type SecureContext, type Server } from "node:tls";
+import type { Core } from "../../../core.ts";
 import { defined } from "../../../domain/defined.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { HttpClient } from "../../../runtime/outgoing/http-client.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { runEvery, type ScheduledTask } from "../../../runtime/periodic-tasks.ts";
 import type { Tls } from "../../../runtime/tls.ts";
 import { type AcmeSettings, generateAcmeAccountKey } from "./acme.ts";
@@ -19,13 +19,11 @@ import { OwnCertificates, type OwnCertificatesParts } from "./own-certificates.t
 import type { CertificateState } from "./state.ts";
 import { readCertificateFiles } from "./upload.ts";
 
-export interface CertificatesParts extends OwnCertificatesParts {
-  readonly data: string;
+export interface CertificatesParts extends OwnCertificatesParts, Pick<Core, "data" | "http"> {
   /** Says whether any listener speaks TLS. */
   readonly tls: boolean;
   /** Whether the box advertises its ".local" name on the local network. */
   readonly announced: boolean;
-  readonly http: HttpClient;
 }
 
 /**
@@ -308,5 +306,5 @@ export class Certificates {
   }
 }
 
-const noTls = refuse("bad-input", { field: "certificate", detail: "cert-no-tls" });
-const underWay = refuse("bad-input", { field: "certificate", detail: "cert-under-way" });
+const noTls = badInput("certificate", "cert-no-tls");
+const underWay = badInput("certificate", "cert-under-way");

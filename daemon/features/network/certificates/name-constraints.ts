@@ -3,6 +3,7 @@
 // the box reads it at every start and the X.509 library takes 22 MB.
 import type { X509Certificate } from "node:crypto";
 import { BlockList, isIP } from "node:net";
+import { sumBy } from "../../../domain/sum.ts";
 
 export interface NameConstraints {
   /** Each of these DNS names is permitted, with all names below it. */
@@ -133,7 +134,7 @@ function encodeIpv6(address: string): Buffer {
 
 function decodeNetwork(bytes: Buffer): string {
   const address = bytes.subarray(0, bytes.length / 2);
-  const prefix = bytes.subarray(address.length).reduce((bits, byte) => bits + Math.clz32(~(byte << 24)), 0);
+  const prefix = sumBy(bytes.subarray(address.length), (byte) => Math.clz32(~(byte << 24)));
   if (address.length === 4) return `${address.join(".")}/${prefix}`;
   const groups = address.toString("hex").replace(/.{4}(?=.)/g, "$&:");
   return `${new URL(`http://[${groups}]`).hostname.slice(1, -1)}/${prefix}`;

@@ -1,7 +1,7 @@
 // Reads a certificate uploaded by an administrator: PEM, DER or PFX files in any order, with an optionally
 // encrypted key. The result is a usable bundle or a refusal that says what is wrong.
 import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, type Refusal } from "../../../domain/refusal.ts";
 import {
   altNamesOf,
   type CertificateBundle,
@@ -36,7 +36,7 @@ const clockSkewMs = 24 * 60 * 60_000;
 const serverAuth = "1.3.6.1.5.5.7.3.1";
 
 const refuseCertificate = (detail: string, facts: Record<string, string | number> = {}): Refusal =>
-  refuse("bad-input", { field: "certificate", detail: `cert-${detail}`, ...facts });
+  badInput("certificate", `cert-${detail}`, { ...facts });
 
 /** Finds the certificate, its key and its chain in the files, or refuses them with the reason. */
 export async function readCertificateFiles(

@@ -1,6 +1,7 @@
 // Parses Stripe's sessions, charges, refunds and disputes, and lists its currencies. It makes no requests.
 import { currencyUnit, divideRounded, type Money, money } from "../../../domain/money/money.ts";
 import type { PaymentReport } from "../../../domain/money/payment.ts";
+import { sumAll } from "../../../domain/sum.ts";
 import { asJsonObject, asJsonObjects, asJsonString, type JsonObject } from "../json.ts";
 import { fromMinorUnits, minorUnit } from "../minor-units.ts";
 import { lookUpProviderValue, UnreadableResponse } from "../provider-interface.ts";
@@ -167,7 +168,7 @@ function withdrawnBy(dispute: JsonObject, currency: string): number {
     throw new UnreadableResponse("dispute.balance_transactions", movements);
   const withdrawal = -Math.min(0, ...movements);
   if (withdrawal === 0) return withdraws === "yes" ? amount : 0;
-  const net = Math.max(0, -movements.reduce((sum, movement) => sum + movement, 0));
+  const net = Math.max(0, -sumAll(movements));
   if (net >= withdrawal) return amount;
   const step = stripeStep(currency);
   return divideRounded(BigInt(amount) * BigInt(net), BigInt(withdrawal) * BigInt(step)) * step;

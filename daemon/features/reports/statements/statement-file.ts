@@ -8,7 +8,7 @@ import {
   monthOfStatement,
   monthPattern,
 } from "../../../domain/money/closed-month.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal } from "../../../domain/refusal.ts";
 import type { ReportFormat } from "../../../domain/reports/report.ts";
 import type { FileAnswer } from "../../../http/handler.ts";
 import { findNameByLogin } from "../../../http/person-names.ts";
@@ -28,7 +28,7 @@ export async function exportStatement(
   query: { readonly number: string } & AsHead,
   { as, language }: FileChoice,
 ): Promise<FileAnswer | Refusal> {
-  const unknown = refuse("no-such-thing", { kind: "statement", name: query.number });
+  const unknown = notFound("statement", query.number);
   const month = monthOfStatement(query.number);
   const closed = monthPattern.test(month) ? await findClosedMonth(core, { ...query, month }) : unknown;
   if (isRefusal(closed)) return unknown;

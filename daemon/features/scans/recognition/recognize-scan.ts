@@ -1,5 +1,6 @@
 // Makes one scan searchable, page by page. This runs in the sandbox.
 import type { TextLayerFacts } from "../../../domain/jobs/scan-recognition.ts";
+import { sumBy } from "../../../domain/sum.ts";
 import type { HeldDocument } from "../../../printing/documents/inspect/held-document.ts";
 import type { PdfFile } from "../../../printing/documents/inspect/pdf-file.ts";
 import { type GrayPage, isBlankPage, turnPage } from "./gray-page.ts";
@@ -59,7 +60,7 @@ export async function recognizeScan(
   // A scan of nothing but blank pages shows its owner that the sheets lay the wrong way round.
   const kept = task.dropsBlankPages && written.length > 0 ? written : examined;
   const facts = {
-    words: kept.reduce((sum, { words }) => sum + words, 0),
+    words: sumBy(kept, ({ words }) => words),
     droppedPages: pages.length - kept.length,
     turnedPages: kept.filter(({ turn }) => turn !== 0).length,
     pdfA: fitsPdfA(

@@ -1,7 +1,7 @@
 // Downloads SAML metadata and reads it while it arrives, in slices between which the box serves others.
+import type { Core } from "../../../core.ts";
 import { errorMessage } from "../../../domain/error-message.ts";
 import { minuteMs } from "../../../domain/time-units.ts";
-import type { Clock } from "../../../runtime/clock.ts";
 import { inSlices, yieldToEventLoop } from "../../../runtime/event-loop.ts";
 import { holdHeapGrowth } from "../../../runtime/memory.ts";
 import type { HttpClient, HttpStream } from "../../../runtime/outgoing/http-client.ts";
@@ -13,10 +13,7 @@ import {
 } from "./metadata-reader.ts";
 import { isSafeAddress } from "./protocol.ts";
 
-export interface DownloadParts {
-  readonly http: HttpClient;
-  readonly clock: Clock;
-}
+export type DownloadParts = Pick<Core, "http" | "clock">;
 
 /** The largest lists, which join the federations of all countries, have about 100 MB. */
 const maxMetadataBytes = 256 * 1024 * 1024;

@@ -1,5 +1,6 @@
 // Single sign-on with external identity providers: redirects users there, verifies the response and finds the
 // matching user.
+import type { Core } from "../../../core.ts";
 import { defined } from "../../../domain/defined.ts";
 import {
   type IdentityProvider,
@@ -12,11 +13,7 @@ import { findOutsiderSign } from "../../../domain/access/provider-fence.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { BrowserSession } from "../../../domain/access/session-lifetime.ts";
 import { isUserActive, type User } from "../../../domain/people/user.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import type { Log } from "../../../runtime/log.ts";
-import type { HttpClient } from "../../../runtime/outgoing/http-client.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
-import type { RecordSecurityEvent } from "../../../runtime/security-events.ts";
 import type { ProviderMemberships } from "../../../state/service-groups.ts";
 import { adviseOnFailure, adviseOnPerson, describeFailure, isNetworkError } from "./advice.ts";
 import type { Advice } from "./advice-codes.ts";
@@ -67,12 +64,11 @@ interface BeginOptions {
   readonly asksAgain?: boolean;
 }
 
-interface ProviderSignInParts extends MatchingParts, Pick<CloudAccountParts, "deriveUserId"> {
+interface ProviderSignInParts
+  extends MatchingParts,
+    Pick<CloudAccountParts, "deriveUserId">,
+    Pick<Core, "http" | "clock" | "log" | "recordSecurityEvent"> {
   readonly secrets: Pick<Secrets, "mac" | "seal" | "unseal" | "tokenHash">;
-  readonly http: HttpClient;
-  readonly clock: Clock;
-  readonly log: Log;
-  readonly recordSecurityEvent: RecordSecurityEvent;
 }
 
 /** How long to wait for a record written by another box to replicate here. */

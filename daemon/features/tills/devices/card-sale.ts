@@ -3,19 +3,17 @@
 // saved to a file so that the box can finish it after a crash.
 import type { DispenserControls, DispenserReports } from "../../../../devices/index.ts";
 import type { Accounting } from "../../../accounting.ts";
+import type { Core } from "../../../core.ts";
 import type { CommandId, UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/money/ledger.ts";
 import { currencyUnit, type Money, money, zero } from "../../../domain/money/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { isUserActive, type User } from "../../../domain/people/user.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import type { Log } from "../../../runtime/log.ts";
-import type { Random } from "../../../runtime/random.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
 import { randomDigits } from "../../people/index.ts";
 import type { CardSale, CashFile } from "./device-state-file.ts";
 
-export interface CardSalesParts {
+export interface CardSalesParts extends Pick<Core, "clock" | "random" | "log"> {
   readonly file: Pick<CashFile, "record" | "change">;
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly by: Actor;
@@ -25,9 +23,6 @@ export interface CardSalesParts {
   readonly nameOf: (number: string) => string;
   readonly beginVisit: () => Promise<User | Refusal>;
   readonly secrets: Pick<Secrets, "cardIndex">;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly log: Log;
   /** Called when cards become available or unavailable for sale. */
   readonly changed: () => void;
 }

@@ -3,25 +3,22 @@
 // it is credited exactly once.
 import type { CashControls, CashReports, CashTaken, DeviceFault, Hopper } from "../../../../devices/index.ts";
 import type { Accounting } from "../../../accounting.ts";
+import type { Core } from "../../../core.ts";
 import { defined } from "../../../domain/defined.ts";
-import type { BoxId, CommandId, TillName, UserId } from "../../../domain/ids.ts";
+import type { CommandId, TillName, UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/money/ledger.ts";
 import { currencyUnit, type Money, money } from "../../../domain/money/money.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import type { Log } from "../../../runtime/log.ts";
+import { sumBy } from "../../../domain/sum.ts";
 import { type CoinPayOutParts, payOutCoins, planHopperOrders } from "./coin-pay-out.ts";
 import type { CashFile, CashMovement, HopperOrder } from "./device-state-file.ts";
 
-export interface CashPointParts {
+export interface CashPointParts extends Pick<Core, "box" | "clock" | "log"> {
   readonly file: CashFile;
   readonly accounting: Pick<Accounting, "query" | "execute">;
-  readonly box: BoxId;
   readonly till: TillName;
   /** The till's display name, shown on account statements. */
   readonly title: string;
-  readonly clock: Clock;
-  readonly log: Log;
   /**
    * Says whether the slot may open: the box is not shut out of its cluster, and may use the till that this
    * device's money is booked to. Creates that till if needed.
@@ -277,7 +274,7 @@ export class CashPoint {
   async #payOut(user: UserId, amount: Money): Promise<Money> {
     const { file, clock } = this.#parts;
     const orders = await planHopperOrders(this.#workingHoppers, Math.floor((amount * 100) / currencyUnit));
-    const sum = centsToMoney(orders.reduce((cents, order) => cents + order.cents * order.coins, 0));
+    const sum = centsToMoney(sumBy(orders, (order) => order.cents * order.coins));
     if (sum === 0) return sum;
     const n = file.record.next;
     const order = { n, at: clock.now(), kind: "back", user, amount: sum, orders } as const;

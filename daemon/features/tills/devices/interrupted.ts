@@ -2,23 +2,20 @@
 // the terminal's till until a cashier counts that till, so that staff can compare them with the device's own
 // report.
 import type { Accounting } from "../../../accounting.ts";
+import type { Core } from "../../../core.ts";
 import type { CommandId, TillName } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/money/ledger.ts";
 import type { Money } from "../../../domain/money/money.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import type { Log } from "../../../runtime/log.ts";
 import type { CashFile } from "./device-state-file.ts";
 
 /** Dependencies shared by card terminals and vending machines. */
-export interface CashlessParts {
+export interface CashlessParts extends Pick<Core, "clock" | "log"> {
   readonly file: CashFile;
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly by: Actor;
   readonly till: TillName;
   readonly title: string;
-  readonly clock: Clock;
-  readonly log: Log;
   /**
    * Creates the till (cash register) that this device's payments are booked to, if needed. Returns whether
    * this box is allowed to use that till.

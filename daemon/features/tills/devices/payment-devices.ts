@@ -2,16 +2,15 @@
 // that users pay from their credit.
 import { join } from "node:path";
 import type { Accounting } from "../../../accounting.ts";
-import type { BoxId, CommandId, TerminalName, TillName, UserId } from "../../../domain/ids.ts";
+import type { Core } from "../../../core.ts";
+import type { CommandId, TerminalName, TillName, UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/money/ledger.ts";
 import { type Money, money, zero } from "../../../domain/money/money.ts";
 import { dailyTakingsLimit } from "../../../domain/boxes/observer-takings-limit.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/people/user.ts";
 import { formatVoucherCode } from "../../../domain/money/voucher-code.ts";
-import type { Clock } from "../../../runtime/clock.ts";
-import type { Log } from "../../../runtime/log.ts";
-import { type Random, uuidv7 } from "../../../runtime/random.ts";
+import { uuidv7 } from "../../../runtime/random.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
 import { deriveLeftoverVoucherCode, voucherIndex } from "../../vouchers/index.ts";
 import { CardSales, type SoldCard } from "./card-sale.ts";
@@ -21,18 +20,13 @@ import type { CutOff } from "../../../domain/boxes/offline-status.ts";
 import { CashFile } from "./device-state-file.ts";
 import { VendingPoint } from "./vending.ts";
 
-interface PaymentDevicesParts {
+interface PaymentDevicesParts extends Pick<Core, "random" | "box" | "zone" | "clock" | "log"> {
   /** Data directory of the box. */
   readonly data: string;
-  readonly random: Random;
   readonly secrets: Pick<Secrets, "mac" | "cardIndex">;
   readonly accounting: Pick<Accounting, "query" | "execute">;
-  readonly box: BoxId;
-  readonly zone: string;
   /** A box that is shut out of its cluster keeps its coin slots and card terminals closed. */
   readonly cutOff?: Pick<CutOff, "shutOut">;
-  readonly clock: Clock;
-  readonly log: Log;
   /**
    * Returns the name shown on account statements for a terminal's till, vending machine or card dispenser.
    */

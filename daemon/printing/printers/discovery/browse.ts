@@ -1,6 +1,7 @@
 // Finds printers on the given interfaces by multicast DNS (RFC 6762).
 import { createSocket, type RemoteInfo, type Socket } from "node:dgram";
 import type { MulticastDNS, Options } from "multicast-dns";
+import { sumBy } from "../../../domain/sum.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
 import type { SearchedInterfaces } from "./interfaces.ts";
@@ -85,6 +86,6 @@ const minEntryBytes = 5;
 
 function hasPlausibleCounts(packet: Buffer): boolean {
   if (packet.length < maxHeaderBytes) return false;
-  const records = [4, 6, 8, 10].reduce((sum, at) => sum + packet.readUInt16BE(at), 0);
+  const records = sumBy([4, 6, 8, 10], (at) => packet.readUInt16BE(at));
   return records * minEntryBytes <= packet.length - maxHeaderBytes;
 }

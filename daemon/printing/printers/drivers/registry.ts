@@ -1,7 +1,7 @@
 // Picks the driver for a printer's URI. To add a protocol, add an entry to `builtInSchemes`.
 import path from "node:path";
 import type { BoxId } from "../../../domain/ids.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, type Refusal } from "../../../domain/refusal.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import type { Guard } from "../../../runtime/outgoing/address-guard.ts";
@@ -197,7 +197,7 @@ const maxUriLength = 1023;
 export function openPrinter(uri: string, deps: DeviceDeps): PrinterDevice | Refusal {
   const schemes = schemesOf(deps);
   const refuseUri = (detail: string): Refusal =>
-    refuse("bad-input", { field: "uri", detail, known: listTypeableSchemes(schemes).join(", ") });
+    badInput("uri", detail, { known: listTypeableSchemes(schemes).join(", ") });
   const parsed = uri.length <= maxUriLength && URL.canParse(uri) ? new URL(uri) : undefined;
   if (parsed === undefined) return refuseUri("syntax");
   const scheme = Object.hasOwn(schemes, parsed.protocol) ? schemes[parsed.protocol] : undefined;

@@ -4,6 +4,7 @@ import { defined } from "../../../domain/defined.ts";
 import type { PaperLevel } from "../../../domain/printers/paper-level.ts";
 import type { Supply } from "../../../domain/printers/printer-supply.ts";
 import type { LifeCount } from "../../../domain/printers/printing.ts";
+import { sumBy } from "../../../domain/sum.ts";
 import { isFault } from "../../../runtime/faults.ts";
 import { hasKnownLevel, maxTrays } from "../drivers/paper-level.ts";
 import { maxSupplies, namedColors } from "../drivers/supply.ts";
@@ -53,10 +54,7 @@ async function readCountWithColor(line: SnmpConnection): Promise<LifeCount | und
   const profile = typeof maker === "string" ? profileOf(maker) : undefined;
   if (count === undefined || profile === undefined) return count;
   const colors = await line.values(profile.color);
-  const color = colors.reduce<number>(
-    (sum, each) => sum + (typeof each === "number" && each >= 0 ? each : Number.NaN),
-    0,
-  );
+  const color = sumBy(colors, (each) => (typeof each === "number" && each >= 0 ? each : Number.NaN));
   return Number.isSafeInteger(color) && color <= count.count ? { ...count, color } : count;
 }
 

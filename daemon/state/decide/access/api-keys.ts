@@ -2,7 +2,7 @@
 import { listRecent, withRecent } from "../../../domain/access/account-control.ts";
 import { type ApiKey, keyOfActor, maxApiKeys, actorOfKey } from "../../../domain/access/api-key.ts";
 import { defined } from "../../../domain/defined.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { keys } from "../../keys.ts";
 import { findActingKey, findActingUser } from "../../people-behind.ts";
 import type { Stamp, View } from "../../transaction-view.ts";
@@ -69,7 +69,7 @@ function addApiKey(command: Command<"add-api-key">, view: View, { at }: Stamp): 
   const { name, hash, scopes } = command.key;
   if (apiKeyOf(view, name)) return refuse("already-exists", { kind: "api-key", name });
   if (Object.keys(listApiKeys(view)).length >= maxApiKeys)
-    return refuse("bad-input", { field: "keys", detail: "too-many", n: maxApiKeys });
+    return badInput("keys", "too-many", { n: maxApiKeys });
   const by = command.by.name;
   // A key that is made by a key does not outlast it.
   const ends = [command.key.endsAt, findActingKey(view, by)?.endsAt].filter((end) => end !== undefined);
@@ -113,7 +113,7 @@ function originOf(view: View, actor: string): KeyOrigin {
 /** The former makers stay recorded, because they may still know the key's token. */
 function takeOverApiKey(command: Command<"take-over-api-key">, view: View): ApiKey | Refusal {
   const stored = apiKeyOf(view, command.key);
-  if (!stored) return refuse("no-such-thing", { kind: "api-key", name: command.key });
+  if (!stored) return notFound("api-key", command.key);
   const by = command.by.name;
   if (keyOfActor(by) !== undefined) return refuse("account-authorization-failed");
   const { makerEndsAt: _end, ofBox: _box, orphaned: _left, makers = [], ...kept } = withMakers(view, stored);
@@ -133,7 +133,7 @@ function takeOverApiKey(command: Command<"take-over-api-key">, view: View): ApiK
 
 /** Revokes an API key by deleting it. */
 function endApiKey(command: Command<"end-api-key">, view: View): { done: true } | Refusal {
-  if (!apiKeyOf(view, command.key)) return refuse("no-such-thing", { kind: "api-key", name: command.key });
+  if (!apiKeyOf(view, command.key)) return notFound("api-key", command.key);
   const { [command.key]: _ended, ...rest } = listApiKeys(view);
   view.put(keys.apiKeys, rest);
   appendAuditRow(view, command, "api key ended", command.key);

@@ -7,7 +7,7 @@ import {
   maxLargeActs,
 } from "../../../domain/access/approval.ts";
 import type { BoxId } from "../../../domain/ids.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { isActiveAdministrator } from "../../../domain/people/user.ts";
 import { keys } from "../../keys.ts";
 import { findActingUser, listPeopleBehind } from "../../people-behind.ts";
@@ -93,8 +93,7 @@ function askApproval(command: Command<"ask-approval">, view: View, { at }: Stamp
   const unexpired = Object.fromEntries(
     Object.entries(listLargeActs(view)).filter(([, each]) => !(at >= each.at + approvalTimeoutMs)),
   );
-  if (Object.keys(unexpired).length >= maxLargeActs)
-    return refuse("bad-input", { field: "acts", detail: "too-many", n: maxLargeActs });
+  if (Object.keys(unexpired).length >= maxLargeActs) return badInput("acts", "too-many", { n: maxLargeActs });
   const by = command.by.name;
   const authors = tracksControl(view) ? { authors: listPeopleBehind(view, by) } : {};
   const act: LargeAct = { ...command.act, by, ...authors, at, state: "waiting" };
@@ -106,8 +105,7 @@ function askApproval(command: Command<"ask-approval">, view: View, { at }: Stamp
 /** Approves or refuses a waiting action. The requester may refuse it but not approve it. */
 function judgeAct(command: Command<"judge-act">, view: View, { at }: Stamp): LargeAct | Refusal {
   const act = findLargeAct(view, command.act);
-  if (!act || !isAwaitingApproval(act, at))
-    return refuse("no-such-thing", { kind: "large-act", name: command.act });
+  if (!act || !isAwaitingApproval(act, at)) return notFound("large-act", command.act);
   const { approved, by } = command;
   const refused = approved ? checkSecondAdministrator(act, by.name, view) : undefined;
   if (refused) return refused;

@@ -2,7 +2,7 @@
 // arrive only as keyed hashes.
 import { defined } from "../../../domain/defined.ts";
 import type { QueueName, UserId } from "../../../domain/ids.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { newCodeDigits, requiredCodeDigits } from "../../../domain/access/sign-in-code-length.ts";
 import { isCardValid, type User } from "../../../domain/people/user.ts";
 import { featureLevelOf, userProfilesFrom } from "../../feature-levels.ts";
@@ -108,7 +108,7 @@ export const hasMaxCards = (cards: readonly string[]): boolean => cards.length >
 
 export const findOpenUser = (view: View, id: User["id"]): User | Refusal => {
   const user = view.get(keys.user(id));
-  return user && !user.closed ? user : refuse("no-such-thing", { kind: "user", name: id });
+  return user && !user.closed ? user : notFound("user", id);
 };
 
 /**
@@ -126,8 +126,7 @@ export function addCard(command: Command<"add-card">, view: View, stamp: Stamp):
   if (holder && !isOwn && isCardValid(holder, stamp.at)) return refuse("card-taken");
   if (isOwn && holder.endsAt === endsAt) return user;
   if (holder && !isOwn) detachExpiredCard(view, holder.user, index);
-  if (!isOwn && hasMaxCards(user.cards))
-    return refuse("bad-input", { field: "card", detail: "too-many", n: maxCards });
+  if (!isOwn && hasMaxCards(user.cards)) return badInput("card", "too-many", { n: maxCards });
   const changed: User = isOwn ? user : { ...user, cards: [...user.cards, index] };
   view.put(keys.user(user.id), changed);
   const { endsAt: _former, ...existingCard } = isOwn ? holder : {};
@@ -151,7 +150,7 @@ function detachExpiredCard(view: View, id: User["id"], index: string): void {
 function removeCard(command: Command<"remove-card">, view: View): User | Refusal {
   const user = findOpenUser(view, command.user);
   if ("refused" in user) return user;
-  if (!user.cards.includes(command.index)) return refuse("no-such-thing", { kind: "card", name: user.login });
+  if (!user.cards.includes(command.index)) return notFound("card", user.login);
   const changed: User = { ...user, cards: user.cards.filter((card) => card !== command.index) };
   view.put(keys.user(user.id), changed);
   view.delete(keys.card(command.index));
@@ -184,7 +183,7 @@ function setCode(command: Command<"set-code">, view: View): User | Refusal {
 function removeCode(command: Command<"remove-code">, view: View): User | Refusal {
   const user = findOpenUser(view, command.user);
   if ("refused" in user) return user;
-  if (user.code !== command.index) return refuse("no-such-thing", { kind: "code", name: user.login });
+  if (user.code !== command.index) return notFound("code", user.login);
   const { code, ...changed } = user;
   view.put(keys.user(user.id), changed);
   view.delete(keys.code(code));
@@ -201,7 +200,7 @@ function addQueueToken(
   const user = findOpenUser(view, command.user);
   if ("refused" in user) return user;
   const { hash: id, queue, device } = command;
-  if (!view.get(keys.queue(queue))) return refuse("no-such-thing", { kind: "queue", name: queue });
+  if (!view.get(keys.queue(queue))) return notFound("queue", queue);
   view.put(keys.token(id), { id, user: user.id, queue, ...defined({ device }), createdAt: stamp.at });
   appendAuditRow(view, command, "personal queue made", user.login);
   return done;
@@ -210,7 +209,7 @@ function addQueueToken(
 /** Revokes a personal queue URI. Another user's is refused as unknown. */
 function removeQueueToken(command: Command<"remove-queue-token">, view: View): { done: true } | Refusal {
   const token = view.get(keys.token(command.hash));
-  if (token?.user !== command.user) return refuse("no-such-thing", { kind: "personal queue", name: "" });
+  if (token?.user !== command.user) return notFound("personal queue", "");
   view.delete(keys.token(command.hash));
   appendAuditRow(view, command, "personal queue revoked", token.user);
   return done;

@@ -2,7 +2,7 @@
 // department.
 import { isKeyExpired, keyOfActor } from "../../../domain/access/api-key.ts";
 import type { JobId, UserId } from "../../../domain/ids.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import {
   hasPermission,
   isWithinReach,
@@ -65,7 +65,7 @@ export function checkOperatorPermission(
     if (!isInReach(person)) return refuseAsUnknown(command);
   const moved = command.name === "change-user" ? view.get(keys.user(command.user)) : undefined;
   if (command.name === "change-user" && moved && !isInReach({ ...moved, ...command.change }))
-    return refuse("bad-input", { field: "site", detail: "outside" });
+    return badInput("site", "outside");
   return checkNamedUser(command, permission, view, stamp, { user });
 }
 
@@ -124,19 +124,16 @@ function listAffectedUsers(
 function checkPrinterReach(command: Command, view: View, reach: Reach): Refusal | undefined {
   if (!("printer" in command) || typeof command.printer !== "string") return undefined;
   const before = view.get(keys.printer(command.printer));
-  if (before && !mayChangePrinter(reach, before))
-    return refuse("no-such-thing", { kind: "printer", name: command.printer });
+  if (before && !mayChangePrinter(reach, before)) return notFound("printer", command.printer);
   const site = (command.name === "set-printer" ? command.site : undefined) ?? before?.site ?? "";
-  return mayChangePrinter(reach, { site })
-    ? undefined
-    : refuse("bad-input", { field: "site", detail: "outside" });
+  return mayChangePrinter(reach, { site }) ? undefined : badInput("site", "outside");
 }
 
 /** Refuses a command as if the user or job that it names did not exist. */
 const refuseAsUnknown = (command: Command): Refusal => {
   if ("job" in command) return refuse("job-not-found");
-  if (command.name === "add-user") return refuse("bad-input", { field: "site", detail: "outside" });
-  return refuse("no-such-thing", { kind: "user", name: "user" in command ? command.user : "" });
+  if (command.name === "add-user") return badInput("site", "outside");
+  return notFound("user", "user" in command ? command.user : "");
 };
 
 /**

@@ -2,7 +2,7 @@
 // elsewhere that a command does not name as its `user` or `job`.
 import { isMoneyRow, type Row } from "../../../domain/money/ledger.ts";
 import { nobody, type PrinterName, type UserId } from "../../../domain/ids.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import {
   isWithinReach,
   maySeePrinter,
@@ -57,7 +57,7 @@ export function checkNamedInReach(
     case "take-back":
     case "hand-out-receipt":
       return isOutside(findMoneyRow(view, command.payment, past)?.user)
-        ? refuse("no-such-thing", { kind: "receipt", name: command.payment })
+        ? notFound("receipt", command.payment)
         : undefined;
     case "empty-till":
     case "close-till": {
@@ -70,19 +70,17 @@ export function checkNamedInReach(
       const { kind, name } = budgetOf(view, command.owner)?.owner ?? command.owner;
       return kind === "department" && reach.departments.includes(name)
         ? undefined
-        : refuse("no-such-thing", { kind: "budget", name: command.owner.name });
+        : notFound("budget", command.owner.name);
     }
     case "give-copier-codes":
       return command.people.some(({ user }) => isOutside(user))
         ? refuse("account-authorization-failed")
         : undefined;
     case "reserve":
-      return isVisible(command.printer)
-        ? undefined
-        : refuse("no-such-thing", { kind: "printer", name: command.printer });
+      return isVisible(command.printer) ? undefined : notFound("printer", command.printer);
     case "move-job":
       return view.get(keys.queue(command.queue))?.printers.some(isVisible) === false
-        ? refuse("no-such-thing", { kind: "queue", name: command.queue })
+        ? notFound("queue", command.queue)
         : undefined;
     default:
       return undefined;

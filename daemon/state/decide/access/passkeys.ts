@@ -9,7 +9,7 @@ import {
   type Passkey,
   type PasskeyUse,
 } from "../../../domain/access/passkey.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { passkeysFrom } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import type { Stamp, View } from "../../transaction-view.ts";
@@ -52,7 +52,7 @@ function addPasskey(
   { at }: Stamp,
 ): { tookRecovery: boolean } | Refusal {
   const user = view.get(keys.user(command.user));
-  if (!user || user.closed) return refuse("no-such-thing", { kind: "user", name: command.user });
+  if (!user || user.closed) return notFound("user", command.user);
   const factor = view.get(keys.secondFactor(user.id)) ?? { user: user.id, recovery: [], since: at };
   const { passkeys = [] }: SecondFactor = factor;
   if (passkeys.some(({ id }) => id === command.passkey.id)) return refuse("passkey-refused");

@@ -2,7 +2,7 @@
 import { featureLevelOf, markedTriesFrom } from "../../feature-levels.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { UserId } from "../../../domain/ids.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import {
   countOf,
   isUserLock,
@@ -211,7 +211,7 @@ function unlockUser(command: Command<"unlock-user">, view: View): { done: true }
 function unlockPlace(command: Command<"unlock-place">, view: View): { done: true } | Refusal {
   const { kind, place } = command;
   const key = keys.lock(countOf(kind, place).subject);
-  if (isUserLock(kind) || !view.get(key)) return refuse("no-such-thing", { kind: "lock", name: place });
+  if (isUserLock(kind) || !view.get(key)) return notFound("lock", place);
   view.delete(key);
   appendAuditRow(view, command, "lock lifted", place, kind);
   return done;

@@ -9,7 +9,7 @@ import {
 } from "../../../domain/access/identity-provider.ts";
 import type { ProviderName, UserId } from "../../../domain/ids.ts";
 import type { PasskeyUse } from "../../../domain/access/passkey.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { BrowserSession } from "../../../domain/access/session-lifetime.ts";
 import type { ServiceSubject, User } from "../../../domain/people/user.ts";
 import { featureLevelOf, federationsFrom } from "../../feature-levels.ts";
@@ -293,7 +293,7 @@ function bindAccount(
 /** Also ends the user's sessions, since the account that was bound may be somebody else's. */
 function unlinkUser(command: Command<"unlink-user">, view: View): { done: true } | Refusal {
   const stored = view.get(keys.user(command.user));
-  if (!stored || stored.closed) return refuse("no-such-thing", { kind: "user", name: command.user });
+  if (!stored || stored.closed) return notFound("user", command.user);
   const { subjects, ...user } = stored;
   if (!subjects) return done;
   view.put(keys.user(user.id), { ...user, returns: (user.returns ?? 0) + 1 });
@@ -330,7 +330,7 @@ function setSecondFactor(
   { at }: Stamp,
 ): { done: true } | Refusal {
   const user = view.get(keys.user(command.user));
-  if (!user || user.closed) return refuse("no-such-thing", { kind: "user", name: command.user });
+  if (!user || user.closed) return notFound("user", command.user);
   const { secret, recovery, period } = command;
   const factor: SecondFactor = {
     ...view.get(keys.secondFactor(user.id)),

@@ -18,7 +18,7 @@ import {
   isQuotaAccount,
   type QuotaAccount,
 } from "../../../domain/limits/quota.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { keys } from "../../keys.ts";
 import { quotaAccountAt } from "../../remaining-quota.ts";
 import type { Stamp, View } from "../../transaction-view.ts";
@@ -71,7 +71,7 @@ function grantAllowance(
   if (box !== stamp.box) return refuse("account-authorization-failed");
   const record = getCurrentAllowance(view, { box, account: id, epoch: epochOf(view, box) });
   const account = isQuotaAccount(id) ? quotaAccountAt(view, view.today, id) : accountOfPurse(view, id);
-  if (!account) return refuse("no-such-thing", { kind: "user", name: id });
+  if (!account) return notFound("user", id);
   if (!account.limited || record?.recalled) return { granted: zero };
   const there = record ? outstandingAllowance(record) : zero;
   const free = money(Math.max(0, availableCredit(account)));

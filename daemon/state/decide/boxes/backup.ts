@@ -12,7 +12,7 @@ import {
   type NightlyBackup,
 } from "../../../domain/boxes/nightly-backup.ts";
 import { timePattern } from "../../../domain/limits/opening-hours.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { folderPathPattern, serverOf } from "../../../domain/jobs/scan.ts";
 import { keys } from "../../keys.ts";
 import type { SeenVersion } from "../../seen-version.ts";
@@ -92,12 +92,11 @@ function setNightlyBackup(command: Command<"set-nightly-backup">, view: View): N
   const before = view.get(keys.nightlyBackup);
   if (isStale(command, before)) return refuse("changed-meanwhile");
   const { plan, secrets } = command;
-  if (!isFolder(plan.folder)) return refuse("bad-input", { field: "folder", detail: "backup-folder" });
-  if (!timePattern.test(plan.at)) return refuse("bad-input", { field: "at", detail: "time" });
-  if (plan.keep < 1 || plan.keep > maxBackupsKept)
-    return refuse("bad-input", { field: "keep", detail: "too-many", n: maxBackupsKept });
+  if (!isFolder(plan.folder)) return badInput("folder", "backup-folder");
+  if (!timePattern.test(plan.at)) return badInput("at", "time");
+  if (plan.keep < 1 || plan.keep > maxBackupsKept) return badInput("keep", "too-many", { n: maxBackupsKept });
   const passphrase = secrets.passphrase ?? view.get(keys.backupSecrets)?.passphrase;
-  if (passphrase === undefined) return refuse("bad-input", { field: "passphrase", detail: "missing" });
+  if (passphrase === undefined) return badInput("passphrase", "missing");
   const {
     failure: _mended,
     paused: _confirmed,

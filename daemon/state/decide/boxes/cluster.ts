@@ -5,7 +5,7 @@ import { type InvitedBox, isJoinTokenValid } from "../../../domain/boxes/join-to
 import { defined } from "../../../domain/defined.ts";
 import { type BoxId, isName } from "../../../domain/ids.ts";
 import type { Money } from "../../../domain/money/money.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { dayMs } from "../../../domain/time-units.ts";
 import { featureLevelOf, invitedBoxesFrom } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
@@ -215,10 +215,9 @@ function addJoinToken(
   const { hash, replaces, invited } = command;
   if (invited && featureLevelOf(view.get(keys.meta)) < invitedBoxesFrom) return refuse("upgrade-under-way");
   if (invited && (!isName(invited.name) || (invited.place ?? "").length > maxNameLength))
-    return refuse("bad-input", { field: "name", detail: "name" });
+    return badInput("name", "name");
   const former = replaces === undefined ? undefined : view.get(keys.box(replaces));
-  if (replaces !== undefined && (!former || former.removed))
-    return refuse("no-such-thing", { kind: "box", name: replaces });
+  if (replaces !== undefined && (!former || former.removed)) return notFound("box", replaces);
   view.put(keys.joinToken(hash), {
     hash,
     madeAt: stamp.at,
@@ -294,13 +293,12 @@ function validateBoxDetails({
   keys: fingerprints = {},
 }: Pick<Command<"report-box">, "boxName" | "addresses" | "issuer" | "keys">): Refusal | undefined {
   if (boxName !== undefined && (boxName === "" || boxName.length > maxNameLength))
-    return refuse("bad-input", { field: "name", detail: "too-long", n: maxNameLength });
-  if (issuer.length > maxIssuerLength)
-    return refuse("bad-input", { field: "issuer", detail: "too-long", n: maxIssuerLength });
+    return badInput("name", "too-long", { n: maxNameLength });
+  if (issuer.length > maxIssuerLength) return badInput("issuer", "too-long", { n: maxIssuerLength });
   if (addresses && addresses.length > maxAddresses)
-    return refuse("bad-input", { field: "addresses", detail: "too-many", n: maxAddresses });
+    return badInput("addresses", "too-many", { n: maxAddresses });
   if (JSON.stringify(fingerprints).length > maxKeysLength)
-    return refuse("bad-input", { field: "keys", detail: "too-long", n: maxKeysLength });
+    return badInput("keys", "too-long", { n: maxKeysLength });
   return undefined;
 }
 
@@ -310,7 +308,7 @@ function validateBoxDetails({
  */
 function reportBox(command: Command<"report-box">, view: View, stamp: Stamp): { done: true } | Refusal {
   const before = view.get(keys.box(command.box));
-  if (!before || before.removed) return refuse("no-such-thing", { kind: "box", name: command.box });
+  if (!before || before.removed) return notFound("box", command.box);
   if (
     (command.renewed !== undefined || (command.role === "voter" && !before.promoted)) &&
     isObserverBox(view, stamp)
@@ -363,7 +361,7 @@ function withReportTime(
 /** Allows a box to become a voting member of the cluster. Idempotent. */
 function promoteBox(command: Command<"promote-box">, view: View): { done: true } | Refusal {
   const box = view.get(keys.box(command.box));
-  if (!box || box.removed) return refuse("no-such-thing", { kind: "box", name: command.box });
+  if (!box || box.removed) return notFound("box", command.box);
   if (box.promoted) return done;
   putBox(view, { ...box, promoted: true });
   appendAuditRow(view, command, "box promoted", box.name);
@@ -373,7 +371,7 @@ function promoteBox(command: Command<"promote-box">, view: View): { done: true }
 /** Removes a box from the cluster for ever, and ends its alerts. */
 function removeBox(command: Command<"remove-box">, view: View, stamp: Stamp): { done: true } | Refusal {
   const former = view.get(keys.box(command.box));
-  if (!former) return refuse("no-such-thing", { kind: "box", name: command.box });
+  if (!former) return notFound("box", command.box);
   if (former.removed) return done;
   markRemoved(command, view, stamp, { former, reason: command.reason });
   return done;
@@ -386,7 +384,7 @@ function removeBox(command: Command<"remove-box">, view: View, stamp: Stamp): { 
 function demoteBox(command: Command<"demote-box">, view: View): { done: true } | Refusal {
   const box = view.get(keys.box(command.box));
   const standIn = view.get(keys.box(command.standIn));
-  if (!box || box.removed || !standIn) return refuse("no-such-thing", { kind: "box", name: command.box });
+  if (!box || box.removed || !standIn) return notFound("box", command.box);
   if (box.role !== "voter") return done;
   putBox(view, { ...withRole(box, "observer"), standIn: standIn.id });
   appendAuditRow(view, command, "box replaced", box.name, standIn.name);
@@ -413,7 +411,7 @@ function recoverCluster(
   const meta = view.get(keys.meta);
   const trimmed = view.get(keys.trimmed);
   const own = view.get(keys.box(box));
-  if (!meta || !own) return refuse("no-such-thing", { kind: "box", name: box });
+  if (!meta || !own) return notFound("box", box);
   if (stamp.box !== box || own.role !== "voter") return refuse("box-observes");
   if (meta.incarnation === incarnation) return done;
   view.put(keys.meta, {
@@ -436,7 +434,7 @@ function recoverCluster(
  */
 function passOverBox(command: Command<"pass-over-box">, view: View, stamp: Stamp): { done: true } | Refusal {
   const box = view.get(keys.box(command.box));
-  if (!box || box.removed) return refuse("no-such-thing", { kind: "box", name: command.box });
+  if (!box || box.removed) return notFound("box", command.box);
   const day = (box.saidAt ?? stamp.at) + boxOutOfUseMs;
   if (stamp.at < day) return refuse("box-expected", { name: box.name, day });
   if (box.passedOver) return done;

@@ -2,7 +2,7 @@
 // its offline use (allowances). If the box later reports charges from before it was declared dead, they go to
 // the suspense account.
 import type { AccountId, BoxId, ReservationId } from "../../../domain/ids.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { boxReturnsFrom, featureLevelOf } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import type { Stamp, View } from "../../transaction-view.ts";
@@ -56,9 +56,9 @@ export const maxDeclareDeadEntries = 60;
 function declareDead(command: Command<"declare-dead">, view: View, stamp: Stamp): { done: true } | Refusal {
   const { box, epoch, reason } = command;
   const record = view.get(keys.epoch(box));
-  if (!record) return refuse("no-such-thing", { kind: "box", name: box });
+  if (!record) return notFound("box", box);
   if (command.reservations.length + command.accounts.length > maxDeclareDeadEntries)
-    return refuse("bad-input", { field: "reservations", detail: "too-many", n: maxDeclareDeadEntries });
+    return badInput("reservations", "too-many", { n: maxDeclareDeadEntries });
   if (record.epoch < epoch)
     return refuse("changed-meanwhile", { kind: "box", name: view.get(keys.box(box))?.name ?? box });
   if (record.epoch === epoch) {

@@ -4,7 +4,7 @@
 import { errorMessage } from "../../../domain/error-message.ts";
 import type { BoxId } from "../../../domain/ids.ts";
 import { zero } from "../../../domain/money/money.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { DrainPosition, JournalEntry } from "../../journal.ts";
 import { keys } from "../../keys.ts";
 import type { Stamp, View } from "../../transaction-view.ts";
@@ -64,7 +64,7 @@ function drainJournal(
   const { box, entries } = command;
   if (box !== stamp.box) return refuse("account-authorization-failed");
   const before = view.get(keys.epoch(box));
-  if (!before) return refuse("no-such-thing", { kind: "box", name: box });
+  if (!before) return notFound("box", box);
   let { epoch, drained = 0, head = "" } = before;
   for (const entry of entries) {
     if (entry.sequence < drained || (entry.sequence === drained && entry.hash === head)) continue;

@@ -1,7 +1,7 @@
 // Stores users' permissions to read their cloud files, at most one per cloud service.
 import type { CloudAccess, CloudKind } from "../../../domain/jobs/cloud.ts";
 import type { UserId } from "../../../domain/ids.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { notFound, type Refusal } from "../../../domain/refusal.ts";
 import { keys } from "../../keys.ts";
 import type { Stamp, View } from "../../transaction-view.ts";
 import type { CommandOf, CommandTable } from "../command-table.ts";
@@ -41,7 +41,7 @@ function setCloudAccess(
   { at }: Stamp,
 ): { done: true } | Refusal {
   const user = view.get(keys.user(id));
-  if (!user || user.closed) return refuse("no-such-thing", { kind: "user", name: id });
+  if (!user || user.closed) return notFound("user", id);
   const before = view.get(keys.clouds(id)) ?? {};
   view.put(keys.clouds(id), { ...before, [access.kind]: { ...before[access.kind], ...access, since: at } });
   return done;

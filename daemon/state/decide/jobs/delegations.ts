@@ -9,7 +9,7 @@ import {
 import type { PrinterName, UserId } from "../../../domain/ids.ts";
 import type { Job } from "../../../domain/jobs/job.ts";
 import type { Actor } from "../../../domain/money/ledger.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { hasPermission, isWithinReach, reachOf } from "../../../domain/access/role-permissions.ts";
 import { isUserActive, type User } from "../../../domain/people/user.ts";
 import { groupsOf } from "../../groups.ts";
@@ -61,15 +61,14 @@ const mayDelegate = ({ by }: Command<"set-delegation" | "remove-delegation">, { 
 function setDelegation(command: Command<"set-delegation">, view: View, { at }: Stamp): Delegation | Refusal {
   const from = view.get(keys.user(command.user));
   const to = view.get(keys.user(command.to));
-  if (!from || !isUserActive(from, at)) return refuse("no-such-thing", { kind: "user", name: command.user });
-  if (!to || !isUserActive(to, at)) return refuse("no-such-thing", { kind: "user", name: command.to });
+  if (!from || !isUserActive(from, at)) return notFound("user", command.user);
+  if (!to || !isUserActive(to, at)) return notFound("user", command.to);
   if (!mayDelegate(command, from)) return refuse("account-authorization-failed");
-  if (from.id === to.id) return refuse("bad-input", { field: "login", detail: "self" });
+  if (from.id === to.id) return badInput("login", "self");
   if (!isTrustedToRelease(view, to, from))
     return refuse("account-authorization-failed", { untrusted: to.login });
   const { endsAt } = command;
-  if (endsAt <= at || endsAt > at + maxDelegationMs)
-    return refuse("bad-input", { field: "until", detail: "delegation-end" });
+  if (endsAt <= at || endsAt > at + maxDelegationMs) return badInput("until", "delegation-end");
   const delegation: Delegation = { from: from.id, to: to.id, endsAt, createdAt: at };
   view.put(keys.delegation(from.id, to.id), { ...view.get(keys.delegation(from.id, to.id)), ...delegation });
   appendAuditRow(view, command, "delegation given", from.login, `to ${to.login}`);

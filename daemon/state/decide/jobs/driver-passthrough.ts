@@ -30,7 +30,7 @@ import { nameOverrun } from "../../../domain/jobs/overrun.ts";
 import type { Quote } from "../../../domain/jobs/price.ts";
 import type { Printer, Queue } from "../../../domain/printers/printing.ts";
 import type { QueueDriver } from "../../../domain/printers/queue-driver.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Reservation } from "../../../domain/jobs/reservation.ts";
 import { featureLevelOf, originalsFrom } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
@@ -65,14 +65,11 @@ export function checkOriginals(
 ): Refusal | undefined {
   if ((change.driver || change.raw) && featureLevelOf(view.get(keys.meta)) < originalsFrom)
     return refuse("upgrade-under-way");
-  if (driver && raw) return refuse("bad-input", { field: "raw", detail: "raw-or-driver" });
+  if (driver && raw) return badInput("raw", "raw-or-driver");
   const foreignPrinter = change.driver
     ? change.driver.printers.find(({ name }) => !printers.includes(name))
     : undefined;
-  return (
-    foreignPrinter &&
-    refuse("bad-input", { field: "driver", detail: "not-in-queue", name: foreignPrinter.name })
-  );
+  return foreignPrinter && badInput("driver", "not-in-queue", { name: foreignPrinter.name });
 }
 
 /**

@@ -1,6 +1,6 @@
 // Decides the command that defines the custom fields of jobs.
 import { type JobField, maxJobFields } from "../../../domain/jobs/job-field.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, type Refusal } from "../../../domain/refusal.ts";
 import { keys } from "../../keys.ts";
 import type { View } from "../../transaction-view.ts";
 import { appendAuditRow } from "../reports/audit.ts";
@@ -29,10 +29,8 @@ function setJobFields(
   view: View,
 ): { fields: readonly JobField[] } | Refusal {
   const { fields } = command;
-  if (fields.length > maxJobFields)
-    return refuse("bad-input", { field: "fields", detail: "too-many", n: maxJobFields });
-  if (new Set(fields.map(({ name }) => name)).size < fields.length)
-    return refuse("bad-input", { field: "fields", detail: "repeated" });
+  if (fields.length > maxJobFields) return badInput("fields", "too-many", { n: maxJobFields });
+  if (new Set(fields.map(({ name }) => name)).size < fields.length) return badInput("fields", "repeated");
   const before = view.get(keys.jobFields) ?? [];
   const merged = fields.map((field) => ({ ...before.find(({ name }) => name === field.name), ...field }));
   view.put(keys.jobFields, merged);

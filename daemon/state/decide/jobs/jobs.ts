@@ -27,7 +27,7 @@ import { hasActivityChoice } from "../../../domain/people/organisational-unit.ts
 import { displayName } from "../../../domain/printers/printing.ts";
 import type { Purse } from "../../../domain/limits/purse.ts";
 import { budgetOwnerOf } from "../../../domain/limits/purse.ts";
-import { type Refusal, type RefusalCode, refuse } from "../../../domain/refusal.ts";
+import { badInput, type Refusal, type RefusalCode, refuse } from "../../../domain/refusal.ts";
 import { isUserActive } from "../../../domain/people/user.ts";
 import { featureLevelOf, senderAddressFrom } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
@@ -294,13 +294,13 @@ function rememberActivity(view: View, { sender: { user: id } }: Job, activity: s
 export function validateTicket(ticket: Ticket): Refusal | undefined {
   const isPositiveInteger = (n: number): boolean => Number.isSafeInteger(n) && n >= 1;
   if (!isPositiveInteger(ticket.copies) || ticket.copies > maxTicketCopies)
-    return refuse("bad-input", { field: "copies", detail: "too-many", n: maxTicketCopies });
+    return badInput("copies", "too-many", { n: maxTicketCopies });
   if (![1, 2, 4, 6, 9, 16].includes(ticket.numberUp))
-    return refuse("bad-input", { field: "number-up", detail: "options", options: "1, 2, 4, 6, 9, 16" });
+    return badInput("number-up", "options", { options: "1, 2, 4, 6, 9, 16" });
   if (
     ticket.pageRanges?.some(([from, to]) => !isPositiveInteger(from) || !isPositiveInteger(to) || to < from)
   )
-    return refuse("bad-input", { field: "page-ranges", detail: "too-small", n: 1 });
+    return badInput("page-ranges", "too-small", { n: 1 });
   return checkOptionConflicts(ticket);
 }
 
@@ -329,8 +329,7 @@ function assignJob(command: Command<"assign-job">, view: View): Job | Refusal {
   if (!job) return notFound;
   if (!isHeld(job)) return refuseWhilePrinting(view, job);
   if (job.order !== undefined) return refuse("order-state");
-  if (command.reason.trim() === "")
-    return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
+  if (command.reason.trim() === "") return badInput("reason", "too-short", { n: 1 });
   const before = job.sender.user;
   if (before === command.user) return job;
   const from = before && view.get(keys.user(before))?.login;

@@ -21,7 +21,7 @@ import type { RuleOutcome } from "../../../domain/limits/print-rule.ts";
 import type { Feature } from "../../../domain/printers/printer-capabilities.ts";
 import { displayName, isPaused, type Printer, type Queue } from "../../../domain/printers/printing.ts";
 import { toPurseField } from "../../../domain/limits/purse.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { computeRuleSavings } from "../../../domain/limits/rule-trial.ts";
 import { isUserActive, type User } from "../../../domain/people/user.ts";
 import { groupsOf } from "../../groups.ts";
@@ -95,7 +95,7 @@ export function priceRelease(
   // concurrent change to any of those that are read below.
   view.get(keys.config);
   const queue = view.get(keys.queue(job.queue));
-  if (!queue) return refuse("no-such-thing", { kind: "queue", name: job.queue });
+  if (!queue) return notFound("queue", job.queue);
   if (isPaused(queue, job)) return refuse("queue-paused", { name: queue.name });
   const payer = payerOf(view, job, queue);
   if (payer && "refused" in payer) return payer;
@@ -105,10 +105,10 @@ export function priceRelease(
   const problem = validateTicket(requested);
   if (problem) return problem;
   const printer = view.get(keys.printer(printerName));
-  if (!printer) return refuse("no-such-thing", { kind: "printer", name: printerName });
+  if (!printer) return notFound("printer", printerName);
   if (!queue.printers.includes(printerName)) return refuse("printer-not-compatible", { name: printerName });
   const profile = view.get(keys.price(printer.price));
-  if (!profile) return refuse("no-such-thing", { kind: "price", name: printer.price });
+  if (!profile) return notFound("price", printer.price);
   const prices = findFreePrices(view, payer, printer) ?? pricesFor(profile, view.at, groupsOf(view, payer));
   const request = { job, format, facts, queue, engines };
   const ways = createPrintPlanner(view, request);

@@ -9,14 +9,14 @@ import {
   rebaseScheduledPrices,
 } from "../../../domain/jobs/price.ts";
 import { plainPaper } from "../../../domain/jobs/print-options.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { featureLevelOf, printOptionsFrom } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import type { SeenVersion } from "../../seen-version.ts";
 import type { View } from "../../transaction-view.ts";
 import type { CommandOf, CommandTable } from "../command-table.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
-import { auditChange, invalidName, notFound, versionConflict } from "../printers/setup-changes.ts";
+import { auditChange, invalidName, versionConflict } from "../printers/setup-changes.ts";
 
 export interface PriceCommands {
   /** Sets a price profile; omitted paper sizes keep their prices. */
@@ -66,7 +66,7 @@ function setPrice(command: Command<"set-price">, view: View): PriceProfile | Ref
   const basis = stored && pricesAt(stored, isLater ? from : view.at);
   const { mono = basis?.mono, color = basis?.color } = change;
   if (mono === undefined || color === undefined || (isLater && !before))
-    return refuse("bad-input", { field: "price", detail: "new-price", name });
+    return badInput("price", "new-price", { name });
   const prices: Prices = {
     ...pricesOf(basis),
     ...change,
@@ -95,12 +95,10 @@ const maxPricedPaperTypes = 64;
 
 function checkOptionPrices(view: View, { finishes = {}, paperTypes = {} }: Prices): Refusal | undefined {
   const amounts = [...Object.values(finishes), ...Object.values(paperTypes)];
-  if (amounts.some((amount) => amount < 0))
-    return refuse("bad-input", { field: "price", detail: "too-small", n: 0 });
+  if (amounts.some((amount) => amount < 0)) return badInput("price", "too-small", { n: 0 });
   if (Object.keys(paperTypes).length > maxPricedPaperTypes)
-    return refuse("bad-input", { field: "paperType", detail: "too-many", n: maxPricedPaperTypes });
-  if (Object.hasOwn(paperTypes, plainPaper))
-    return refuse("bad-input", { field: "paperType", detail: "plain-paper" });
+    return badInput("paperType", "too-many", { n: maxPricedPaperTypes });
+  if (Object.hasOwn(paperTypes, plainPaper)) return badInput("paperType", "plain-paper");
   return amounts.length > 0 && featureLevelOf(view.get(keys.meta)) < printOptionsFrom
     ? refuse("upgrade-under-way")
     : undefined;
@@ -124,18 +122,14 @@ function validatePrices({
   groups = {},
   vat = 0,
 }: Prices): Refusal | undefined {
-  if (mono < 0 || color < 0 || sheet < 0 || finishing < 0)
-    return refuse("bad-input", { field: "price", detail: "too-small", n: 0 });
-  if (Object.values(copier).some((price) => price < 0))
-    return refuse("bad-input", { field: "price", detail: "too-small", n: 0 });
+  if (mono < 0 || color < 0 || sheet < 0 || finishing < 0) return badInput("price", "too-small", { n: 0 });
+  if (Object.values(copier).some((price) => price < 0)) return badInput("price", "too-small", { n: 0 });
   const isShare = (permille: number): boolean =>
     Number.isSafeInteger(permille) && permille >= 0 && permille <= maxPermille;
-  if (!Object.values(groups).every(isShare)) return refuse("bad-input", { field: "groups", detail: "times" });
-  if (!isShare(vat) || vat > 1000) return refuse("bad-input", { field: "vat", detail: "percent" });
+  if (!Object.values(groups).every(isShare)) return badInput("groups", "times");
+  if (!isShare(vat) || vat > 1000) return badInput("vat", "percent");
   const isPrice = (permille: number): boolean => isShare(permille) && permille > 0;
-  return [...Object.values(sizes), duplex].every(isPrice)
-    ? undefined
-    : refuse("bad-input", { field: "size", detail: "times" });
+  return [...Object.values(sizes), duplex].every(isPrice) ? undefined : badInput("size", "times");
 }
 
 /** Removes a price profile. Refused while one of the printers in `usedBy` still uses it. */

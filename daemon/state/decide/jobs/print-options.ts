@@ -5,7 +5,7 @@ import { checkOptionValues, hasExactOptions } from "../../../domain/jobs/option-
 import { defaultCapabilities } from "../../../domain/printers/printer-capabilities.ts";
 import type { Queue } from "../../../domain/printers/printing.ts";
 import { defaultTicket } from "../../../domain/printers/queue-defaults.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { featureLevelOf, printOptionsFrom } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import type { View } from "../../transaction-view.ts";
@@ -13,9 +13,8 @@ import type { View } from "../../transaction-view.ts";
 /** Refuses options that contradict each other. */
 export function checkOptionConflicts(ticket: Ticket): Refusal | undefined {
   const finishes = finishesOf(ticket);
-  if (!areCompatible(finishes)) return refuse("bad-input", { field: "options", detail: "finishes-conflict" });
-  if (ticket.uncollated && finishes.some(bindsSheets))
-    return refuse("bad-input", { field: "options", detail: "uncollated-bound" });
+  if (!areCompatible(finishes)) return badInput("options", "finishes-conflict");
+  if (ticket.uncollated && finishes.some(bindsSheets)) return badInput("options", "uncollated-bound");
   return undefined;
 }
 
@@ -39,6 +38,6 @@ export function checkQueueDefaults(view: View, queue: Queue, before: Queue | und
     (name) => view.get(keys.printer(name))?.capabilities ?? defaultCapabilities,
   );
   if ((defaults.sides ?? "one-sided") !== "one-sided" && !printers.some(({ duplex }) => duplex))
-    return refuse("bad-input", { field: "sides", detail: "options", options: "one-sided" });
+    return badInput("sides", "options", { options: "one-sided" });
   return checkOptionValues(defaults.options ?? {}, printers) ?? checkOptionConflicts(defaultTicket(queue));
 }

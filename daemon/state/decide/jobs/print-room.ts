@@ -14,7 +14,7 @@ import {
   type PrintRoomOrder,
 } from "../../../domain/jobs/print-room-order.ts";
 import { type Purse, toPurseField } from "../../../domain/limits/purse.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/people/user.ts";
 import { checkActivityChosen } from "../../activities.ts";
 import { toOfferedField } from "../../../domain/limits/quota-usage.ts";
@@ -122,7 +122,7 @@ function setPrintRoom(command: Command<"set-print-room">, view: View): PrintRoom
   if (isStale(command, before)) return refuse("changed-meanwhile");
   const { room } = command;
   if (Math.max(room.papers.length, room.bindings.length) > maxPrintRoomOptions)
-    return refuse("bad-input", { field: "papers", detail: "too-many", n: maxPrintRoomOptions });
+    return badInput("papers", "too-many", { n: maxPrintRoomOptions });
   const after: PrintRoom = { ...before, ...room, version: nextVersion(before) };
   view.put(keys.printRoom, after);
   appendAuditRow(view, command, "print room set", room.open ? "open" : "closed");
@@ -130,7 +130,7 @@ function setPrintRoom(command: Command<"set-print-room">, view: View): PrintRoom
 }
 
 const notPossible = refuse("order-state");
-const refuseUnknownOrder = (name: string): Refusal => refuse("no-such-thing", { kind: "order", name });
+const refuseUnknownOrder = (name: string): Refusal => notFound("order", name);
 
 /** Turns a user's held job into a print-room order. Idempotent for the same order id. */
 export function placeOrder(
@@ -188,7 +188,7 @@ function quoteOrder(
   if (order.state !== "asked" && order.state !== "quoted") return notPossible;
   const { price: _price, answer: _answer, ...unquoted } = order;
   const answerField = defined({ answer: answer === "" ? undefined : answer });
-  if (price !== undefined && price < 0) return refuse("bad-input", { field: "price", detail: "positive" });
+  if (price !== undefined && price < 0) return badInput("price", "positive");
   appendAuditRow(view, { by }, price === undefined ? "order refused" : "order quoted", loginOf(view, user));
   if (price === undefined) return cancelOrder(view, { ...unquoted, ...answerField }, "refused");
   return putOrder(view, { ...unquoted, ...answerField, price }, "quoted");

@@ -1,6 +1,6 @@
 // Decides the scan settings: the scanners and where their scans go.
 import { isName, type UserId } from "../../../domain/ids.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import {
   isHomePath,
   isScanPath,
@@ -54,10 +54,10 @@ export const scanCommands: CommandTable<ScanCommands> = {
 type Command<N extends keyof ScanCommands> = CommandOf<ScanCommands, N>;
 
 function checkFolder(view: View, { path, servers = [] }: ScanFolder): Refusal | undefined {
-  if (!isScanPath(path)) return refuse("bad-input", { field: "path", detail: "share" });
+  if (!isScanPath(path)) return badInput("path", "share");
   if (!isHomePath(path)) return undefined;
   if (featureLevelOf(view.get(keys.meta)) < widerDirectoriesFrom) return refuse("upgrade-under-way");
-  return servers.length === 0 ? refuse("bad-input", { field: "servers", detail: "home-servers" }) : undefined;
+  return servers.length === 0 ? badInput("servers", "home-servers") : undefined;
 }
 
 const needsNewerBoxes = ({ to, groups = {}, searchable, cloudServers, recipients }: Scanning): boolean =>
@@ -68,16 +68,14 @@ function setScanning(command: Command<"set-scanning">, view: View): Scanning | R
   const before = view.get(keys.scanning);
   if (isStale(command, before)) return refuse("changed-meanwhile");
   const { scanning } = command;
-  if (scanning.scanners.length > maxScanners)
-    return refuse("bad-input", { field: "scanners", detail: "too-many", n: maxScanners });
+  if (scanning.scanners.length > maxScanners) return badInput("scanners", "too-many", { n: maxScanners });
   if (needsNewerBoxes(scanning) && featureLevelOf(view.get(keys.meta)) < searchableScansFrom)
     return refuse("upgrade-under-way");
   const unusable = scanning.folder && checkFolder(view, scanning.folder);
   if (unusable) return unusable;
   for (const { name, terminal } of scanning.scanners) {
-    if (!isName(name)) return refuse("bad-input", { field: "scanner", detail: "name" });
-    if (terminal !== undefined && !view.get(keys.terminal(terminal)))
-      return refuse("no-such-thing", { kind: "terminal", name: terminal });
+    if (!isName(name)) return badInput("scanner", "name");
+    if (terminal !== undefined && !view.get(keys.terminal(terminal))) return notFound("terminal", terminal);
   }
   // A command without a folder removes it, and the file server's password with it.
   const { folder: _folder, ...kept }: Partial<Scanning> = before ?? {};
@@ -92,7 +90,7 @@ function setScanPreferences(
   view: View,
 ): { done: true } | Refusal {
   const user = view.get(keys.user(id));
-  if (!user || user.closed) return refuse("no-such-thing", { kind: "user", name: id });
+  if (!user || user.closed) return notFound("user", id);
   if (
     cloud !== "none" &&
     cloud?.kind === "webdav" &&

@@ -42,6 +42,7 @@ import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Hold, Reservation, Resolution } from "../../../domain/jobs/reservation.ts";
 import { savingsOfPart } from "../../../domain/reports/saving.ts";
 import type { User } from "../../../domain/people/user.ts";
+import { sumBy } from "../../../domain/sum.ts";
 import { featureLevelOf, freePaperFrom, saltedRowsFrom } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import type { Stamp, View } from "../../transaction-view.ts";
@@ -196,7 +197,7 @@ export function bookSettlement(
     : chargeRelease(command, view, { reservation, settlement }, attribution);
   if (settlement.overrun !== undefined)
     recordOverrun(view, reservation, job?.sender.user, settlement.overrun);
-  const held = reservation.holds.reduce((sum, { amount }) => sum + amount, 0);
+  const held = sumBy(reservation.holds, ({ amount }) => amount);
   const refunded = money(Math.max(0, held - charged));
   view.delete(keys.reservation(reservation.id));
   // Never retry a job that a user stopped. The user was told that the job is canceled, which must hold even
@@ -379,7 +380,7 @@ function countInQuotas(view: View, { reservation, settlement }: EndedReservation
   return counted;
 }
 
-const priceOf = ({ lines }: Settlement): Money => money(lines.reduce((sum, { amount }) => sum + amount, 0));
+const priceOf = ({ lines }: Settlement): Money => money(sumBy(lines, ({ amount }) => amount));
 
 interface ReleasedHold {
   readonly after: Account;

@@ -4,7 +4,7 @@ import type { BudgetMembership, ListedBudget } from "../../../domain/limits/budg
 import { defined } from "../../../domain/defined.ts";
 import type { UserId } from "../../../domain/ids.ts";
 import { type BudgetOwner, isSameBudget } from "../../../domain/limits/purse.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { isUserActive, type User } from "../../../domain/people/user.ts";
 import { budgetOf, findListedBudget, titleOfBudget, unitOfBudget } from "../../budgets.ts";
 import { keys } from "../../keys.ts";
@@ -42,16 +42,16 @@ function setBudgetMember(command: Command, view: View): { done: true } | Refusal
   const { by, isMember } = command;
   const owner = budgetOf(view, command.owner)?.owner;
   if (!owner || (by.kind !== "operator" && !isSentByHead(view, command, owner)))
-    return refuse("no-such-thing", { kind: "budget", name: command.owner.name });
+    return notFound("budget", command.owner.name);
   const member = view.get(keys.user(command.member));
   if (!member || member.closed || member.visit !== undefined)
-    return refuse("no-such-thing", { kind: "user", name: member?.login ?? command.member });
+    return notFound("user", member?.login ?? command.member);
   if (isBudgetMember(view, member, owner) === isMember) return { done: true };
   if (isMember && by.kind !== "operator" && needsApproval(view, owner))
     return refuse("account-authorization-failed", { unlimited: titleOfBudget(view, owner) });
   const had = listOwnPurses(view, member);
   if (saveMembership(view, member, owner, isMember).joined.length > maxJoined)
-    return refuse("bad-input", { field: "purse", detail: "too-many", n: maxJoined });
+    return badInput("purse", "too-many", { n: maxJoined });
   // A person's own payer hides those of their groups. A head must not hand the bill on to these.
   const opensOtherPurse = listOwnPurses(view, member).some(
     (each) => each !== "credit" && !had.includes(each),

@@ -5,7 +5,7 @@ import { defined } from "../../../domain/defined.ts";
 import type { Money } from "../../../domain/money/money.ts";
 import { type BudgetOwner, budgetAccount } from "../../../domain/limits/purse.ts";
 import { type Quota, spanAt } from "../../../domain/limits/quota.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { budgetOf, storedBudgetAccount } from "../../budgets.ts";
 import { findConvertibleQuota } from "../../convertible-quota.ts";
 import { keys } from "../../keys.ts";
@@ -62,7 +62,7 @@ function openBudget(command: Command<"open-budget">, view: View): Budget | Refus
 function convertQuota(command: Command<"convert-quota">, view: View): Budget | Refusal {
   const { owner } = command;
   const found = findConvertibleQuota(view, owner, view.today);
-  if (!found) return refuse("no-such-thing", { kind: "quota", name: owner.name });
+  if (!found) return notFound("quota", owner.name);
   const { version: _version, limits, ...quota } = quotaOf(view, owner) as Quota;
   const { amount: _converted, ...pageLimits } = limits;
   const kept = setQuota({ ...command, name: "set-quota", quota: { ...quota, limits: pageLimits } }, view);

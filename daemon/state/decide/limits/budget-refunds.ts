@@ -5,7 +5,7 @@ import type { MoneyRow } from "../../../domain/money/ledger.ts";
 import { type Money, zero } from "../../../domain/money/money.ts";
 import { dailyTakingsLimit } from "../../../domain/boxes/observer-takings-limit.ts";
 import { type BudgetOwner, budgetAccount } from "../../../domain/limits/purse.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, type Refusal } from "../../../domain/refusal.ts";
 import { storedBudgetAccount } from "../../budgets.ts";
 import { keys } from "../../keys.ts";
 import type { View } from "../../transaction-view.ts";
@@ -21,8 +21,8 @@ export function refundToBudget(
   owner: BudgetOwner,
   fields: Partial<Pick<MoneyRow, "corrects" | "job" | "department" | "activity" | "purse" | "pages">>,
 ): { balance: Money } | Refusal {
-  if (id === undefined) return refuse("bad-input", { field: "id", detail: "key" });
-  if (reason.trim() === "") return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
+  if (id === undefined) return badInput("id", "key");
+  if (reason.trim() === "") return badInput("reason", "too-short", { n: 1 });
   const refused =
     amount > 0 &&
     countObserverTakings(view, view.box, { amount, now: view.at, takingsLimit: dailyTakingsLimit });

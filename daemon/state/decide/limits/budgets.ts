@@ -10,7 +10,7 @@ import { defined } from "../../../domain/defined.ts";
 import type { MoneyRow } from "../../../domain/money/ledger.ts";
 import { currencyUnit, type Money, money } from "../../../domain/money/money.ts";
 import { type BudgetOwner, budgetAccount, namesBudget } from "../../../domain/limits/purse.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { budgetOf, storedBudgetAccount, titleOfBudget, toNewBudget } from "../../budgets.ts";
 import { keys } from "../../keys.ts";
 import type { SeenVersion } from "../../seen-version.ts";
@@ -89,8 +89,8 @@ type Command<N extends keyof BudgetCommands> = CommandOf<BudgetCommands, N>;
 
 /** Maximum amount of one allocation or refill (1,000,000.00), to catch typing mistakes. */
 const maxAllocation = money(1_000_000 * currencyUnit);
-const tooMuch = refuse("bad-input", { field: "amount", detail: "most-money", total: maxAllocation });
-const notPositive = refuse("bad-input", { field: "amount", detail: "positive" });
+const tooMuch = badInput("amount", "most-money", { total: maxAllocation });
+const notPositive = badInput("amount", "positive");
 
 export function setBudget(command: Command<"set-budget">, view: View): Budget | Refusal {
   const { owner, change } = command;
@@ -129,7 +129,7 @@ function validateChange({ refill, warnBelow }: BudgetChange): Refusal | undefine
   if (amount <= 0) return notPositive;
   if (amount > maxAllocation) return tooMuch;
   const isUseless = ceiling !== undefined && (way === "fill-up" || ceiling < amount);
-  return isUseless ? refuse("bad-input", { field: "ceiling", detail: "ceiling" }) : undefined;
+  return isUseless ? badInput("ceiling", "ceiling") : undefined;
 }
 
 export function allocateBudget(
@@ -137,10 +137,10 @@ export function allocateBudget(
   view: View,
 ): { balance: Money } | Refusal {
   const { id: act, by, owner, amount, reason } = command;
-  if (act === undefined) return refuse("bad-input", { field: "id", detail: "key" });
+  if (act === undefined) return badInput("id", "key");
   if (amount === 0) return notPositive;
   if (Math.abs(amount) > maxAllocation) return tooMuch;
-  if (reason.trim() === "") return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
+  if (reason.trim() === "") return badInput("reason", "too-short", { n: 1 });
   const budget = reopenBudget(view, owner);
   const before = bookDueRefill(view, budgetAccount(owner)) as BudgetAccount;
   const missing = -amount - availableCredit(before);

@@ -6,6 +6,7 @@ import { deductOffered, type OfferedSides, toCopySequence } from "../../../domai
 import { type Quote, quoteCopies, type UserPrices } from "../../../domain/jobs/price.ts";
 import { noUse, type QuotaUse } from "../../../domain/limits/quota-usage.ts";
 import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
+import { sumBy } from "../../../domain/sum.ts";
 import { type OfferCounter, planOffer } from "../../offering-quotas.ts";
 import { type AfterRecall, secureOffer } from "./offered-pages.ts";
 
@@ -18,7 +19,7 @@ export interface OfferedCopies {
 }
 
 const countIn = (tally: Tally, { color, size }: Tally[number]): number =>
-  tally.reduce((sum, each) => sum + (each.color === color && each.size === size ? each.count : 0), 0);
+  sumBy(tally, (each) => (each.color === color && each.size === size ? each.count : 0));
 
 const joinTallies = (a: Tally, b: Tally): Tally =>
   b.reduce((all, each) => addToTally(all, [each], each.count), a);

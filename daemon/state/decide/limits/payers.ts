@@ -8,7 +8,7 @@ import {
   type PayerSetting,
   toBudgetName,
 } from "../../../domain/limits/purse.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { foldForSearch } from "../../../domain/search-text.ts";
 import { budgetOf, isPayerRemoved } from "../../budgets.ts";
 import { keys } from "../../keys.ts";
@@ -41,7 +41,7 @@ export const payerCommands: CommandTable<PayerCommands> = {
 function setPayer(command: CommandOf<PayerCommands>, view: View): { setting?: OwnedPayerSetting } | Refusal {
   const { owner } = command;
   const user = owner.kind === "user" ? view.get(keys.user(owner.name as UserId)) : undefined;
-  if (owner.kind === "user" && !user) return refuse("no-such-thing", { kind: "user", name: owner.name });
+  if (owner.kind === "user" && !user) return notFound("user", owner.name);
   const group = foldForSearch(owner.name);
   const before = user ? view.get(keys.payer(user.id)) : readTable(view, "group-payers").get(group);
   const name = user?.login ?? owner.name;
@@ -49,7 +49,7 @@ function setPayer(command: CommandOf<PayerCommands>, view: View): { setting?: Ow
   if (isStale(command, shown)) return refuse("changed-meanwhile", { kind: owner.kind, name });
   const named = budgetOwnerOf(command.setting?.pays);
   const budget = budgetOf(view, named);
-  if (named && !budget) return refuse("no-such-thing", { kind: "budget", name: named.name });
+  if (named && !budget) return notFound("budget", named.name);
   if (!command.setting && !before) return {};
   const { forbidsCredit: _forbidden, generation: _generation, ...kept } = before ?? {};
   const setting = command.setting && {

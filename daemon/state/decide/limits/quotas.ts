@@ -12,7 +12,7 @@ import {
   usedOf,
 } from "../../../domain/limits/quota.ts";
 import { forgetUse, measureOf, noUse, type QuotaUse } from "../../../domain/limits/quota-usage.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { QuotaHold } from "../../../domain/jobs/reservation.ts";
 import { foldForSearch } from "../../../domain/search-text.ts";
 import type { User } from "../../../domain/people/user.ts";
@@ -71,9 +71,9 @@ export function setQuota(command: Command<"set-quota">, view: View): Quota | Ref
   const before = quotaOf(view, owner);
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "quota", name: owner.name });
   if (owner.kind === "user" && !view.get(keys.user(owner.name as UserId)))
-    return refuse("no-such-thing", { kind: "user", name: owner.name });
+    return notFound("user", owner.name);
   if (Object.values(limits).some((limit) => !Number.isSafeInteger(limit) || limit < 0))
-    return refuse("bad-input", { field: "limit", detail: "too-small", n: 0 });
+    return badInput("limit", "too-small", { n: 0 });
   if (rest.offered && featureLevelOf(view.get(keys.meta)) < offeredPagesFrom)
     return refuse("upgrade-under-way");
   const { sheets: _sheets, now: _now, offered: _offered, ...carriedOver } = before ?? {};
@@ -110,7 +110,7 @@ function resetQuota(command: Command<"reset-quota">, view: View): { done: true }
   const { owner } = command;
   const limits = limitsOfOwner(view, owner);
   const main = limits[0]?.quota;
-  if (!main) return refuse("no-such-thing", { kind: "quota", name: nameOf(view, owner) });
+  if (!main) return notFound("quota", nameOf(view, owner));
   for (const limit of limits) {
     const account = quotaAccountOf(view, view.today, owner, limit);
     saveQuotaAccount(view, { ...account, balance: money(account.limit) });

@@ -17,7 +17,7 @@ import {
   maxRules,
 } from "../../../domain/limits/print-rule.ts";
 import type { Printer } from "../../../domain/printers/printing.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/people/user.ts";
 import { featureLevelOf, widerRulesFrom } from "../../feature-levels.ts";
 import { groupsOf } from "../../groups.ts";
@@ -62,8 +62,7 @@ const isUnknownToOlderBoxes = ({ when, action }: Rule): boolean =>
 function setRules(command: Command<"set-rules">, view: View, stamp: Stamp): RuleBook | Refusal {
   const before = readRuleBook(view);
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "rule", name: "" });
-  if (command.rules.length > maxRules)
-    return refuse("bad-input", { field: "rules", detail: "too-many", n: maxRules });
+  if (command.rules.length > maxRules) return badInput("rules", "too-many", { n: maxRules });
   if (featureLevelOf(view.get(keys.meta)) < widerRulesFrom && command.rules.some(isUnknownToOlderBoxes))
     return refuse("upgrade-under-way");
   const unknown = checkApproversExist(view, command.rules, before?.rules ?? []);

@@ -2,7 +2,7 @@
 import { type BookCorrection, maxCorrectionsAtOnce } from "../../../domain/money/book-mistakes.ts";
 import { receiptCorrectionCommandId, rowId, vatCorrectionCommandId } from "../../../domain/ids.ts";
 import { isMoneyRow, isPosted, type Row } from "../../../domain/money/ledger.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, notFound, type Refusal } from "../../../domain/refusal.ts";
 import { toRowVatFields } from "../../../domain/money/vat.ts";
 import type { Stamp, View } from "../../transaction-view.ts";
 import type { CommandOf, CommandTable } from "../command-table.ts";
@@ -35,12 +35,11 @@ function correctBooks(
   past: EarlierRows,
 ): { corrected: number } | Refusal {
   if (corrections.length > maxCorrectionsAtOnce)
-    return refuse("bad-input", { field: "corrections", detail: "too-many", n: maxCorrectionsAtOnce });
+    return badInput("corrections", "too-many", { n: maxCorrectionsAtOnce });
   let corrected = 0;
   for (const correction of corrections) {
     const { row } = correction;
-    if (!fitsRow(correction, findRow(view, row, past)))
-      return refuse("no-such-thing", { kind: "receipt", name: row });
+    if (!fitsRow(correction, findRow(view, row, past))) return notFound("receipt", row);
     const id = "vat" in correction ? vatCorrectionCommandId(row) : receiptCorrectionCommandId(row);
     if (findRow(view, rowId(id, 0), past)) continue;
     const content =

@@ -2,7 +2,7 @@
 import { type Account, debtOf } from "../../../domain/money/account.ts";
 import { type UserId, userAccount } from "../../../domain/ids.ts";
 import { type Money, money } from "../../../domain/money/money.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal } from "../../../domain/refusal.ts";
 import { keys } from "../../keys.ts";
 import type { Stamp, View } from "../../transaction-view.ts";
 import type { CommandOf, CommandTable } from "../command-table.ts";
@@ -37,10 +37,9 @@ function settleDebt(command: Command<"settle-debt">, view: View, stamp: Stamp): 
   const { user, amount, how } = command;
   const key = keys.account(userAccount(user));
   const before = view.get(key);
-  if (!before) return refuse("no-such-thing", { kind: "user", name: user });
-  if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
-  if (amount > debtOf(before))
-    return refuse("bad-input", { field: "amount", detail: "most-money", total: debtOf(before) });
+  if (!before) return notFound("user", user);
+  if (amount <= 0) return badInput("amount", "positive");
+  if (amount > debtOf(before)) return badInput("amount", "most-money", { total: debtOf(before) });
   if (how === "paid")
     return moveCredit(command, view, stamp, {
       movement: "top-up",

@@ -1,7 +1,7 @@
 // Decides the groups' regular grant plans, and books the grants that are due.
 import type { GrantPlan, GrantPlans } from "../../../domain/money/grant-plan.ts";
 import { type UserId, userAccount } from "../../../domain/ids.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, type Refusal } from "../../../domain/refusal.ts";
 import { foldForSearch } from "../../../domain/search-text.ts";
 import { keys } from "../../keys.ts";
 import { readTable, setTableEntry } from "../../tables.ts";
@@ -46,8 +46,7 @@ const maxUsersPerCommand = 100;
 
 /** Books the due and expired grants of a batch of users. */
 function bookGrants({ users }: Command<"book-grants">, view: View): { done: true } | Refusal {
-  if (users.length > maxUsersPerCommand)
-    return refuse("bad-input", { field: "users", detail: "too-many", n: maxUsersPerCommand });
+  if (users.length > maxUsersPerCommand) return badInput("users", "too-many", { n: maxUsersPerCommand });
   for (const id of users) {
     const user = view.get(keys.user(id));
     const account = view.get(keys.account(userAccount(id)));
@@ -62,7 +61,7 @@ function bookGrants({ users }: Command<"book-grants">, view: View): { done: true
  */
 function setGrantPlan(command: Command<"set-grant-plan">, view: View): GrantPlans | Refusal {
   const { group, plan } = command;
-  if (plan && plan.amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
+  if (plan && plan.amount <= 0) return badInput("amount", "positive");
   setTableEntry(view, "grant-plans", foldForSearch(group), plan && { group, ...plan });
   appendAuditRow(
     view,

@@ -4,7 +4,7 @@ import { defined } from "../../../domain/defined.ts";
 import type { HeldPayment } from "../../../domain/money/held-payment.ts";
 import type { MoneyRow } from "../../../domain/money/ledger.ts";
 import type { Money } from "../../../domain/money/money.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { keys } from "../../keys.ts";
 import type { Stamp, View } from "../../transaction-view.ts";
 import { appendAuditRow } from "../reports/audit.ts";
@@ -71,8 +71,7 @@ function bookHeldPayment(
 }
 
 function dismissHeldPayment(command: Command<"dismiss-held-payment">, view: View): { done: true } | Refusal {
-  if (command.reason.trim() === "")
-    return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
+  if (command.reason.trim() === "") return badInput("reason", "too-short", { n: 1 });
   const held = takeHeldPayment(view, command.payment);
   if (isRefusal(held)) return held;
   const login = view.get(keys.user(held.user))?.login ?? "";

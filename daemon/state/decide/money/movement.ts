@@ -15,7 +15,7 @@ import type { MoneyRow } from "../../../domain/money/ledger.ts";
 import { currencyUnit, type Money, money } from "../../../domain/money/money.ts";
 import { contraAccountOf, type MovementChoice, movements } from "../../../domain/money/movement.ts";
 import { dailyTakingsLimit } from "../../../domain/boxes/observer-takings-limit.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { keys } from "../../keys.ts";
 import type { Stamp, View } from "../../transaction-view.ts";
 import type { CommandHeader } from "../command-table.ts";
@@ -88,14 +88,13 @@ export function moveCreditWithRow(
     chargedAt,
   } = options;
   const { kind, means } = movements[options.movement];
-  if (command.id === undefined) return refuse("bad-input", { field: "id", detail: "key" });
+  if (command.id === undefined) return badInput("id", "key");
   if (Math.abs(command.amount) > maxMovementAmount)
-    return refuse("bad-input", { field: "amount", detail: "most-money", total: maxMovementAmount });
-  if (command.reason.trim() === "")
-    return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
+    return badInput("amount", "most-money", { total: maxMovementAmount });
+  if (command.reason.trim() === "") return badInput("reason", "too-short", { n: 1 });
   const user = view.get(keys.user(command.user));
   const before = view.get(keys.account(userAccount(command.user)));
-  if (!user || !before) return refuse("no-such-thing", { kind: "user", name: command.user });
+  if (!user || !before) return notFound("user", command.user);
   const account = bookDueGrants(view, user, before);
   const { amount } = command;
   const parts: readonly Grant[] = names?.grants ?? [];

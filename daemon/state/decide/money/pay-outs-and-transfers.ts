@@ -2,7 +2,7 @@
 import { ownMoney } from "../../../domain/money/account.ts";
 import { type UserId, userAccount } from "../../../domain/ids.ts";
 import { type Money, money } from "../../../domain/money/money.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { keys } from "../../keys.ts";
 import type { Stamp, View } from "../../transaction-view.ts";
 import { appendAuditRow } from "../reports/audit.ts";
@@ -59,12 +59,10 @@ function checkOwnMoneyCovers(
   view: View,
   { user, amount }: Pick<Command<"pay-out">, "user" | "amount">,
 ): Refusal | undefined {
-  if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
+  if (amount <= 0) return badInput("amount", "positive");
   const account = view.get(keys.account(userAccount(user)));
   const own = account ? ownMoney(account) : money(0);
-  return amount > own
-    ? refuse("bad-input", { field: "amount", detail: "most-money", total: own })
-    : undefined;
+  return amount > own ? badInput("amount", "most-money", { total: own }) : undefined;
 }
 
 /** Books a pay-out of a user's own money; granted money is never paid out. */
@@ -83,10 +81,9 @@ function payOut(command: Command<"pay-out">, view: View, stamp: Stamp): { balanc
 function transfer(command: Command<"transfer">, view: View, stamp: Stamp): { balance: Money } | Refusal {
   const { user, to, amount } = command;
   if (!view.get(keys.transfers)?.open) return refuse("transfers-off");
-  if (user === to) return refuse("bad-input", { field: "login", detail: "yourself" });
+  if (user === to) return badInput("login", "yourself");
   const recipient = view.get(keys.user(to));
-  if (!recipient || recipient.closed)
-    return refuse("no-such-thing", { kind: "user", name: recipient?.login ?? to });
+  if (!recipient || recipient.closed) return notFound("user", recipient?.login ?? to);
   const refused = checkOwnMoneyCovers(view, command);
   if (refused) return refused;
   const movement = {

@@ -17,7 +17,7 @@ import {
   type NewPaymentFinding,
   type PaymentFinding,
 } from "../../../domain/money/payment-finding.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { keys } from "../../keys.ts";
 import type { Stamp, View } from "../../transaction-view.ts";
 import type { CommandOf, CommandTable } from "../command-table.ts";
@@ -137,10 +137,9 @@ function settlePaymentFinding(
 ): { balance?: Money } | Refusal {
   const { user, reason, by } = command;
   const finding = view.get(keys.paymentFinding(command.finding));
-  if (!finding) return refuse("no-such-thing", { kind: "payment finding", name: command.finding });
-  if (reason.trim() === "") return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
-  if (user === undefined && command.amount !== undefined)
-    return refuse("bad-input", { field: "login", detail: "missing" });
+  if (!finding) return notFound("payment finding", command.finding);
+  if (reason.trim() === "") return badInput("reason", "too-short", { n: 1 });
+  if (user === undefined && command.amount !== undefined) return badInput("login", "missing");
   const credit = finding.kind === "reinstated" ? reinstateFinding : creditFinding;
   const outcome = user === undefined ? {} : credit({ command, finding, user, stamp, past }, view);
   if (isRefusal(outcome)) return outcome;
@@ -183,10 +182,10 @@ function creditFinding(
   const { by, reason, amount = finding.amount } = command;
   const { payment: id, contract, reference } = finding;
   if (hasRow(view, paymentCreditCommandId(id), past)) return refuse("payment-credited");
-  if (amount === undefined) return refuse("bad-input", { field: "amount", detail: "missing" });
+  if (amount === undefined) return badInput("amount", "missing");
   const max = finding.amount ?? maxTypedAmount;
-  if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
-  if (amount > max) return refuse("bad-input", { field: "amount", detail: "most-money", total: max });
+  if (amount <= 0) return badInput("amount", "positive");
+  if (amount > max) return badInput("amount", "most-money", { total: max });
   const at = paymentTime(id) || stamp.at;
   const known = view.get(keys.payment(id)) ?? {
     id,

@@ -16,7 +16,7 @@ import { type Money, money } from "../../../domain/money/money.ts";
 import { contraAccountOf, movements } from "../../../domain/money/movement.ts";
 import type { Payment, PaymentContract, PaymentState } from "../../../domain/money/payment.ts";
 import { findingId, uncreditedKinds } from "../../../domain/money/payment-finding.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/people/user.ts";
 import { featureLevelOf, reinstatementsFrom } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
@@ -189,8 +189,8 @@ function removePaymentContract(command: Command<"remove-payment-contract">, view
   return done;
 }
 
-const refuseUnknownPayment = (name: string): Refusal => refuse("no-such-thing", { kind: "payment", name });
-const refuseUnknownPayer = (name: UserId): Refusal => refuse("no-such-thing", { kind: "user", name });
+const refuseUnknownPayment = (name: string): Refusal => notFound("payment", name);
+const refuseUnknownPayer = (name: UserId): Refusal => notFound("user", name);
 
 /**
  * Records an open payment under an existing contract. Idempotent for the same payment id, even after it was
@@ -296,8 +296,7 @@ export function reversePayment(
   if (id === undefined)
     return confirmReversed(view, payment, total) ?? { balance: account?.balance ?? money(0) };
   if (!user || !account || user.erasedAt !== undefined) return refuseUnknownPayer(userId);
-  if (total > payment.amount)
-    return refuse("bad-input", { field: "amount", detail: "most-money", total: payment.amount });
+  if (total > payment.amount) return badInput("amount", "most-money", { total: payment.amount });
   const amount = money(total - (payment.reversed ?? 0));
   // Ignore an outdated report from the payment provider. Such a report does not raise the total taken back,
   // and lacks the new command id that a real decrease of the total would have.

@@ -9,7 +9,7 @@ import {
 } from "../../../domain/ids.ts";
 import type { Money } from "../../../domain/money/money.ts";
 import type { RefundRequest } from "../../../domain/money/refund-request.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { toPurseFacts } from "../../budgets.ts";
 import { featureLevelOf, pageRefundsFrom } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
@@ -92,10 +92,9 @@ function decideRefund(
   const { user: id, reservation, amount, pages, reason, title, granted, order, by } = command;
   const request = view.get(keys.refundRequest(reservation));
   const user = view.get(keys.user(id));
-  if (!user || request?.user !== id)
-    return refuse("no-such-thing", { kind: "refund request", name: reservation });
+  if (!user || request?.user !== id) return notFound("refund request", reservation);
   if (request.decision) return refuse("refunded-before");
-  if (reason.trim() === "") return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
+  if (reason.trim() === "") return badInput("reason", "too-short", { n: 1 });
   const isGranted = amount > 0 || granted === true;
   if (isGranted) {
     // Pass `pages` only once every box supports it. Until then, the number of refunded pages is derived from

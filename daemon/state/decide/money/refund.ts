@@ -40,7 +40,7 @@ import {
   refundedUse,
   unitsOfCharge,
 } from "../../../domain/money/refund-amount.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { mayPrintFor } from "../../activities.ts";
 import { featureLevelOf, pageRefundsFrom } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
@@ -168,20 +168,16 @@ function validateRefundSize(
   { pages, colorPages }: RefundedPages,
 ): Refusal | undefined {
   const paid = user === refundable.user ? refundable.paid : zero;
-  if (amount < 0 || (amount === 0 && pages === 0))
-    return refuse("bad-input", { field: "amount", detail: "positive" });
-  if (amount > paid) return refuse("bad-input", { field: "amount", detail: "most-money", total: paid });
+  if (amount < 0 || (amount === 0 && pages === 0)) return badInput("amount", "positive");
+  if (amount > paid) return badInput("amount", "most-money", { total: paid });
   if (user !== refundable.user) return refuse("job-not-possible");
-  if (!Number.isSafeInteger(pages) || pages < 0)
-    return refuse("bad-input", { field: "pages", detail: "too-small", n: 0 });
-  if (pages > refundable.pages)
-    return refuse("bad-input", { field: "pages", detail: "too-big", n: refundable.pages });
+  if (!Number.isSafeInteger(pages) || pages < 0) return badInput("pages", "too-small", { n: 0 });
+  if (pages > refundable.pages) return badInput("pages", "too-big", { n: refundable.pages });
   const maxColor = Math.min(pages, refundable.colorPages);
   const minColor = Math.max(0, pages - (refundable.pages - refundable.colorPages));
-  if (colorPages > maxColor)
-    return refuse("bad-input", { field: "colorPages", detail: "too-big", n: maxColor });
+  if (colorPages > maxColor) return badInput("colorPages", "too-big", { n: maxColor });
   if (!Number.isSafeInteger(colorPages) || colorPages < minColor)
-    return refuse("bad-input", { field: "colorPages", detail: "too-small", n: minColor });
+    return badInput("colorPages", "too-small", { n: minColor });
   return undefined;
 }
 

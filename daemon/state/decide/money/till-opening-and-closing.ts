@@ -4,7 +4,7 @@
 import { defined } from "../../../domain/defined.ts";
 import type { TillName } from "../../../domain/ids.ts";
 import { type Money, money, zero } from "../../../domain/money/money.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import {
   type Amounts,
   areAmountsZero,
@@ -98,27 +98,23 @@ type Command<N extends keyof TillCountCommands> = CommandOf<TillCountCommands, N
 export type DrawerCommand = Command<"open-till" | "empty-till" | "close-till" | "report-unclaimed">;
 
 const isNonNegative = (amount: Money): boolean => amount >= 0;
-const refuseNegative = (field: string): Refusal => refuse("bad-input", { field, detail: "too-small", n: 0 });
+const refuseNegative = (field: string): Refusal => badInput(field, "too-small", { n: 0 });
 
 function validateAmounts(command: DrawerCommand): Refusal | undefined {
   if (command.name === "open-till") {
     const { float, topped = zero } = command;
     if (!isNonNegative(float) || !isNonNegative(topped)) return refuseNegative("float");
-    return topped > float
-      ? refuse("bad-input", { field: "topped", detail: "most-money", total: float })
-      : undefined;
+    return topped > float ? badInput("topped", "most-money", { total: float }) : undefined;
   }
   if (command.name === "empty-till") {
     const isPositive =
       payForms.every((form) => isNonNegative(command.amounts[form])) && sumAmounts(command.amounts) > 0;
-    return isPositive ? undefined : refuse("bad-input", { field: "amount", detail: "positive" });
+    return isPositive ? undefined : badInput("amount", "positive");
   }
   if (command.name === "report-unclaimed") return undefined;
   const { counted, left } = command;
   if (!payForms.every((form) => isNonNegative(counted[form])) || left < 0) return refuseNegative("counted");
-  return left > counted.cash
-    ? refuse("bad-input", { field: "left", detail: "most-money", total: counted.cash })
-    : undefined;
+  return left > counted.cash ? badInput("left", "most-money", { total: counted.cash }) : undefined;
 }
 
 /** Opens a till for a cashier, with the float that they counted. */
@@ -149,8 +145,7 @@ function actAtOpenTill(
   const { held } = localTill.state;
   const shortForm =
     command.name === "empty-till" && payForms.find((form) => command.amounts[form] > held[form]);
-  if (shortForm)
-    return refuse("bad-input", { field: shortForm, detail: "most-money", total: held[shortForm] });
+  if (shortForm) return badInput(shortForm, "most-money", { total: held[shortForm] });
   return (
     validateAmounts(command) ?? applyDrawerCommand(command, view, { id, by, till: localTill.till }, false)
   );

@@ -1,6 +1,6 @@
 // Records why money was missing from a till. An explanation moves no money and changes no till line.
 import type { TillName } from "../../../domain/ids.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { notFound, type Refusal } from "../../../domain/refusal.ts";
 import { keys } from "../../keys.ts";
 import type { View } from "../../transaction-view.ts";
 import { appendAuditRow } from "../reports/audit.ts";
@@ -33,7 +33,7 @@ const maxExplainedLines = 500;
 
 function explainShortage(command: CommandOf<TillShortageCommands>, view: View): { done: true } | Refusal {
   const { till, line, reason } = command;
-  if (!view.get(keys.till(till))) return refuse("no-such-thing", { kind: "till", name: till });
+  if (!view.get(keys.till(till))) return notFound("till", till);
   const explained = view.get(keys.explainedTillLines(till)) ?? [];
   if (explained.includes(line)) return { done: true };
   const lines = [...explained, line].sort((a, b) => a - b).slice(-maxExplainedLines);

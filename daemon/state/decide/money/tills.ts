@@ -11,7 +11,7 @@ import {
 } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/money/ledger.ts";
 import { type Money, money } from "../../../domain/money/money.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { hasPermission, scopesGrantPermission } from "../../../domain/access/role-permissions.ts";
 import {
   isInDrawer,
@@ -122,8 +122,7 @@ function setTill(command: Command<"set-till">, view: View): Till | Refusal {
     return refuse("till-open", { name, by: state.open.by });
   if (from !== box) moveTillFromBox(view, name, from);
   const count = view.get(keys.tillCount) ?? 0;
-  if (!before && count >= maxTills)
-    return refuse("bad-input", { field: "tills", detail: "too-many", n: maxTills });
+  if (!before && count >= maxTills) return badInput("tills", "too-many", { n: maxTills });
   const till: Till = { ...before, ...command.till, version: nextVersion(before) };
   if (!before) view.put(keys.tillCount, count + 1);
   view.put(keys.till(name), till);
@@ -135,7 +134,7 @@ function setTill(command: Command<"set-till">, view: View): Till | Refusal {
 function removeTill(command: Command<"remove-till">, view: View): { done: true } | Refusal {
   const name = command.till;
   const till = view.get(keys.till(name));
-  if (!till) return refuse("no-such-thing", { kind: "till", name });
+  if (!till) return notFound("till", name);
   const state = tillStateOf(view, name);
   if (state.open) return refuse("till-open", { name, by: state.open.by });
   view.put(keys.tillState(name), { ...state, removedFrom: { box: till.box, zone: till.zone } });
@@ -153,7 +152,7 @@ interface LocalTill {
 /** Returns the till and its state, or a refusal if the till is unknown or belongs to another box. */
 export function findLocalTill(view: View, name: TillName, { box }: Stamp): LocalTill | Refusal {
   const till = view.get(keys.till(name));
-  if (!till) return refuse("no-such-thing", { kind: "till", name });
+  if (!till) return notFound("till", name);
   if (till.box !== box)
     return refuse("till-elsewhere", { name, box: view.get(keys.box(till.box))?.name ?? till.box });
   return { till, state: tillStateOf(view, name) };
@@ -275,7 +274,7 @@ const changeReceipt = (view: View, state: TillState, changed: TillReceipt): void
     recent: state.recent.map((each) => (each.row === changed.row ? changed : each)),
   });
 
-export const idRequiredRefusal = refuse("bad-input", { field: "id", detail: "key" });
+export const idRequiredRefusal = badInput("id", "key");
 
 /**
  * Reverses a till payment by booking the opposite amount. The cashier may do this until the till is counted;
@@ -295,11 +294,10 @@ function takeBackPayment(
   const paid = findMoneyRow(view, payment, past);
   const amount = paid?.legs.find(({ n }) => n !== undefined)?.amount ?? 0;
   if (paid?.till?.act !== "paid" || paid.till.name !== name || amount <= 0)
-    return refuse("no-such-thing", { kind: "receipt", name: payment });
+    return notFound("receipt", payment);
   const isCounted = paid.till.line < (localTill.state.open?.first ?? 0);
   if (isCounted && !mayCorrectTill(view, by)) return refuse("receipt-counted");
-  if (isCounted && reason.trim() === "")
-    return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
+  if (isCounted && reason.trim() === "") return badInput("reason", "too-short", { n: 1 });
   const forms = subtractAmounts(noAmounts, paid.till.forms ?? {});
   const form = payForms.find((each) => forms[each] !== 0) ?? "cash";
   if (!isInDrawer(localTill.state, { line: paid.till.line, form, amount: money(amount) }))
@@ -345,7 +343,7 @@ function payOutCash(
   stamp: Stamp,
 ): { balance: Money; receipt: string } | Refusal {
   const { till: name, amount, by } = command;
-  if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
+  if (amount <= 0) return badInput("amount", "positive");
   const localTill = findOpenTill(view, name, by, stamp);
   if (isRefusal(localTill)) return localTill;
   if (!localTill.till.paysOut && !localTill.till.automatic) return refuse("till-keeps-cash", { name });
@@ -358,7 +356,7 @@ function payOutCash(
       account: userAccount(command.user),
     });
   const { cash } = localTill.state.held;
-  if (amount > cash) return refuse("bad-input", { field: "amount", detail: "most-money", total: cash });
+  if (amount > cash) return badInput("amount", "most-money", { total: cash });
   const till = recordReceipt(view, command, localTill.till, {
     act: "paid-out",
     forms: { cash: money(0 - amount) },

@@ -13,7 +13,7 @@ import {
 } from "../../../domain/ids.ts";
 import { movementOfRow } from "../../../domain/money/ledger.ts";
 import { type Money, money } from "../../../domain/money/money.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { PayForm } from "../../../domain/money/till.ts";
 import { computeCurrentCredit } from "../../current-credit.ts";
 import { debtsFrom, featureLevelOf } from "../../feature-levels.ts";
@@ -147,7 +147,7 @@ function topUp(
   stamp: Stamp,
 ): CreditCommands["top-up"]["answer"] | Refusal {
   const { amount, by, till: payingTill } = command;
-  if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
+  if (amount <= 0) return badInput("amount", "positive");
   if (payingTill === undefined)
     return moveCredit(command, view, stamp, {
       movement: "top-up",
@@ -178,12 +178,12 @@ function takeBackTopUp(
   past: EarlierRows,
 ): { balance: Money } | Refusal {
   const { user, id } = command;
-  if (id !== undoIdOf(command.payment)) return refuse("bad-input", { field: "id", detail: "key" });
+  if (id !== undoIdOf(command.payment)) return badInput("id", "key");
   const payment = past(command.payment)[0]?.id ?? rowId(command.payment, 0);
   const paid = findMoneyRow(view, payment, past);
   const amount = paid?.legs[0]?.amount ?? 0;
   if (paid?.user !== user || movementOfRow(paid) !== "top-up" || amount <= 0)
-    return refuse("no-such-thing", { kind: "receipt", name: payment });
+    return notFound("receipt", payment);
   const vat = taxReversal(view, { user, payment, before: 0, after: amount }, past);
   return moveCredit({ ...command, amount: money(-amount) }, view, stamp, {
     movement: "top-up",
@@ -192,7 +192,7 @@ function takeBackTopUp(
 }
 
 function carryOver(command: Command<"carry-over">, view: View, stamp: Stamp): { balance: Money } | Refusal {
-  if (command.amount === 0) return refuse("bad-input", { field: "amount", detail: "not-zero" });
+  if (command.amount === 0) return badInput("amount", "not-zero");
   markCarriedOver(view, command.user, command.amount);
   return moveCredit(command, view, stamp, { movement: "carry-over" });
 }
@@ -200,7 +200,7 @@ function carryOver(command: Command<"carry-over">, view: View, stamp: Stamp): { 
 /** Corrects a user's balance up or down, against the adjustments account. */
 function adjust(command: Command<"adjust">, view: View, stamp: Stamp): { balance: Money } | Refusal {
   const { user, amount, own } = command;
-  if (amount === 0) return refuse("bad-input", { field: "amount", detail: "not-zero" });
+  if (amount === 0) return badInput("amount", "not-zero");
   const account = own ? undefined : computeCurrentCredit(view, user, view.today)?.account;
   const split = account && splitCorrection(account, amount, view.today);
   const rowFields = split && split.grants.length > 0 ? { grants: split.grants } : {};
@@ -220,9 +220,8 @@ function grantCredit(
   stamp: Stamp,
 ): { balance: Money } | Refusal {
   const { amount, next, zone } = command;
-  if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
-  if (isGrantExpired({ next, zone }, view.today))
-    return refuse("bad-input", { field: "until", detail: "past" });
+  if (amount <= 0) return badInput("amount", "positive");
+  if (isGrantExpired({ next, zone }, view.today)) return badInput("until", "past");
   return moveCredit(command, view, stamp, {
     movement: "grant",
     names: { grants: [{ amount, next, zone }] },

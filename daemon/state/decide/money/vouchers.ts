@@ -6,7 +6,7 @@ import { defaultLastDay } from "../../../domain/money/credit-origin.ts";
 import { type UserId, userAccount } from "../../../domain/ids.ts";
 import type { MoneyRow } from "../../../domain/money/ledger.ts";
 import { type Money, money } from "../../../domain/money/money.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import {
   maxVouchersPerBatch,
   maxVouchersPerCommand,
@@ -84,13 +84,11 @@ function addVouchers(command: Command<"add-vouchers">, view: View, stamp: Stamp)
   const { batch, cards, by } = command;
   const before = view.get(keys.voucherBatch(batch.id));
   if (cards.length > maxVouchersPerCommand)
-    return refuse("bad-input", { field: "vouchers", detail: "too-many", n: maxVouchersPerCommand });
+    return badInput("vouchers", "too-many", { n: maxVouchersPerCommand });
   const newCards = cards.filter(({ index }) => view.get(keys.voucher(index)) === undefined);
   const count = (before?.count ?? 0) + newCards.length;
-  if (count > maxVouchersPerBatch)
-    return refuse("bad-input", { field: "vouchers", detail: "too-many", n: maxVouchersPerBatch });
-  if (cards.some(({ amount }) => amount <= 0))
-    return refuse("bad-input", { field: "amount", detail: "positive" });
+  if (count > maxVouchersPerBatch) return badInput("vouchers", "too-many", { n: maxVouchersPerBatch });
+  if (cards.some(({ amount }) => amount <= 0)) return badInput("amount", "positive");
   const hasOwnEnds = cards.some(({ endsAt }) => endsAt !== undefined);
   if (hasOwnEnds && featureLevelOf(view.get(keys.meta)) < voucherEndsFrom) return refuse("upgrade-under-way");
   if (batch.credit && featureLevelOf(view.get(keys.meta)) < creditOriginsFrom)
@@ -105,7 +103,7 @@ function addVouchers(command: Command<"add-vouchers">, view: View, stamp: Stamp)
 /** Ends a batch: its vouchers can no longer be redeemed. */
 function endVouchers(command: Command<"end-vouchers">, view: View): VoucherBatch | Refusal {
   const batch = view.get(keys.voucherBatch(command.batch));
-  if (!batch) return refuse("no-such-thing", { kind: "vouchers", name: command.batch });
+  if (!batch) return notFound("vouchers", command.batch);
   if (batch.ended) return batch;
   const ended: VoucherBatch = { ...batch, ended: true };
   view.put(keys.voucherBatch(batch.id), ended);
@@ -165,7 +163,7 @@ function giveVoucher(
     view.get(keys.user(id))?.visit === undefined ? undefined : view.get(keys.account(userAccount(id)));
   if (!account) return refuse("account-authorization-failed");
   const amount = freeOwnBalance(account);
-  if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
+  if (amount <= 0) return badInput("amount", "positive");
   if (view.get(keys.voucher(voucher)) !== undefined) return refuse("command-conflict");
   const before = view.get(keys.voucherBatch(batch.id)) ?? {
     ...batch,

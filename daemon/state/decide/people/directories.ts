@@ -4,7 +4,7 @@ import { availableCredit, openAccount } from "../../../domain/money/account.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type BoxId, type SourceName, type UserId, userAccount } from "../../../domain/ids.ts";
 import { isDirectoryLogin, isLogin, normalizeLogin } from "../../../domain/people/login.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { PersonSource, User } from "../../../domain/people/user.ts";
 import {
   addRecentLeavers,
@@ -223,7 +223,7 @@ function removeSource(command: Command<"remove-source">, view: View): { done: tr
  */
 function beginRun(command: Command<"begin-run">, view: View, stamp: Stamp): SourceRun | Refusal {
   const { source, run, box, full } = command;
-  if (!view.get(keys.source(source))) return refuse("no-such-thing", { kind: "source", name: source });
+  if (!view.get(keys.source(source))) return notFound("source", source);
   const before = view.get(keys.run(source));
   const isUnderWay =
     before !== undefined &&
@@ -297,7 +297,7 @@ function syncPerson(
   const run = findActiveRun(view, command);
   if ("refused" in run) return run;
   const login = normalizeLogin(command.login);
-  if (!isDirectoryLogin(login)) return refuse("bad-input", { field: "login", detail: "login" });
+  if (!isDirectoryLogin(login)) return badInput("login", "login");
   if (!isLogin(login) && !hasWiderDirectories(view)) return refuse("upgrade-under-way");
   if (needsUpgrade(view, command.fields)) return refuse("upgrade-under-way");
   const known = findSyncedUser(view, command, login);
@@ -371,7 +371,7 @@ function leaveSource(command: Command<"leave-source">, view: View, stamp: Stamp)
   const run = findActiveRun(view, command);
   if ("refused" in run) return run;
   const before = view.get(keys.user(command.user));
-  if (!before || before.closed) return refuse("no-such-thing", { kind: "user", name: command.user });
+  if (!before || before.closed) return notFound("user", command.user);
   const isElsewhere =
     before.sources?.some(({ name }) => name !== command.source && view.get(keys.source(name))) ?? false;
   if (isElsewhere || (before.roles?.length ?? 0) > 0) {

@@ -6,7 +6,7 @@ import {
   maxParents,
 } from "../../../domain/people/group-nesting.ts";
 import type { Unit } from "../../../domain/people/organisational-unit.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { foldForSearch } from "../../../domain/search-text.ts";
 import { featureLevelOf, nestedGroupsFrom } from "../../feature-levels.ts";
 import { putGroupLink, readNesting } from "../../groups.ts";
@@ -35,8 +35,7 @@ function linkParents(
   before: readonly string[] | undefined,
   parents: readonly string[],
 ): Refusal | undefined {
-  if (parents.length > maxParents)
-    return refuse("bad-input", { field: "parents", detail: "too-many", n: maxParents });
+  if (parents.length > maxParents) return badInput("parents", "too-many", { n: maxParents });
   const closed = parents.find(
     (parent) => !includesGroup(before, parent) && view.get(keys.unit("group", parent))?.closed,
   );

@@ -8,7 +8,7 @@ import {
   daysAfter,
   defaultRetention,
 } from "../../../domain/people/personal-data-retention.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/people/user.ts";
 import { type Key, keys } from "../../keys.ts";
 import type { Stamp, View } from "../../transaction-view.ts";
@@ -53,7 +53,7 @@ function removeUser(
 ): { removed: boolean } | Refusal {
   const { user: id, linked, by } = command;
   const user = view.get(keys.user(id));
-  if (!user) return refuse("no-such-thing", { kind: "user", name: id });
+  if (!user) return notFound("user", id);
   if (!user.closed || isStillInSource(view, user))
     return refuse("still-in-use", { kind: "user", name: user.login });
   // Reset a missing or future closing time, since a clock that was ahead would delay the removal.

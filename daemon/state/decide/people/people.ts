@@ -13,7 +13,7 @@ import {
   pickFields,
   requiredLevel,
 } from "../../../domain/people/person-fields.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { checkFieldsNotSynced } from "../../../domain/people/synced-fields.ts";
 import type { RoleScope, User } from "../../../domain/people/user.ts";
 import { featureLevelOf, listKeysFrom, userProfilesFrom } from "../../feature-levels.ts";
@@ -159,9 +159,8 @@ function createUser(
   extraFields: Pick<User, "limited"> & Partial<User>,
 ): User | Refusal {
   const login = normalizeLogin(command.login);
-  if (!isLogin(login)) return refuse("bad-input", { field: "login", detail: "login" });
-  if (command.displayName.length > maxNameLength)
-    return refuse("bad-input", { field: "name", detail: "too-long", n: maxNameLength });
+  if (!isLogin(login)) return badInput("login", "login");
+  if (command.displayName.length > maxNameLength) return badInput("name", "too-long", { n: maxNameLength });
   if (view.get(keys.login("local", login))) return refuse("already-exists", { kind: "user", name: login });
   const user: User = {
     id: command.user,
@@ -224,7 +223,7 @@ export const maxLogins = 10;
  */
 function changeUser(command: Command<"change-user">, view: View, stamp: Stamp): User | Refusal {
   const before = view.get(keys.user(command.user));
-  if (!before) return refuse("no-such-thing", { kind: "user", name: command.user });
+  if (!before) return notFound("user", command.user);
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "user", name: before.login });
   const refused = checkGroupCount(command.change.groups) ?? validateChange(view, before, command.change);
   if (refused) return refused;
@@ -289,7 +288,7 @@ function withoutEmptyScope({ scope, ...user }: User): User {
 
 function checkGroupCount(groups: readonly string[] = []): Refusal | undefined {
   const n = fitOwnGroups(groups).length;
-  return n < groups.length ? refuse("bad-input", { field: "groups", detail: "too-many", n }) : undefined;
+  return n < groups.length ? badInput("groups", "too-many", { n }) : undefined;
 }
 
 function validateChange(
@@ -297,23 +296,20 @@ function validateChange(
   before: User,
   change: Command<"change-user">["change"],
 ): Refusal | undefined {
-  if ((change.overdraft ?? 0) < 0)
-    return refuse("bad-input", { field: "overdraft", detail: "too-small", n: 0 });
+  if ((change.overdraft ?? 0) < 0) return badInput("overdraft", "too-small", { n: 0 });
   if (needsUpgrade(view, change)) return refuse("upgrade-under-way");
   const locked = checkFieldsNotSynced(before, change, (name) => view.get(keys.source(name)) !== undefined);
   if (locked) return locked;
   for (const typed of change.logins ?? []) {
     const login = normalizeLogin(typed);
-    if (!isLogin(login)) return refuse("bad-input", { field: "logins", detail: "login" });
+    if (!isLogin(login)) return badInput("logins", "login");
     const holder = view.get(keys.login("local", login));
     if (holder !== undefined && holder !== before.id)
       return refuse("already-exists", { kind: "user", name: login });
   }
   const isAlias = (login: string) => before.sources?.some(({ aliases }) => aliases?.includes(login));
   const hasTooManyLogins = (change.logins ?? []).filter((login) => !isAlias(login)).length > maxLogins;
-  return hasTooManyLogins
-    ? refuse("bad-input", { field: "logins", detail: "too-many", n: maxLogins })
-    : undefined;
+  return hasTooManyLogins ? badInput("logins", "too-many", { n: maxLogins }) : undefined;
 }
 
 /**
@@ -339,7 +335,7 @@ export function setLogins(view: View, before: User | undefined, after: User): Us
  */
 function closeUser(command: Command<"close-user">, view: View, { at }: Stamp): User | Refusal {
   const before = view.get(keys.user(command.user));
-  if (!before || before.closed) return refuse("no-such-thing", { kind: "user", name: command.user });
+  if (!before || before.closed) return notFound("user", command.user);
   for (const id of command.jobs) {
     const job = view.get(keys.job(id));
     if (!job || job.sender.user !== before.id) continue;

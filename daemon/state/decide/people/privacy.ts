@@ -7,7 +7,7 @@ import {
   type Retention,
   retentionKinds,
 } from "../../../domain/people/personal-data-retention.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/people/user.ts";
 import { keys } from "../../keys.ts";
 import type { Stamp, View } from "../../transaction-view.ts";
@@ -70,8 +70,7 @@ function setRetention(command: Command<"set-retention">, view: View): Retention 
     const days = command.retention[kind];
     return days !== undefined && !(Number.isInteger(days) && days >= 1 && days <= maxRetentionDays);
   });
-  if (wrong !== undefined)
-    return refuse("bad-input", { field: wrong, detail: "too-big", n: maxRetentionDays });
+  if (wrong !== undefined) return badInput(wrong, "too-big", { n: maxRetentionDays });
   const before: Retention = { ...defaultRetention, ...view.get(keys.retention) };
   const after: Retention = { ...before, ...command.retention };
   const changed = retentionKinds.filter((kind) => before[kind] !== after[kind]);
@@ -105,7 +104,7 @@ function eraseUser(
     appendAuditRow(view, command, "user erased", id);
     return done;
   }
-  if (!before) return refuse("no-such-thing", { kind: "user", name: id });
+  if (!before) return notFound("user", id);
   if (!before.closed) return refuse("still-in-use", { kind: "user", name: before.login });
   const open = checkLeaverSettled(view, before, command.payments);
   if (open) return open;

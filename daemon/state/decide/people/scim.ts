@@ -1,7 +1,7 @@
 // Decides the commands that keep what is pushed by SCIM, and the token that pushes it. None of them changes a
 // person: runs of the source do that.
 import type { SourceName } from "../../../domain/ids.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { ScimAddress, ScimMembership, ScimResource, ScimToken } from "../../../domain/people/scim.ts";
 import type { User } from "../../../domain/people/user.ts";
 import type { Source } from "../../../domain/people/user-source.ts";
@@ -60,7 +60,6 @@ export const scimCommands: CommandTable<ScimCommands> = {
 type Command<N extends keyof ScimCommands> = CommandOf<ScimCommands, N>;
 
 const done = { done: true } as const;
-const noSuchSource = (name: string): Refusal => refuse("no-such-thing", { kind: "source", name });
 
 function findScimSource(view: View, name: SourceName): Source | undefined {
   const source = view.get(keys.source(name));
@@ -69,7 +68,7 @@ function findScimSource(view: View, name: SourceName): Source | undefined {
 
 function setToken(command: Command<"set-scim-token">, view: View): Done | Refusal {
   const source = findScimSource(view, command.source);
-  if (!source) return noSuchSource(command.source);
+  if (!source) return notFound("source", command.source);
   const { hash, by } = command;
   const { token: former, ...rest } = source;
   if (hash === undefined && !former) return done;
@@ -89,7 +88,7 @@ function identifyMaker(view: View, actor: string): ScimToken["maker"] {
 function putResource(command: Command<"put-scim-resource">, view: View): Done | Refusal {
   const { resource, sealed, lookups } = command;
   const { source, id } = resource;
-  if (!findScimSource(view, source)) return noSuchSource(source);
+  if (!findScimSource(view, source)) return notFound("source", source);
   const before = view.get(keys.scimResource(resource));
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "source", name: source });
   if ((view.get(keys.scimName(source, lookups[0] ?? "")) ?? id) !== id)
@@ -107,7 +106,7 @@ function putResource(command: Command<"put-scim-resource">, view: View): Done | 
 }
 
 function deleteResource({ resource }: Command<"delete-scim-resource">, view: View): Done | Refusal {
-  if (!findScimSource(view, resource.source)) return noSuchSource(resource.source);
+  if (!findScimSource(view, resource.source)) return notFound("source", resource.source);
   const before = view.get(keys.scimResource(resource));
   if (!before) return done;
   const { sealed: _attributes, ...rest } = before;
@@ -120,7 +119,7 @@ function changeMembers(command: Command<"change-scim-members">, view: View): Don
   const { source, group, added, removed } = command;
   const key = keys.scimResource({ source, type: "Group", id: group });
   const before = findScimSource(view, source) && view.get(key);
-  if (!before) return noSuchSource(source);
+  if (!before) return notFound("source", source);
   for (const { type, id } of added) {
     const member = keys.scimMember(source, group, id);
     if (!view.get(member)) view.put(member, { source, group, type, id });

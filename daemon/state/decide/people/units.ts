@@ -1,7 +1,7 @@
 // Decides the commands that add, change and remove units: sites, groups, departments and activities.
 
 import type { Unit, UnitKind } from "../../../domain/people/organisational-unit.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { keys } from "../../keys.ts";
 import type { SeenVersion } from "../../seen-version.ts";
 import type { View } from "../../transaction-view.ts";
@@ -57,7 +57,7 @@ function setUnit(command: Command<"set-unit">, view: View): Unit | Refusal {
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind, name });
   const { manager } = command.unit;
   if (manager !== undefined && manager !== "" && view.get(keys.user(manager))?.closed !== false)
-    return refuse("no-such-thing", { kind: "user", name: manager });
+    return notFound("user", manager);
   const unit = withoutEmpty<Unit>({ ...before, ...command.unit, version: nextVersion(before) });
   const refused = kind === "group" ? relinkGroup(view, name, before ?? {}, unit) : undefined;
   if (refused) return refused;

@@ -4,7 +4,7 @@ import { openAccount } from "../../../domain/money/account.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type UserId, userAccount } from "../../../domain/ids.ts";
 import { isLogin, normalizeLogin } from "../../../domain/people/login.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { isCardValid, type User } from "../../../domain/people/user.ts";
 import { maxVisits, visitDigits, visitMs } from "../../../domain/people/visit.ts";
 import { featureLevelOf, offeredPagesFrom } from "../../feature-levels.ts";
@@ -72,7 +72,7 @@ function beginVisit(command: Command<"begin-visit">, view: View, { at }: Stamp):
   const { user: id, login, displayName: name, language, group, index, digits, session } = command;
   const visits = view.get(keys.visitCount) ?? 0;
   if (visits >= maxVisits) return refuse("visits-full");
-  if (!isLogin(login)) return refuse("bad-input", { field: "login", detail: "login" });
+  if (!isLogin(login)) return badInput("login", "login");
   if (view.get(keys.user(id)) || view.get(keys.login("local", login)))
     return refuse("already-exists", { kind: "user", name: login });
   const minDigits = visitDigits(visits + 1);
@@ -119,11 +119,11 @@ function sellCard(command: Command<"sell-card">, view: View, stamp: Stamp): User
   const { user: id, displayName: name, index } = command;
   const login = normalizeLogin(command.login);
   const before = view.get(keys.user(id));
-  if (!before || before.closed) return refuse("no-such-thing", { kind: "user", name: id });
+  if (!before || before.closed) return notFound("user", id);
   if (before.visit === undefined) return before.cards.includes(index) ? before : refuse("command-conflict");
   const holder = view.get(keys.card(index));
   if (holder && isCardValid(holder, stamp.at)) return refuse("card-taken");
-  if (!isLogin(login)) return refuse("bad-input", { field: "login", detail: "login" });
+  if (!isLogin(login)) return badInput("login", "login");
   if (view.get(keys.login("local", login))) return refuse("already-exists", { kind: "user", name: login });
   const {
     visit,

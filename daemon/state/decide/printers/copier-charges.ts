@@ -35,9 +35,10 @@ import {
   quotaUseOf,
   toOfferedField,
 } from "../../../domain/limits/quota-usage.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { rightByScanTarget } from "../../../domain/jobs/scan.ts";
 import type { User } from "../../../domain/people/user.ts";
+import { sumBy } from "../../../domain/sum.ts";
 import { groupsOf } from "../../groups.ts";
 import { keys } from "../../keys.ts";
 import { activityOfChoice, choosePurseLeniently } from "../../purse-choice.ts";
@@ -124,10 +125,10 @@ function bookCopies(
   past: EarlierRows,
 ): CopiesAnswer | Refusal {
   const { job, service, sides, by } = command;
-  const count = sides.reduce((sum, each) => sum + each.count, 0);
+  const count = sumBy(sides, (each) => each.count);
   const areCounts = sides.every((each) => Number.isSafeInteger(each.count) && each.count >= 0);
   if (!areCounts || count === 0 || count > maxCopiedPages)
-    return refuse("bad-input", { field: "pages", detail: "too-many", n: maxCopiedPages });
+    return badInput("pages", "too-many", { n: maxCopiedPages });
   // These pages are already booked, so this is a retry after a lost response.
   if (hasJobEnded(view, job, past)) return { impressions: count, charged: zero, isRepeat: true };
   const copier = copierNamed(view, command.copier);

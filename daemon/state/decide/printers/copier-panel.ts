@@ -2,7 +2,7 @@
 import type { Copier } from "../../../domain/printers/copier.ts";
 import type { PanelSetup } from "../../../domain/printers/copier-panel.ts";
 import type { CopierName } from "../../../domain/ids.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { keys } from "../../keys.ts";
 import type { SeenVersion } from "../../seen-version.ts";
 import type { View } from "../../transaction-view.ts";
@@ -35,7 +35,7 @@ export const copierPanelCommands: CommandTable<CopierPanelCommands> = {
 function setCopierPanel(command: CommandOf<CopierPanelCommands>, view: View): Copier | Refusal {
   const { copier: name, panel: change } = command;
   const before = view.get(keys.copier(name));
-  if (!before) return refuse("no-such-thing", { kind: "copier", name });
+  if (!before) return notFound("copier", name);
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "copier", name });
   const { panel, ...copier } = before;
   const save = (saved: Copier): Copier => {

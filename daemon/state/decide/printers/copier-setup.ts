@@ -4,7 +4,7 @@ import type { PanelSetup } from "../../../domain/printers/copier-panel.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type CopierName, isName, type UserId } from "../../../domain/ids.ts";
 import { copierMeterName } from "../../../domain/printers/meter-reading.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { featureLevelOf, fullCopierTrialFrom } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import type { SeenVersion } from "../../seen-version.ts";
@@ -78,7 +78,7 @@ export const copierCommands: CommandTable<CopierCommands> = {
 
 type Command<N extends keyof CopierCommands> = CommandOf<CopierCommands, N>;
 
-const refuseUnknown = (kind: string, name: string): Refusal => refuse("no-such-thing", { kind, name });
+const refuseUnknown = (kind: string, name: string): Refusal => notFound(kind, name);
 
 const usesFullTrial = ({ ignoreScans, trial }: Partial<Copier>): boolean =>
   ignoreScans === true || (trial?.color ?? trial?.scan ?? trial?.a3) !== undefined;
@@ -100,7 +100,7 @@ function carryPanelOver(
  */
 function setCopier(command: Command<"set-copier">, view: View, { box }: Stamp): Copier | Refusal {
   const { name } = command.copier;
-  if (!isName(name)) return refuse("bad-input", { field: "copier", detail: "name" });
+  if (!isName(name)) return badInput("copier", "name");
   if (usesFullTrial(command.copier) && featureLevelOf(view.get(keys.meta)) < fullCopierTrialFrom)
     return refuse("upgrade-under-way");
   const before = view.get(keys.copier(name));
@@ -114,7 +114,7 @@ function setCopier(command: Command<"set-copier">, view: View, { box }: Stamp): 
     ...command.copier,
     version: nextVersion(before),
   });
-  if (copier.address === undefined) return refuse("bad-input", { field: "address", detail: "host" });
+  if (copier.address === undefined) return badInput("address", "host");
   if (copier.panel && copier.interface !== "counters") return refuse("panel-needs-counters");
   const { terminal, printer, price } = copier;
   if (!view.get(keys.box(copier.box ?? box))) return refuseUnknown("box", copier.box ?? box);

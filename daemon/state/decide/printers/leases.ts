@@ -13,7 +13,7 @@ import {
 } from "../../../domain/printers/lease.ts";
 import { pickLeasePrices, revisePrices } from "../../../domain/printers/lease-revisions.ts";
 import { zero } from "../../../domain/money/money.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, notFound, type Refusal } from "../../../domain/refusal.ts";
 import { keys } from "../../keys.ts";
 import { findLeasedDevice } from "../../leased-device.ts";
 import type { SeenVersion } from "../../seen-version.ts";
@@ -21,7 +21,7 @@ import type { View } from "../../transaction-view.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import type { CommandOf, CommandTable } from "../command-table.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
-import { notFound, versionConflict } from "./setup-changes.ts";
+import { versionConflict } from "./setup-changes.ts";
 
 export interface LeaseCommands {
   /**
@@ -81,14 +81,14 @@ function setLease(command: Command<"set-lease">, view: View): { done: true } | R
   if (isStale(command, before)) return versionConflict(command, "lease", device);
   const merged = { ...newLease, ...before, ...terms };
   const { starts, ends, includedPeriod = merged.rentPeriod } = merged;
-  if (!starts || !ends) return refuse("bad-input", { field: starts ? "ends" : "starts", detail: "missing" });
-  if (ends < starts) return refuse("bad-input", { field: "ends", detail: "period" });
+  if (!starts || !ends) return badInput(starts ? "ends" : "starts", "missing");
+  if (ends < starts) return badInput("ends", "period");
   const endSettled = terms.endSettled ?? (before?.ends === ends && before.endSettled);
   const lastDays = merged.earlierPrices?.map(({ until }) => until) ?? [];
   if (lastDays.some((day, at) => day < starts || day <= (lastDays[at - 1] ?? "")))
-    return refuse("bad-input", { field: "revision", detail: "revision-order" });
+    return badInput("revision", "revision-order");
   if (pricesFrom !== undefined && (pricesFrom < starts || pricesFrom > ends))
-    return refuse("bad-input", { field: "revision", detail: "revision-outside" });
+    return badInput("revision", "revision-outside");
   const lease: Lease = {
     ...merged,
     printer: device,
@@ -105,8 +105,7 @@ function setLease(command: Command<"set-lease">, view: View): { done: true } | R
           ...lease,
           ...revisePrices({ ...lease, ...pickLeasePrices(before ?? newLease) }, pricesFrom, terms),
         };
-  if ((revised.earlierPrices?.length ?? 0) > maxRevisions)
-    return refuse("bad-input", { field: "revision", detail: "revision-count" });
+  if ((revised.earlierPrices?.length ?? 0) > maxRevisions) return badInput("revision", "revision-count");
   view.put(keys.lease(device), revised);
   appendAuditRow(view, command, "lease set", device);
   return done;
@@ -124,7 +123,7 @@ function setInvoice(command: Command<"set-lease-invoice">, view: View): { done: 
   const lease = view.get(keys.lease(device));
   if (!lease) return notFound("lease", device);
   const detail = findInvoiceMistake(invoice);
-  if (detail) return refuse("bad-input", { field: "invoice", detail });
+  if (detail) return badInput("invoice", detail);
   const others = lease.invoices.filter((each) => invoiceIdOf(each) !== invoiceIdOf(invoice));
   const invoices = [invoice, ...others.slice(0, maxKeptInvoices - 1)].sort((a, b) => daysBetween(a.to, b.to));
   view.put(keys.lease(device), { ...lease, invoices });

@@ -3,7 +3,7 @@ import { addDays } from "../../../domain/calendar.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { BoxId, PrinterName } from "../../../domain/ids.ts";
 import { copierOfMeter, isSoundReading, type MeterReading } from "../../../domain/printers/meter-reading.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { hourMs } from "../../../domain/time-units.ts";
 import { addReading, maxRecentReadings, takeTonerOrders } from "../../../domain/printers/toner-forecast.ts";
 import { keys } from "../../keys.ts";
@@ -39,7 +39,7 @@ function recordMeter(
   const { printer, day, serial, model } = reading;
   const copier = copierOfMeter(printer);
   const device = copier ? view.get(keys.copier(copier)) : view.get(keys.printer(printer as PrinterName));
-  if (!device) return refuse("no-such-thing", { kind: "printer", name: printer });
+  if (!device) return notFound("printer", printer);
   const before = view.get(keys.meter(printer)) ?? { recent: [], cartridges: [] };
   // Days that a wrong clock put into the future are read again when they come.
   const isFresh = view.at - reading.at < hourMs;

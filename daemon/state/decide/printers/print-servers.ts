@@ -11,7 +11,8 @@ import type { Job } from "../../../domain/jobs/job.ts";
 import { money } from "../../../domain/money/money.ts";
 import { type PriceProfile, pricesFor, quoteDocument } from "../../../domain/jobs/price.ts";
 import type { Printer } from "../../../domain/printers/printing.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, notFound, type Refusal } from "../../../domain/refusal.ts";
+import { sumBy } from "../../../domain/sum.ts";
 import { groupsOf } from "../../groups.ts";
 import { keys } from "../../keys.ts";
 import type { Stamp, View } from "../../transaction-view.ts";
@@ -52,9 +53,9 @@ function countPrints(
   past: EarlierRows,
 ): CountingAnswer | Refusal {
   const printer = view.get(keys.printer(command.printer));
-  if (!printer) return refuse("no-such-thing", { kind: "printer", name: command.printer });
+  if (!printer) return notFound("printer", command.printer);
   if (command.prints.length > maxCountedPerCommand)
-    return refuse("bad-input", { field: "prints", detail: "too-many", n: maxCountedPerCommand });
+    return badInput("prints", "too-many", { n: maxCountedPerCommand });
   const profile = view.get(keys.price(printer.price));
   // Remove duplicates, which occur when overlapping exports are sent as one file.
   const fresh = [...new Map(command.prints.map((print) => [print.job, print])).values()]
@@ -63,7 +64,7 @@ function countPrints(
     .filter(({ impressions }) => impressions > 0);
   for (const print of fresh)
     view.part(print.at, (part) => recordPrint(command, part, { printer, profile, print }));
-  return { counted: fresh.length, impressions: fresh.reduce((sum, { impressions }) => sum + impressions, 0) };
+  return { counted: fresh.length, impressions: sumBy(fresh, ({ impressions }) => impressions) };
 }
 
 const countedEarlier = (view: View, { earlier = [] }: CountedPrint, past: EarlierRows): number =>

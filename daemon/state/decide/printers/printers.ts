@@ -9,7 +9,7 @@ import {
   type Printer,
   type SnmpReader,
 } from "../../../domain/printers/printing.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { accountingCodesFrom, featureLevelOf, userProfilesFrom } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import type { SeenVersion } from "../../seen-version.ts";
@@ -19,7 +19,7 @@ import type { CommandOf, CommandTable } from "../command-table.ts";
 import { withoutEmpty } from "../empty-fields.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { defaultPrice } from "../jobs/price-profiles.ts";
-import { auditChange, invalidName, notFound, versionConflict } from "./setup-changes.ts";
+import { auditChange, invalidName, versionConflict } from "./setup-changes.ts";
 import {
   isSamePrinterHost,
   maySendAccountingCode,

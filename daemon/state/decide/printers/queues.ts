@@ -2,7 +2,7 @@
 import { isName, type QueueName } from "../../../domain/ids.ts";
 import { isPool } from "../../../domain/printers/pool.ts";
 import type { Queue } from "../../../domain/printers/printing.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { featureLevelOf, poolsFrom } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import type { SeenVersion } from "../../seen-version.ts";
@@ -11,7 +11,7 @@ import type { CommandOf, CommandTable } from "../command-table.ts";
 import { checkOriginals, originalsNote, withPrinterModels } from "../jobs/driver-passthrough.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { checkQueueDefaults } from "../jobs/print-options.ts";
-import { auditChange, invalidName, notFound, versionConflict } from "./setup-changes.ts";
+import { auditChange, invalidName, versionConflict } from "./setup-changes.ts";
 
 export interface QueueCommands {
   /**
@@ -72,7 +72,7 @@ function setQueue(command: Command<"set-queue">, view: View): Queue | Refusal {
     version,
   };
   if (!isName(queue.name)) return invalidName("queue");
-  if (queue.printers.length === 0) return refuse("bad-input", { field: "printers", detail: "too-few", n: 1 });
+  if (queue.printers.length === 0) return badInput("printers", "too-few", { n: 1 });
   if (isPool(queue) && featureLevelOf(view.get(keys.meta)) < poolsFrom) return refuse("upgrade-under-way");
   for (const name of queue.printers) if (!view.get(keys.printer(name))) return notFound("printer", name);
   const problem = checkQueueDefaults(view, queue, before) ?? checkOriginals(view, queue, command.queue);

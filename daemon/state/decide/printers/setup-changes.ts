@@ -1,14 +1,13 @@
 // Helpers for changes to printers, queues, prices and terminals. Each such change increments the store key
 // /q/config. Every decision that computes a price reads that key, and so detects a concurrent change.
 import type { AuditAct } from "../../../domain/reports/audit-acts.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { keys } from "../../keys.ts";
 import type { View } from "../../transaction-view.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import type { CommandHeader } from "../command-table.ts";
 
-export const invalidName = (field: string): Refusal => refuse("bad-input", { field, detail: "name" });
-export const notFound = (kind: string, name: string): Refusal => refuse("no-such-thing", { kind, name });
+export const invalidName = (field: string): Refusal => badInput(field, "name");
 /** Refuses a stale version. Version 0 means that the caller tried to create something whose name is taken. */
 export const versionConflict = (
   command: { readonly version?: number },

@@ -6,14 +6,14 @@ import {
   maxReaderProfiles,
   type ReaderProfiles,
 } from "../../../domain/printers/reader-profile.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, notFound, type Refusal } from "../../../domain/refusal.ts";
 import { keys } from "../../keys.ts";
 import type { SeenVersion } from "../../seen-version.ts";
 import type { Stamp, View } from "../../transaction-view.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import type { CommandOf, CommandTable } from "../command-table.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
-import { auditChange, invalidName, notFound, versionConflict } from "./setup-changes.ts";
+import { auditChange, invalidName, versionConflict } from "./setup-changes.ts";
 
 export interface TerminalCommands {
   "add-screen": { input: { terminal: TerminalName; hash: string }; answer: { done: true } };
@@ -100,7 +100,7 @@ function setReaderProfile(command: Command<"set-reader-profile">, view: View): R
   const { [name]: before, ...others } = view.get(keys.readerProfiles) ?? {};
   if (!form && !before) return notFound("reader-profile", name);
   if (form && Object.keys(others).length >= maxReaderProfiles)
-    return refuse("bad-input", { field: "profile", detail: "too-many", n: maxReaderProfiles });
+    return badInput("profile", "too-many", { n: maxReaderProfiles });
   const profiles = form ? { ...others, [name]: { ...before, name, form } } : others;
   view.put(keys.readerProfiles, profiles);
   auditChange(view, command, form ? "reader profile set" : "reader profile removed", name);
@@ -119,8 +119,7 @@ function removeTerminal(command: Command<"remove-terminal">, view: View): { done
 /** Binds a screen to a terminal, by the hash of its token. */
 function addScreen(command: Command<"add-screen">, view: View, stamp: Stamp): { done: true } | Refusal {
   const { hash: id, terminal } = command;
-  if (!view.get(keys.terminal(terminal)))
-    return refuse("no-such-thing", { kind: "terminal", name: terminal });
+  if (!view.get(keys.terminal(terminal))) return notFound("terminal", terminal);
   view.put(keys.screen(id), { id, terminal, createdAt: stamp.at });
   appendAuditRow(view, command, "screen added", terminal);
   return done;

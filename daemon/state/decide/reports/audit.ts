@@ -1,7 +1,7 @@
 // The audit log: one row in the ledger for each change that an operator makes.
 import type { AuditAct } from "../../../domain/reports/audit-acts.ts";
 import { defined } from "../../../domain/defined.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, type Refusal } from "../../../domain/refusal.ts";
 import { auditChangesFrom, featureLevelOf } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import type { View } from "../../transaction-view.ts";
@@ -35,8 +35,7 @@ export const auditCommands: CommandTable<AuditCommands> = {
 const maxActsAtOnce = 200;
 
 function recordActs(command: CommandOf<AuditCommands>, view: View): { done: true } | Refusal {
-  if (command.acts.length > maxActsAtOnce)
-    return refuse("bad-input", { field: "acts", detail: "too-many", n: maxActsAtOnce });
+  if (command.acts.length > maxActsAtOnce) return badInput("acts", "too-many", { n: maxActsAtOnce });
   for (const { act, subject, detail } of command.acts) appendAuditRow(view, command, act, subject, detail);
   return { done: true };
 }

@@ -7,7 +7,7 @@ import {
   mailPauseMs,
   maxIncidents,
 } from "../../../domain/reports/mail-queue.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, type Refusal } from "../../../domain/refusal.ts";
 import { keys } from "../../keys.ts";
 import { readTable, setTableEntry } from "../../tables.ts";
 import type { View } from "../../transaction-view.ts";
@@ -49,7 +49,7 @@ function reportIncident(
   const before = all.get(id);
   if (!before && texts === undefined) return done;
   if (!before && all.entries().length >= maxIncidents)
-    return refuse("bad-input", { field: "incidents", detail: "too-many", n: maxIncidents });
+    return badInput("incidents", "too-many", { n: maxIncidents });
   const others = (before?.boxes ?? []).filter((each) => each !== box && !view.get(keys.box(each))?.removed);
   const boxes = texts === undefined ? others : [...others, box];
   const wasOver = (before?.boxes ?? []).length === 0;

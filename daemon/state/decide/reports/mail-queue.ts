@@ -10,7 +10,7 @@ import {
   receivedMailRetentionMs,
 } from "../../../domain/reports/mail-queue.ts";
 import { maxPushAddresses, type PushAddress } from "../../../domain/reports/push-address.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { notFound, type Refusal } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/people/user.ts";
 import type { Message, NoticeEvent } from "../../../domain/reports/user-notification.ts";
 import { keys } from "../../keys.ts";
@@ -122,7 +122,7 @@ export function enqueueNotification(
 
 /** Adds a browser's push subscription to a user, dropping the oldest beyond the limit. */
 function addPush({ user, push }: Command<"add-push">, view: View): { done: true } | Refusal {
-  if (!view.get(keys.user(user))) return refuse("no-such-thing", { kind: "user", name: user });
+  if (!view.get(keys.user(user))) return notFound("user", user);
   const others = (view.get(keys.pushAddresses(user)) ?? []).filter(
     ({ endpoint }) => endpoint !== push.endpoint,
   );

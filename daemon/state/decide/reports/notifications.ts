@@ -1,7 +1,7 @@
 // Writes users' notifications in the same transaction as the event, so that none is lost or duplicated.
 import type { JobId, UserId } from "../../../domain/ids.ts";
 import { hasStrength, type IdentityStrength, isHeld } from "../../../domain/jobs/job.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { notFound, type Refusal } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/people/user.ts";
 import {
   type Message,
@@ -97,7 +97,7 @@ function chooseNotice(
   view: View,
 ): User | Refusal {
   const user = view.get(keys.user(id));
-  if (!user || user.closed) return refuse("no-such-thing", { kind: "user", name: id });
+  if (!user || user.closed) return notFound("user", id);
   const { [event]: _before, ...others } = user.notices ?? {};
   const mailed =
     mail === undefined

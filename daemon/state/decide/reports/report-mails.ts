@@ -1,6 +1,6 @@
 // Decides scheduled report mails: administrators set them up, and one box claims each mailing.
 import { defined } from "../../../domain/defined.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import {
   firstDayOfLastEndedSpan,
   isReportMailDue,
@@ -73,7 +73,7 @@ function setReportMail(command: Command<"set-report-mail">, view: View, stamp: S
   const mails = listReportMails(view);
   const before = findReportMail(mails, command.mail.id);
   if (!before && Object.keys(mails).length >= maxReportMails)
-    return refuse("bad-input", { field: "mails", detail: "too-many", n: maxReportMails });
+    return badInput("mails", "too-many", { n: maxReportMails });
   const { span, zone, id } = command.mail;
   const progress = before?.span === span ? before : undefined;
   const sent = progress?.sent ?? firstDayOfLastEndedSpan(span, stamp.at, zone);
@@ -91,7 +91,7 @@ function setReportMail(command: Command<"set-report-mail">, view: View, stamp: S
 function removeReportMail(command: Command<"remove-report-mail">, view: View): { done: true } | Refusal {
   const { [command.mail]: _gone, ...rest } = listReportMails(view);
   const mail = findReportMail(listReportMails(view), command.mail);
-  if (!mail) return refuse("no-such-thing", { kind: "report", name: command.mail });
+  if (!mail) return notFound("report", command.mail);
   view.put(keys.reportMails, rest);
   appendAuditRow(view, command, "report mail removed", mail.report);
   return { done: true };

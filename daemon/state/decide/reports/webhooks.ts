@@ -2,7 +2,7 @@
 // its progress.
 import { defined } from "../../../domain/defined.ts";
 import type { BoxId } from "../../../domain/ids.ts";
-import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, notFound, type Refusal } from "../../../domain/refusal.ts";
 import {
   type Delivery,
   maxKeptDeliveries,
@@ -84,7 +84,7 @@ function setWebhook(command: Command<"set-webhook">, view: View, { at }: Stamp):
   const { id, upTo, ...rest } = command.hook;
   const before = findWebhook(view, id);
   if (!before && Object.keys(allWebhooks(view)).length >= maxWebhooks)
-    return refuse("bad-input", { field: "webhooks", detail: "too-many", n: maxWebhooks });
+    return badInput("webhooks", "too-many", { n: maxWebhooks });
   const { failure: _over, ...retainedFields } = before ?? { id, createdAt: at, upTo };
   const hook: Webhook = { ...retainedFields, ...rest };
   view.put(keys.webhooks, { ...allWebhooks(view), [id]: hook });
@@ -95,7 +95,7 @@ function setWebhook(command: Command<"set-webhook">, view: View, { at }: Stamp):
 /** Removes a webhook, with the list of its last deliveries. */
 function removeWebhook(command: Command<"remove-webhook">, view: View): { done: true } | Refusal {
   const hook = findWebhook(view, command.hook);
-  if (!hook) return refuse("no-such-thing", { kind: "webhook", name: command.hook });
+  if (!hook) return notFound("webhook", command.hook);
   const { [command.hook]: _gone, ...rest } = allWebhooks(view);
   view.put(keys.webhooks, rest);
   appendAuditRow(view, command, "webhook removed", hook.url);

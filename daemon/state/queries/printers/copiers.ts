@@ -142,9 +142,11 @@ export function computeCopierTerms(
     ...toPurseField(purse),
     ...defined({
       credit: describePurse(state, id, purse, listBoxesKeepingCredit(state, silentBoxes)).spendable,
+      offer: purse === "credit" ? describeOffer(state, user, activity) : undefined,
+      pages: leftIn("pages"),
+      colorPages: leftIn("color"),
+      amount: leftIn("amount"),
     }),
-    ...defined({ offer: purse === "credit" ? describeOffer(state, user, activity) : undefined }),
-    ...defined({ pages: leftIn("pages"), colorPages: leftIn("color"), amount: leftIn("amount") }),
     ...(user.asksActivity && hasActivityChoice(user) && activity === undefined ? { asksActivity: true } : {}),
   };
 }

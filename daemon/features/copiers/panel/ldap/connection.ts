@@ -1,10 +1,9 @@
 // One connection of a copier: reads its LDAP messages one at a time, starts TLS, and closes it when it is idle.
 import type { Socket } from "node:net";
 import { TLSSocket, type TLSSocketOptions } from "node:tls";
-import type { Clock } from "../../../../runtime/clock.ts";
+import type { Core } from "../../../../core.ts";
 import { yieldToEventLoop } from "../../../../runtime/event-loop.ts";
 import { isFault } from "../../../../runtime/faults.ts";
-import type { Log } from "../../../../runtime/log.ts";
 import { LdapConversation, type PanelClient } from "./conversation.ts";
 import {
   decodeRequest,
@@ -16,10 +15,8 @@ import {
   oids,
 } from "./messages.ts";
 
-export interface ConnectionParts {
+export interface ConnectionParts extends Pick<Core, "clock" | "log"> {
   readonly tlsOptions: () => TLSSocketOptions;
-  readonly clock: Clock;
-  readonly log: Log;
 }
 
 /** A whole request has to arrive within this time of the last one. Single bytes do not prolong it. */
