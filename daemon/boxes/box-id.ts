@@ -5,7 +5,7 @@ import { join } from "node:path";
 import type { BoxId } from "../domain/ids.ts";
 import { isPosted, type Row } from "../domain/money/ledger.ts";
 import { Fault } from "../runtime/faults.ts";
-import { replaceFile } from "../runtime/files.ts";
+import { ignoreMissing, replaceFile } from "../runtime/files.ts";
 import { featureLevelOf, ownFeatureLevel } from "../state/feature-levels.ts";
 import type { Meta } from "../state/keys.ts";
 
@@ -81,10 +81,7 @@ async function loadBoxId({ data, known, newId, now }: IdentityParts): Promise<Bo
 }
 
 async function readId(file: string): Promise<BoxId | undefined> {
-  const text = await readFile(file, "utf8").catch((error: NodeJS.ErrnoException) => {
-    if (error.code === "ENOENT") return undefined;
-    throw error;
-  });
+  const text = await readFile(file, "utf8").catch(ignoreMissing);
   if (text === undefined) return undefined;
   try {
     const { id } = JSON.parse(text) as { id?: unknown };

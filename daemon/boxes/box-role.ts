@@ -7,7 +7,7 @@ import type { NodeIdentity } from "../../cluster/index.ts";
 import type { BoxRecord } from "../domain/boxes/box.ts";
 import { defined } from "../domain/defined.ts";
 import type { Actor } from "../domain/money/ledger.ts";
-import { makeDirectory, replaceFile, syncDirectory } from "../runtime/files.ts";
+import { ignoreMissing, makeDirectory, replaceFile, syncDirectory } from "../runtime/files.ts";
 
 /** Last known contact details of another box, used until the replicated state has its record. */
 export interface KnownBox {
@@ -91,10 +91,7 @@ export const clusterFiles = (data: string) => {
 
 /** Reads this box's stored role, or returns undefined if the box is standalone. */
 export async function readRole(data: string): Promise<StoredRole | undefined> {
-  const text = await readFile(getRoleFile(data), "utf8").catch((error: NodeJS.ErrnoException) => {
-    if (error.code === "ENOENT") return undefined;
-    throw error;
-  });
+  const text = await readFile(getRoleFile(data), "utf8").catch(ignoreMissing);
   return text === undefined ? undefined : (JSON.parse(text) as StoredRole);
 }
 

@@ -1,8 +1,7 @@
 // The page that stands for a copier's own screen in the demonstration.
+import { escapeHtml } from "../runtime/mail/html.ts";
 import { schoolMembers } from "./school.ts";
 import { wholeSchoolMembers } from "./whole-school.ts";
-
-const escapeHtml = (text: string): string => text.replaceAll(/[<>&"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
 const style = `body { font: 18px system-ui, sans-serif; background: #22303c; color: #fff; max-width: 640px; margin: auto; padding: 16px }
 form { display: flex; flex-wrap: wrap; gap: 8px; align-items: end }

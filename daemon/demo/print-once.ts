@@ -6,6 +6,7 @@ import { promisify } from "node:util";
 import type { JobRow } from "../domain/money/ledger.ts";
 import { money, showMoney } from "../domain/money/money.ts";
 import { buildCalibrationPdf } from "../printing/printers/calibration.ts";
+import { isMissing } from "../runtime/files.ts";
 import type { DemoBox, PrintLine } from "./box.ts";
 
 export interface DemoPrintResult {
@@ -69,7 +70,7 @@ export async function printWithCups(
       file,
     ]);
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "ENOENT") return;
+    if (isMissing(error)) return;
     throw error;
   }
   printLine("\nThe same from CUPS's own client (lp), printed the same way:");

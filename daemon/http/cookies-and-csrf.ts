@@ -1,6 +1,5 @@
 // Identifies browsers by their cookies (user sessions and kiosks), and checks the CSRF header of their
 // requests.
-import { timingSafeEqual } from "node:crypto";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { withBrowserToken } from "../accounting.ts";
 import type { Core } from "../core.ts";
@@ -17,6 +16,7 @@ import {
 } from "../domain/access/session-lifetime.ts";
 import { isUserActive, type User } from "../domain/people/user.ts";
 import { type ArrivedRequest, clientAddressOf, clientUsesTls } from "../runtime/client-address.ts";
+import { isSameSecret } from "../runtime/same-secret.ts";
 import type { Principal } from "./caller-authentication.ts";
 import type { RouteAudience } from "./route.ts";
 
@@ -189,9 +189,7 @@ export function passesCsrfCheck(core: Core, request: FastifyRequest, principal: 
   const header = request.headers[csrfHeader];
   if (typeof header !== "string") return false;
   if (principal.kind === "kiosk") return true;
-  const expected = Buffer.from(deriveCsrfToken(core, principal.session.id));
-  const actual = Buffer.from(header);
-  return expected.length === actual.length && timingSafeEqual(expected, actual);
+  return isSameSecret(deriveCsrfToken(core, principal.session.id), header);
 }
 
 /**

@@ -2,6 +2,7 @@
 import type { Core } from "../core.ts";
 import type { Actor } from "../domain/access/actor.ts";
 import { isRefusal } from "../domain/refusal.ts";
+import { waitAtMost } from "../runtime/clock.ts";
 import type { OutsideAct } from "../state/commands.ts";
 import type { Call } from "./handler.ts";
 import type { PathParams, Route } from "./route.ts";
@@ -23,10 +24,7 @@ export async function recordOutsideActs(
     (outcome) => (isRefusal(outcome) ? logInstead({ refused: outcome.refused }) : undefined),
     (error: unknown) => logInstead({ error }),
   );
-  const { promise: timedOut, resolve } = Promise.withResolvers<void>();
-  const stopTimer = clock.after(maxWaitMs, resolve);
-  await Promise.race([recording, timedOut]);
-  stopTimer();
+  await waitAtMost(clock, maxWaitMs, recording);
 }
 
 /** Runs a route's handler, and records the act that the route declares as `audit`. */

@@ -6,7 +6,7 @@ import { request as httpRequest, type IncomingMessage } from "node:http";
 import { type BlockList, connect as connectPlain, isIP, type Socket } from "node:net";
 import { connect as connectTls, type TLSSocket } from "node:tls";
 import type { Clock } from "../runtime/clock.ts";
-import { createUnreachableFault, Fault, isFault, type PrinterTrouble } from "../runtime/faults.ts";
+import { createUnreachableFault, type Fault, isFault, printerFault } from "../runtime/faults.ts";
 import { BadMessage, encode, MessageReader } from "./codec.ts";
 import { isSuccess } from "./codes.ts";
 import type { Message } from "./message.ts";
@@ -80,13 +80,6 @@ export async function sendIppRequest(
     document?.return?.()?.catch(() => undefined);
   }
 }
-
-const printerFault = (
-  message: string,
-  retry: Fault["retry"],
-  trouble: PrinterTrouble,
-  cause?: unknown,
-): Fault => new Fault("printer-failed", message, { retry, cause, trouble });
 
 /**
  * Converts an HTTP status other than 200 to a Fault that says whether to retry. Redirects are not followed,

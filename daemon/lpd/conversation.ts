@@ -1,6 +1,7 @@
 // Handles one LPD connection (RFC 1179). CUPS and Windows send the control file first; BSD sends the
 // documents first. Removing jobs is refused, because LPD user names are not authenticated.
 import type { JobId } from "../domain/ids.ts";
+import { readBody } from "../runtime/whole-body.ts";
 import { lpdAck, lpdNack, parseControlFile, parseLpdCommand, parseLpdSubcommand } from "./codec.ts";
 import { type BufferedDocument, type LpdDocument, ReceivedJobs } from "./received-job.ts";
 import type { LpdConnection } from "./wire.ts";
@@ -66,7 +67,7 @@ async function receiveJobs(connection: LpdConnection, service: LpdService, queue
       connection.reply(lpdAck);
       const file = connection.readFile(bytes);
       const isAccepted = await (part.part === "control"
-        ? jobs.takeControl(parseControlFile(await readAll(file)))
+        ? jobs.takeControl(parseControlFile(await readBody(file)))
         : jobs.takeDocument(name, bytes, file));
       await file.drain();
       connection.reply(isAccepted ? lpdAck : lpdNack);
@@ -75,10 +76,4 @@ async function receiveJobs(connection: LpdConnection, service: LpdService, queue
   } finally {
     await jobs.close();
   }
-}
-
-async function readAll(file: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
-  const chunks: Uint8Array[] = [];
-  for await (const chunk of file) chunks.push(chunk);
-  return Buffer.concat(chunks);
 }

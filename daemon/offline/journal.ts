@@ -6,6 +6,7 @@
 import { errorMessage } from "../domain/error-message.ts";
 import { Fault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";
+import { createSerialQueue } from "../runtime/serial-queue.ts";
 import type { GrowingFile } from "./journal-files.ts";
 import { type ChainPosition, chainEntries, type Entry, encodeGroup } from "./journal-lines.ts";
 import {
@@ -58,7 +59,7 @@ export class Journal<Fact, S extends Sum<Fact>> {
   #file: GrowingFile | undefined;
   #quarantine: Quarantine | undefined;
   #broken: Fault | undefined;
-  #writing: Promise<unknown> = Promise.resolve();
+  readonly #exclusive = createSerialQueue();
 
   private constructor(options: JournalOptions<Fact, S>, opened: OpenedJournal<S>) {
     this.#options = options;
@@ -276,12 +277,6 @@ export class Journal<Fact, S extends Sum<Fact>> {
       await this.#file?.close();
       this.#file = undefined;
     });
-  }
-
-  #exclusive<T>(operation: () => Promise<T>): Promise<T> {
-    const done = this.#writing.then(operation);
-    this.#writing = done.catch(() => undefined);
-    return done;
   }
 }
 

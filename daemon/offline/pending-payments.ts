@@ -3,6 +3,7 @@
 // both here and elsewhere.
 import type { CommandId } from "../domain/ids.ts";
 import type { Log } from "../runtime/log.ts";
+import { createSerialQueue } from "../runtime/serial-queue.ts";
 import type { GrowingFile, JournalFiles } from "./journal-files.ts";
 
 const fileName = "asked.txt";
@@ -11,7 +12,7 @@ export class PendingPayments {
   readonly #file: GrowingFile;
   readonly #open: Set<string>;
   #length: number;
-  #writing: Promise<unknown> = Promise.resolve();
+  readonly #inTurn = createSerialQueue();
 
   private constructor(file: GrowingFile, open: Set<string>, length: number) {
     this.#length = length;
@@ -54,12 +55,12 @@ export class PendingPayments {
   }
 
   async close(): Promise<void> {
-    await this.#writing;
+    await this.#inTurn(async () => undefined); // waits for the writes under way
     await this.#file.close();
   }
 
   #write(line: string, durable: boolean): Promise<void> {
-    const done = this.#writing.then(async () => {
+    return this.#inTurn(async () => {
       try {
         await this.#file.write(Buffer.from(line));
         if (durable) await this.#file.sync();
@@ -69,8 +70,6 @@ export class PendingPayments {
       }
       this.#length += Buffer.byteLength(line);
     });
-    this.#writing = done.catch(() => undefined);
-    return done;
   }
 }
 

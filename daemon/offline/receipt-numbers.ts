@@ -4,6 +4,7 @@
 import type { TillName } from "../domain/ids.ts";
 import { parseReceiptSequence } from "../domain/money/receipt-numbers.ts";
 import { isRefusal } from "../domain/refusal.ts";
+import { createSerialQueue } from "../runtime/serial-queue.ts";
 import type { Command, CommandName } from "../state/commands.ts";
 import type { ProposalAnswer } from "./cluster-interface.ts";
 import type { JournalFiles } from "./journal-files.ts";
@@ -51,7 +52,7 @@ export class ReceiptNumbers {
   readonly #files: JournalFiles;
   readonly #reserved: Map<TillName, ReservedNumber>;
   readonly #turns = new Map<TillName, Promise<unknown>>();
-  #writing: Promise<unknown> = Promise.resolve();
+  readonly #inTurn = createSerialQueue();
 
   private constructor(files: JournalFiles, reserved: Map<TillName, ReservedNumber>) {
     this.#files = files;
@@ -95,10 +96,6 @@ export class ReceiptNumbers {
   async #reserve(till: TillName, reserved: ReservedNumber | undefined): Promise<void> {
     if (reserved) this.#reserved.set(till, reserved);
     else this.#reserved.delete(till);
-    const written = this.#writing.then(() =>
-      this.#files.replace(fileName, JSON.stringify([...this.#reserved])),
-    );
-    this.#writing = written.catch(() => undefined);
-    await written;
+    await this.#inTurn(() => this.#files.replace(fileName, JSON.stringify([...this.#reserved])));
   }
 }

@@ -73,7 +73,7 @@ export function compileNetworks(entries: readonly string[]): BlockList {
 
 const isLoopback = (address: string): boolean => address === "::1" || address.startsWith("127.");
 
-const familyOf = (address: string): "ipv4" | "ipv6" => (isIP(address) === 6 ? "ipv6" : "ipv4");
+export const familyOf = (address: string): "ipv4" | "ipv6" => (isIP(address) === 6 ? "ipv6" : "ipv4");
 
 const withoutIpv6Mapping = (address: string): string => address.replace(/^::ffff:(?=\d+\.)/, "");
 

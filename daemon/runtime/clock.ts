@@ -61,3 +61,14 @@ export function localHourAndWeekday(
 
 /** Parses an ISO 8601 time to ms since 1970; NaN if it is invalid. */
 export const parseTimestamp = (text: string): number => Date.parse(text);
+
+/** Waits until `work` has ended or `ms` have passed, and says whether it ended in time. The work goes on. */
+export function waitAtMost(
+  clock: Pick<Clock, "after">,
+  ms: number,
+  work: Promise<unknown>,
+): Promise<boolean> {
+  const late = Promise.withResolvers<boolean>();
+  const cancel = clock.after(ms, () => late.resolve(false));
+  return Promise.race([work.then(() => true), late.promise]).finally(cancel);
+}

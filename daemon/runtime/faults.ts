@@ -27,7 +27,7 @@ export type PrinterTrouble =
 interface FaultOptions {
   readonly retry: "now" | "later" | "never";
   readonly cause?: unknown;
-  readonly trouble?: PrinterTrouble;
+  readonly trouble?: PrinterTrouble | undefined;
 }
 
 /** An error with a code, a retry hint and, for printers, the specific trouble. */
@@ -44,6 +44,13 @@ export class Fault extends Error {
     if (trouble !== undefined) this.trouble = trouble;
   }
 }
+
+export const printerFault = (
+  message: string,
+  retry: Fault["retry"],
+  trouble?: PrinterTrouble,
+  cause?: unknown,
+): Fault => new Fault("printer-failed", message, { retry, cause, trouble });
 
 /**
  * Creates the Fault for a printer that is off, not on the network, or at a blocked address (see

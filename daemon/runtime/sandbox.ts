@@ -51,13 +51,6 @@ export interface Sandbox {
   readonly sharesProc?: boolean;
 }
 
-/** One sandbox protection, as the `doctor` command reports it. */
-export interface SandboxPart {
-  readonly part: "limits" | "ends-with-the-daemon" | "no-network" | "no-files";
-  readonly works: boolean;
-  readonly sentence: string;
-}
-
 export interface ConfinedOptions {
   readonly limits: Limits;
   readonly stdio: StdioOptions;
@@ -262,41 +255,6 @@ async function probeSandbox(): Promise<Sandbox> {
     ...(network ? { network } : {}),
     ...(scratch ? { scratch } : {}),
   };
-}
-
-/** Lists each sandbox protection, whether it works on this machine, and a sentence for the administrator. */
-export function describeSandbox(sandbox: Sandbox): readonly SandboxPart[] {
-  const part = (name: SandboxPart["part"], works: boolean, yes: string, no: string): SandboxPart => ({
-    part: name,
-    works,
-    sentence: works ? yes : no,
-  });
-  return [
-    part(
-      "limits",
-      sandbox.prlimit !== undefined,
-      "Programs that open documents have limits on memory, processor time and files.",
-      "Programs that open documents have only a time limit: install util-linux (prlimit).",
-    ),
-    part(
-      "ends-with-the-daemon",
-      sandbox.setpriv !== undefined,
-      "They end when the daemon ends, however it ends.",
-      "After a crash of the daemon they may run on until they are done: install util-linux (setpriv).",
-    ),
-    part(
-      "no-network",
-      sandbox.network !== undefined || sandbox.bubblewrap !== undefined,
-      "They have no network.",
-      "They could reach the network: allow unprivileged user namespaces, or run the daemon with CAP_SYS_ADMIN.",
-    ),
-    part(
-      "no-files",
-      sandbox.bubblewrap !== undefined,
-      "They see no files of this box but their own programs.",
-      "A broken one could read what the daemon can read: install bubblewrap.",
-    ),
-  ];
 }
 
 /**

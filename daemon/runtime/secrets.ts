@@ -7,6 +7,7 @@ import { chmod, mkdir, open, readdir, readFile, rename } from "node:fs/promises"
 import { join } from "node:path";
 import type { Clock } from "./clock.ts";
 import { Fault } from "./faults.ts";
+import { ignoreMissing } from "./files.ts";
 import { createHasher, type HashCost } from "./password-hashing.ts";
 import type { Random } from "./random.ts";
 import { createSealing } from "./text-encryption.ts";
@@ -188,10 +189,7 @@ async function loadVersions(
 
 async function loadOrCreateKey(directory: string, name: string, random: Random): Promise<Buffer> {
   const path = join(directory, name);
-  const found = await readFile(path).catch((error: NodeJS.ErrnoException) => {
-    if (error.code === "ENOENT") return undefined;
-    throw error;
-  });
+  const found = await readFile(path).catch(ignoreMissing);
   if (found === undefined) return createKey(directory, path, random);
   if (found.length !== keyBytes)
     throw new Fault("data-damaged", `${path} has ${found.length} bytes instead of ${keyBytes}`, {

@@ -3,6 +3,7 @@
 import { createHmac, createSecretKey, hkdfSync, type KeyObject } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { isMissing } from "./files.ts";
 import { type Random, systemRandom } from "./random.ts";
 import { createSealing, type Sealing } from "./text-encryption.ts";
 
@@ -71,7 +72,7 @@ export class TitleSeal {
       this.#sealing = createSealing(this.#key, this.#random);
       return this.#sealing;
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
+      if (isMissing(error)) return undefined;
       throw error;
     }
   }

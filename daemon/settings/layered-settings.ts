@@ -25,6 +25,7 @@ import { defined } from "../domain/defined.ts";
 import type { LongWork } from "../domain/long-work.ts";
 import { type Refusal, refuse } from "../domain/refusal.ts";
 import { Fault } from "../runtime/faults.ts";
+import { createSerialQueue } from "../runtime/serial-queue.ts";
 import {
   ownSettingsFileName,
   readOptional,
@@ -148,7 +149,7 @@ export class BoxSettings {
   /** The content of the box's own settings file, without the changes that wait for the next start. */
   #inForce: { readonly text: string | undefined; readonly settings: OwnSettings };
   #listed: { readonly of: LayeredConfig; readonly states: readonly SettingState[] } | undefined;
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #inTurn = createSerialQueue();
   readonly #followers: ((changed: readonly string[]) => Promise<unknown>)[] = [];
 
   constructor(
@@ -250,12 +251,6 @@ export class BoxSettings {
       const inForce = forget(this.#inForce.settings);
       this.#inForce = { text: this.#inForce.text && formatOwnSettings(inForce), settings: inForce };
     });
-  }
-
-  #inTurn<T>(task: () => Promise<T>): Promise<T> {
-    const result = this.#queue.then(task);
-    this.#queue = result.catch(() => undefined);
-    return result;
   }
 
   async #change(request: SettingsChange): Promise<SettingsRefusal | undefined> {

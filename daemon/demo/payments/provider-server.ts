@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { createServer, type IncomingMessage } from "node:http";
 import type { AddressInfo } from "node:net";
 import { defined } from "../../domain/defined.ts";
+import { readBodyText } from "../../runtime/whole-body.ts";
 import { renderCheckoutPage } from "./checkout-page.ts";
 
 /**
@@ -88,13 +89,6 @@ export type ProviderHandler = (
   body: string,
   server: ProviderServer,
 ) => ProviderResponse | undefined;
-
-/** Reads the whole body of a request as text. */
-export const readBodyText = async (request: IncomingMessage): Promise<string> => {
-  const chunks: Buffer[] = [];
-  for await (const chunk of request) chunks.push(chunk as Buffer);
-  return Buffer.concat(chunks).toString();
-};
 
 /**
  * Starts a simulated provider on `host` (localhost by default). `onEnded` is called whenever a payer pays or

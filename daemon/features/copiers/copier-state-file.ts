@@ -9,6 +9,7 @@ import type { JobId, UserId } from "../../domain/ids.ts";
 import { finishInTurns } from "../../runtime/event-loop.ts";
 import { makeDirectory, replaceFile } from "../../runtime/files.ts";
 import { encodeInSteps } from "../../runtime/long-json.ts";
+import { createSerialQueue } from "../../runtime/serial-queue.ts";
 import type { CounterAlarm, Counts } from "./counts.ts";
 import type { MadePages } from "./made-pages.ts";
 import type { CopierSession, Stall } from "./sessions.ts";
@@ -116,7 +117,7 @@ async function encodeRecord({ codes, ...rest }: StoredRecord): Promise<Buffer> {
 export class CopierFile {
   readonly #path: string;
   #record: CopierRecord;
-  #writing: Promise<unknown> = Promise.resolve();
+  readonly #inTurn = createSerialQueue();
 
   private constructor(path: string, record: CopierRecord) {
     this.#path = path;
@@ -146,12 +147,10 @@ export class CopierFile {
   change(change: (record: CopierRecord) => CopierRecord): Promise<void> {
     this.#record = change(this.#record);
     const stored = toStored(this.#record);
-    const written = this.#writing.then(async () => {
+    return this.#inTurn(async () => {
       await makeDirectory(dirname(this.#path));
       await replaceFile(this.#path, await encodeRecord(stored));
     });
-    this.#writing = written.catch(() => undefined);
-    return written;
   }
 }
 

@@ -3,7 +3,6 @@
 // backup is restored.
 import type { Core } from "../../core.ts";
 import { addressGroupOf } from "../../runtime/address-group.ts";
-import { timingSafeEqual } from "node:crypto";
 import { mkdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
@@ -11,6 +10,7 @@ import { countOf } from "../../domain/access/sign-in-lockout.ts";
 import { replaceFile } from "../../runtime/files.ts";
 import type { Random } from "../../runtime/random.ts";
 import { type AttemptParts, SignInAttempts } from "../../access/sign-in-rate-limit.ts";
+import { isSameSecret } from "../../runtime/same-secret.ts";
 
 export interface Setup {
   /** Says whether the box has no administrator yet. */
@@ -78,6 +78,5 @@ const generateCode = (random: Random): string => {
 };
 
 function matchesCode(input: string, code: string): boolean {
-  const typed = Buffer.from(input.toUpperCase().replaceAll(/[^A-Z0-9]/g, ""));
-  return typed.length === code.length && timingSafeEqual(typed, Buffer.from(code));
+  return isSameSecret(code, input.toUpperCase().replaceAll(/[^A-Z0-9]/g, ""));
 }

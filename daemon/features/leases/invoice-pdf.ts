@@ -3,6 +3,7 @@ import { once } from "node:events";
 import type { Clock } from "../../runtime/clock.ts";
 import { findProgram, findSandbox, killGroup, startConfined } from "../../runtime/sandbox.ts";
 import { maxUploadBytes } from "../../runtime/sheets/sheet-limits.ts";
+import { readAtMost } from "../../runtime/whole-body.ts";
 
 /** Each has a sentence, `detail.invoice-NAME`. */
 export type PdfProblem = "no-poppler" | "damaged" | "no-text" | "too-large";
@@ -56,15 +57,10 @@ async function runOnPdf(
   try {
     // A program that ends before it has read everything says so by its exit code.
     child.stdin?.on("error", () => undefined).end(pdf);
-    const chunks: Buffer[] = [];
-    let length = 0;
-    for await (const chunk of child.stdout as AsyncIterable<Buffer>) {
-      length += chunk.length;
-      if (length > maxBytes) return "too-large";
-      chunks.push(chunk);
-    }
+    const output = await readAtMost(child.stdout!, maxBytes);
+    if (!output) return "too-large";
     const [code] = await ended;
-    return code === 0 ? Buffer.concat(chunks) : "damaged";
+    return code === 0 ? output : "damaged";
   } finally {
     stopTimer();
     killGroup(child);

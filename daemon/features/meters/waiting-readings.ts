@@ -3,7 +3,7 @@ import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { Core } from "../../core.ts";
 import { isSoundReading, type MeterReading } from "../../domain/printers/meter-reading.ts";
-import { replaceFile } from "../../runtime/files.ts";
+import { isMissing, replaceFile } from "../../runtime/files.ts";
 
 /** Twenty printers for a hundred days. */
 export const maxWaitingReadings = 2_000;
@@ -17,7 +17,7 @@ export async function loadWaitingReadings({
   try {
     return (JSON.parse(await readFile(fileOf(data), "utf8")) as MeterReading[]).filter(isSoundReading);
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== "ENOENT")
+    if (!isMissing(error))
       log.warn("the meter readings that waited for the cluster cannot be read", { error });
     return [];
   }

@@ -1,13 +1,13 @@
 // Changes an appliance's network settings by writing files that its systemd units apply. A new IP address
 // must be confirmed by a request to that address. Otherwise it is rolled back, even if the box restarts in
 // between, so that a mistake cannot make the box unreachable.
-import { timingSafeEqual } from "node:crypto";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { replaceFile } from "../../runtime/files.ts";
+import { isSameSecret } from "../../runtime/same-secret.ts";
 import {
   formatLinkFile,
   formatTimeFile,
@@ -116,10 +116,7 @@ export async function openNetwork({ directory, clock, random, log }: NetworkPart
       return { confirm: { ...defined({ address: plan.fixed?.address }), token, withinMs } };
     },
     confirm: async (token) => {
-      const actual = Buffer.from(token);
-      const expected = Buffer.from(pending?.token ?? "");
-      if (pending === undefined || actual.length !== expected.length || !timingSafeEqual(actual, expected))
-        return refuse("network-not-pending");
+      if (pending === undefined || !isSameSecret(pending.token, token)) return refuse("network-not-pending");
       await clearPending();
       return undefined;
     },

@@ -2,7 +2,8 @@
 // restored. Only root can read it, since device URIs may contain passwords.
 import { mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { replaceFile } from "../../runtime/files.ts";
+import { ignoreMissing, replaceFile } from "../../runtime/files.ts";
+import { createSerialQueue } from "../../runtime/serial-queue.ts";
 
 /** A CUPS queue that has been redirected to print through a Quoin box, or is about to be. */
 export interface RedirectedQueue {
@@ -35,11 +36,8 @@ export interface RedirectedClass {
 }
 
 async function readEntries<T>(file: string): Promise<Map<string, T>> {
-  const text = await readFile(file, "utf8").catch((error: NodeJS.ErrnoException) => {
-    if (error.code === "ENOENT") return "{}";
-    throw error;
-  });
-  return new Map(Object.entries(JSON.parse(text) as Record<string, T>));
+  const text = await readFile(file, "utf8").catch(ignoreMissing);
+  return new Map(Object.entries(JSON.parse(text ?? "{}") as Record<string, T>));
 }
 
 export class RedirectRecord {
@@ -47,7 +45,7 @@ export class RedirectRecord {
   readonly #directory: string;
   readonly #queues: Map<string, RedirectedQueue>;
   readonly #classes: Map<string, RedirectedClass>;
-  #writing: Promise<void> = Promise.resolve();
+  readonly #inTurn = createSerialQueue();
 
   private constructor(
     cups: string,
@@ -117,7 +115,6 @@ export class RedirectRecord {
         join(this.#directory, file),
         `${JSON.stringify(Object.fromEntries(entries), undefined, 2)}\n`,
       );
-    this.#writing = this.#writing.then(write, write);
-    return this.#writing;
+    return this.#inTurn(write);
   }
 }

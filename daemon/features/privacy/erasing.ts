@@ -14,6 +14,7 @@ import type { RefundRequest } from "../../domain/money/refund-request.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { listIdentifiers, type User } from "../../domain/people/user.ts";
 import { replaceFile } from "../../runtime/files.ts";
+import { createSerialQueue } from "../../runtime/serial-queue.ts";
 import { closeUser } from "../people/index.ts";
 
 type PeopleState = Pick<Accounting, "query" | "execute">;
@@ -125,16 +126,14 @@ export async function readErasedList(directory: string): Promise<ErasedList> {
   }
 }
 
-let writeQueue: Promise<void> = Promise.resolve();
+const inTurn = createSerialQueue();
 
 /**
  * Adds users to the list of erased users that is kept in a folder on disk. For each user, the latest erasure
  * time is kept. Writes run one at a time, because erasures and the maintenance task update the same file.
  */
 export function saveErasedList(directory: string, erased: ErasedList): Promise<void> {
-  const written = writeQueue.then(() => addErased(directory, erased));
-  writeQueue = written.catch(() => undefined);
-  return written;
+  return inTurn(() => addErased(directory, erased));
 }
 
 async function addErased(directory: string, erased: ErasedList): Promise<void> {

@@ -4,6 +4,7 @@ import { type BlockList, connect as connectPlain, isIP, type Socket } from "node
 import { connect as connectTls, type TLSSocket } from "node:tls";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
+import { readAtMost } from "../../runtime/whole-body.ts";
 import { judgeMissingPage } from "./escl-feeder.ts";
 import {
   buildScanTicket,
@@ -214,14 +215,9 @@ export class EsclScanner {
         });
         request.once("response", resolve).on("error", reject).end(body);
       });
-      const chunks: Buffer[] = [];
-      let bytes = 0;
-      for await (const chunk of maxBytes === 0 ? [] : (response as AsyncIterable<Buffer>)) {
-        bytes += chunk.length;
-        if (bytes > maxBytes) throw new Error("the scanner's answer is too long");
-        chunks.push(chunk);
-      }
-      return { status: response.statusCode ?? 0, headers: response.headers, body: Buffer.concat(chunks) };
+      const answer = maxBytes === 0 ? Buffer.alloc(0) : await readAtMost(response, maxBytes);
+      if (!answer) throw new Error("the scanner's answer is too long");
+      return { status: response.statusCode ?? 0, headers: response.headers, body: answer };
     } finally {
       deadline.removeEventListener("abort", abort);
       socket.destroy();

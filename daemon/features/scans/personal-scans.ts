@@ -8,9 +8,10 @@ import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { ScanTarget } from "../../domain/jobs/scan.ts";
 import { isSessionExpired, isSessionOfCurrentStay } from "../../domain/access/session-lifetime.ts";
 import { isUserActive } from "../../domain/people/user.ts";
-import { type DocumentPeers, readBodyText } from "../../printing/jobs/remote-documents.ts";
+import type { DocumentPeers } from "../../printing/jobs/remote-documents.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { tokenHash } from "../../runtime/secrets.ts";
+import { readBodyText } from "../../runtime/whole-body.ts";
 import type { Scan } from "./scan-store.ts";
 import { type Scans, unknownScan } from "./scans.ts";
 

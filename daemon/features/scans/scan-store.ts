@@ -18,6 +18,7 @@ import { SpoolFileSealer } from "../../printing/spool/spool-encryption.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { makeDirectory, replaceFile, syncDirectory } from "../../runtime/files.ts";
 import { uuidv7 } from "../../runtime/random.ts";
+import { createSerialQueue } from "../../runtime/serial-queue.ts";
 
 export interface Scan {
   readonly id: ScanId;
@@ -118,7 +119,8 @@ export class ScanStore {
   readonly #scans = new Map<ScanId, Scan>();
   /** The total size of the documents currently being received. */
   #arriving = 0;
-  #queue: Promise<unknown> = Promise.resolve();
+  /** Runs changes one at a time, so that an older write cannot overwrite a newer one. */
+  readonly #enqueue = createSerialQueue();
 
   private constructor(parts: ScanStoreParts) {
     this.#parts = parts;
@@ -303,13 +305,6 @@ export class ScanStore {
     this.#scans.delete(id);
     await this.#destroyDocuments(id);
     await destroyFile(this.#path(id, recordSuffix));
-  }
-
-  /** Runs changes one at a time, so that an older write cannot overwrite a newer one. */
-  #enqueue<T>(action: () => Promise<T>): Promise<T> {
-    const done = this.#queue.then(action);
-    this.#queue = done.catch(() => undefined);
-    return done;
   }
 
   #path = (id: ScanId, end: string): string => join(this.#parts.directory, `${id}${end}`);

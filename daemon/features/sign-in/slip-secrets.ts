@@ -1,12 +1,12 @@
 // Draws and checks the first password and the link of a slip. Both are random and long, so a keyed hash protects
 // them, and thousands take no time.
-import { timingSafeEqual } from "node:crypto";
 import type { Accounting } from "../../accounting.ts";
 import type { UserId } from "../../domain/ids.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import { firstPasswordPrefix } from "../../domain/people/slip.ts";
 import type { User } from "../../domain/people/user.ts";
 import type { Random } from "../../runtime/random.ts";
+import { isSameSecret } from "../../runtime/same-secret.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 
 type Keys = Pick<Secrets, "mac">;
@@ -31,8 +31,7 @@ const hashFirstPassword = (keys: Keys, user: UserId, typed: string): string =>
 
 const hashLink = (keys: Keys, link: string): string => keys.mac(`slip link ${link}`);
 
-const isSame = (a: string, b = ""): boolean =>
-  a.length === b.length && timingSafeEqual(Buffer.from(a), Buffer.from(b));
+const isSame = (a: string, b = ""): boolean => isSameSecret(a, b);
 
 export function drawSlipSecrets(keys: Keys, random: Random, user: UserId): SlipSecrets {
   const unbiasedBelow = 256 - (256 % alphabet.length);

@@ -1,8 +1,8 @@
 // Generates the rotating presence code that is embedded in the QR code on a printer's screen. A phone that
 // sends a valid presence code was at that screen in the last few minutes, so an old photograph of the QR code
 // is useless.
-import { timingSafeEqual } from "node:crypto";
 import type { PrinterName } from "../../domain/ids.ts";
+import { isSameSecret } from "../../runtime/same-secret.ts";
 import type { TerminalsContext } from "./service.ts";
 
 type Parts = Pick<TerminalsContext, "secrets" | "clock">;
@@ -33,8 +33,7 @@ export const currentPresenceCode = (parts: Parts, printer: PrinterName): string 
 
 /** Checks, in constant time, whether a code is the printer's current one or one of its last few. */
 export function isValidPresenceCode(parts: Parts, printer: PrinterName, code: string): boolean {
-  const actual = Buffer.from(code);
   return Array.from({ length: validIntervals }, (_, ago) =>
-    Buffer.from(deriveCode(parts, printer, currentInterval(parts) - ago)),
-  ).some((expected) => expected.length === actual.length && timingSafeEqual(expected, actual));
+    deriveCode(parts, printer, currentInterval(parts) - ago),
+  ).some((expected) => isSameSecret(expected, code));
 }

@@ -5,7 +5,7 @@ import type { Accounting } from "../../accounting.ts";
 import type { JobId, PrinterName, ReservationId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/jobs/job.ts";
 import type { Clock } from "../../runtime/clock.ts";
-import { Fault } from "../../runtime/faults.ts";
+import { printerFault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
 import { formatMoment } from "../../words/format.ts";
 import type { Language } from "../../words/index.ts";
@@ -80,7 +80,7 @@ export function createCoverSheets({
     );
     const hanging = Promise.withResolvers<never>();
     const stopTimer = clock.after(hungDriverMs, () =>
-      hanging.reject(new Fault("printer-failed", "the driver does not end", { retry: "later" })),
+      hanging.reject(printerFault("the driver does not end", "later")),
     );
     try {
       const printing = withPdfSupport(device).print(

@@ -10,7 +10,7 @@ import type { Job } from "../../domain/jobs/job.ts";
 import { type Evidence, judgeEvidence } from "../../domain/jobs/page-count-evidence.ts";
 import type { Reservation } from "../../domain/jobs/reservation.ts";
 import type { Clock } from "../../runtime/clock.ts";
-import { Fault } from "../../runtime/faults.ts";
+import { printerFault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
 import type {
   JobWatcher,
@@ -219,7 +219,7 @@ async function* trackDocumentReads(
   guard: { pulled: boolean; over: boolean },
 ): AsyncGenerator<Uint8Array> {
   for await (const chunk of order.document()) {
-    if (guard.over) throw new Fault("printer-failed", "this delivery is over", { retry: "never" });
+    if (guard.over) throw printerFault("this delivery is over", "never");
     guard.pulled = true;
     yield chunk;
   }
@@ -256,7 +256,7 @@ async function supervise(
   const cancel = (reason: string): void => {
     if (stop.signal.aborted) return;
     log.info("asking the printer to cancel", { printer, why: reason });
-    stop.abort(new Fault("printer-failed", reason, { retry: "later" }));
+    stop.abort(printerFault(reason, "later"));
     stopTimer();
     stopTimer = clock.after(driverGraceMs, () => {
       log.error("printer driver does not end", { printer });

@@ -11,6 +11,7 @@ import { isRefusal } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
+import { readBodyText } from "../../runtime/whole-body.ts";
 import type { Spool } from "../spool/spool.ts";
 import type { DocumentPeers, DocumentsDeps, RemoteDocuments } from "./remote-documents.ts";
 
@@ -52,9 +53,7 @@ export class DocumentReplicas {
     this.#deps = deps;
     this.#actor = { kind: "box", name: deps.box };
     deps.peers.serve(peerPath, async ({ node, body }) => {
-      const parts: Uint8Array[] = [];
-      for await (const part of body) parts.push(part);
-      const { jobs } = JSON.parse(Buffer.concat(parts).toString()) as { jobs: readonly JobId[] };
+      const { jobs } = JSON.parse(await readBodyText(body)) as { jobs: readonly JobId[] };
       for (const id of jobs.slice(0, maxJobsPerOffer)) this.#enqueueFetch(id, node as BoxId);
       return {};
     });

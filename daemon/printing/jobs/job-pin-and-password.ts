@@ -12,11 +12,12 @@ import { countOf } from "../../domain/access/sign-in-lockout.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import type { SignInAttempts } from "../../access/sign-in-rate-limit.ts";
+import { readBodyText } from "../../runtime/whole-body.ts";
 import { streamHeldDocument } from "../documents/convert/convert-at-release.ts";
 import type { Inspection } from "../documents/inspect/inspector-pool.ts";
 import type { Spool } from "../spool/spool.ts";
 import type { Intake } from "./intake.ts";
-import { type DocumentPeers, readBodyText } from "./remote-documents.ts";
+import type { DocumentPeers } from "./remote-documents.ts";
 
 export interface LocksDeps {
   readonly accounting: Pick<Accounting, "execute" | "query">;

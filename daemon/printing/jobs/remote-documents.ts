@@ -14,6 +14,7 @@ import { type BoundedQueue, createBoundedQueue } from "../../runtime/bounded-que
 import type { Clock } from "../../runtime/clock.ts";
 import { Fault, isFault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
+import { readBodyText } from "../../runtime/whole-body.ts";
 import type { AwayBox } from "../../words/away.ts";
 import type { Spool } from "../spool/spool.ts";
 import type { LeftoverState } from "./intake.ts";
@@ -366,13 +367,6 @@ export class RemoteDocuments {
       await clock.sleep(pollIntervalMs);
     }
   }
-}
-
-/** Reads a whole body as UTF-8, without a limit on its size. */
-export async function readBodyText(body: AsyncIterable<Uint8Array>): Promise<string> {
-  const parts: Uint8Array[] = [];
-  for await (const part of body) parts.push(part);
-  return Buffer.concat(parts).toString();
 }
 
 /**

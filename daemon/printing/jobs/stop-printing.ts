@@ -9,11 +9,12 @@ import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Reservation } from "../../domain/jobs/reservation.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
+import { readBodyText } from "../../runtime/whole-body.ts";
 import type { SettlementAnswer, StopResult } from "../../state/decide/jobs/settle.ts";
 import type { PrinterCondition } from "../printers/printer-monitor.ts";
 import type { Recovery } from "./crash-recovery.ts";
 import type { Releases } from "./release.ts";
-import { type DocumentPeers, readBodyText } from "./remote-documents.ts";
+import type { DocumentPeers } from "./remote-documents.ts";
 
 export interface StopRequest {
   readonly job: JobId;

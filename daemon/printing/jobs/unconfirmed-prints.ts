@@ -12,9 +12,8 @@ import { isRefusal } from "../../domain/refusal.ts";
 import type { Reservation } from "../../domain/jobs/reservation.ts";
 import { dayMs } from "../../domain/time-units.ts";
 import type { Clock } from "../../runtime/clock.ts";
-import { replaceFile } from "../../runtime/files.ts";
+import { isMissing, replaceFile } from "../../runtime/files.ts";
 import type { Log } from "../../runtime/log.ts";
-import { isMissing } from "../spool/disk.ts";
 import { type DeliveryRecord, type Recall, recallBatch } from "./batches.ts";
 
 interface UnconfirmedPrintsDeps {

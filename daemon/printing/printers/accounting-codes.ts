@@ -9,7 +9,7 @@ import type { Capabilities } from "../../domain/printers/printer-capabilities.ts
 import { displayName } from "../../domain/printers/printing.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { userOfReservation } from "../../domain/jobs/reservation.ts";
-import { Fault } from "../../runtime/faults.ts";
+import { printerFault } from "../../runtime/faults.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import { copierCodeOf } from "./copier-codes.ts";
 import { postScriptCodeLine } from "./drivers/accounting-code.ts";
@@ -68,11 +68,7 @@ export function findAccountingCode(
   if (!setting) return undefined;
   const { make } = setting;
   const printerCode = unsealCode(secrets, setting);
-  if (!printerCode)
-    throw new Fault("printer-failed", "the accounting code cannot be unsealed", {
-      retry: "never",
-      trouble: "printer-cannot",
-    });
+  if (!printerCode) throw printerFault("the accounting code cannot be unsealed", "never", "printer-cannot");
   // A print that is sent as several jobs has a reference for each.
   const current = accounting.query({ name: "job", id: jobOfCharge(reference) })?.reservation;
   const id = current && reference.startsWith(`${current}.`) ? current : reference;
@@ -110,10 +106,7 @@ export function withAccountingCodes(
       if (order.format === postScript)
         return device.print({ ...withPostScriptLine(order, line), accountingCode }, watcher);
       if (/^ipps?:/.test(printer()?.uri ?? "")) return device.print({ ...order, accountingCode }, watcher);
-      throw new Fault("printer-failed", "only PostScript carries this printer's code", {
-        retry: "never",
-        trouble: "printer-cannot",
-      });
+      throw printerFault("only PostScript carries this printer's code", "never", "printer-cannot");
     },
   };
 }

@@ -1,6 +1,6 @@
 // Runs one job at a time at each printer, first come first served, with a limit on those that wait.
 import type { Clock } from "../../runtime/clock.ts";
-import { Fault } from "../../runtime/faults.ts";
+import { Fault, printerFault } from "../../runtime/faults.ts";
 
 export interface PrinterQueues<Name> {
   /**
@@ -31,8 +31,7 @@ export const maxWaitingPerPrinter = 50;
  */
 export const maxPrinterWaitMs = 30 * 60_000;
 
-const abortedFault = (): Fault =>
-  new Fault("printer-failed", "given up while waiting for the printer", { retry: "later" });
+const abortedFault = (): Fault => printerFault("given up while waiting for the printer", "later");
 
 interface QueueEntry {
   readonly who: string | undefined;

@@ -12,7 +12,7 @@ import type { Supply } from "../../domain/printers/printer-supply.ts";
 import { deviceOf, type Printer, type SnmpReader } from "../../domain/printers/printing.ts";
 import { badInput, isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { authorityOf } from "../../ipp-protocol/client.ts";
-import { Fault, isFault, type PrinterTrouble } from "../../runtime/faults.ts";
+import { isFault, printerFault, type PrinterTrouble } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
 import { type Random, uuidv7 } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
@@ -102,7 +102,7 @@ export class PrinterMonitor {
   /** The printer's URI. Throws Fault printer-failed if the printer is not set up. */
   addressOf(name: PrinterName): string {
     const printer = this.#deps.accounting.query({ name: "printer", printer: name });
-    if (!printer) throw new Fault("printer-failed", `printer ${name} is not set up`, { retry: "never" });
+    if (!printer) throw printerFault(`printer ${name} is not set up`, "never");
     return printer.uri;
   }
 
@@ -116,8 +116,7 @@ export class PrinterMonitor {
     if (known?.uri === uri && known.snmp?.keys === snmp?.keys && known.snmp?.user === snmp?.user)
       return known.device;
     const driver = openPrinter(uri, this.#depsFor(snmp));
-    if (isRefusal(driver))
-      throw new Fault("printer-failed", `no driver takes the address of ${name}`, { retry: "never" });
+    if (isRefusal(driver)) throw printerFault(`no driver takes the address of ${name}`, "never");
     const device = this.#deps.wrap?.(driver, name) ?? driver;
     this.#devices.set(name, { uri, snmp, device });
     return device;

@@ -9,8 +9,8 @@ import { assert } from "../../domain/bug.ts";
 import type { BoxId, JobId, ReservationId } from "../../domain/ids.ts";
 import type { Evidence } from "../../domain/jobs/page-count-evidence.ts";
 import { Fault } from "../../runtime/faults.ts";
-import { replaceFile } from "../../runtime/files.ts";
-import { type DirectorySync, datasync, diskFault, isMissing, withFile, writeAll } from "./disk.ts";
+import { isMissing, replaceFile } from "../../runtime/files.ts";
+import { type DirectorySync, datasync, diskFault, withFile, writeAll } from "./disk.ts";
 
 export interface SendingRecord {
   readonly reservation: ReservationId;

@@ -44,8 +44,6 @@ export const close = (file: Descriptor): Promise<void> =>
 const errorCode = (error: unknown): string | undefined =>
   error instanceof Error && "code" in error ? String(error.code) : undefined;
 
-/** Says whether an error means that there is no such file. */
-export const isMissing = (error: unknown): boolean => errorCode(error) === "ENOENT";
 /**
  * Says whether an error means that there is no space. EDQUOT is the file system's quota, EFBIG its file size
  * limit.

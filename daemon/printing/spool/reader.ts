@@ -6,7 +6,8 @@ import { promisify } from "node:util";
 import type { JobId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/jobs/job.ts";
 import { Fault } from "../../runtime/faults.ts";
-import { close, type Descriptor, diskFault, isMissing, open, readUpTo } from "./disk.ts";
+import { isMissing } from "../../runtime/files.ts";
+import { close, type Descriptor, diskFault, open, readUpTo } from "./disk.ts";
 import {
   chunkBytes,
   type EndRecord,

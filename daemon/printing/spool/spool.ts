@@ -8,6 +8,7 @@ import { type Job, spoolLimitKeyOf } from "../../domain/jobs/job.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { Fault } from "../../runtime/faults.ts";
+import { isMissing } from "../../runtime/files.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { Random } from "../../runtime/random.ts";
 import {
@@ -22,7 +23,6 @@ import {
   DirectorySync,
   destroyFile,
   diskFault,
-  isMissing,
   jobSuffix,
   open,
   readUpTo,

@@ -4,8 +4,9 @@
 import type { KeyObject } from "node:crypto";
 import { access, readFile, unlink, writeFile } from "node:fs/promises";
 import type { JobId } from "../../domain/ids.ts";
+import { isMissing } from "../../runtime/files.ts";
 import type { Random } from "../../runtime/random.ts";
-import { isMissing, readUpTo, withFile } from "./disk.ts";
+import { readUpTo, withFile } from "./disk.ts";
 import { nonceOfPicture, type SpoolKeys, sealRecord, slotBytes, unseal, unwrapSlotKey } from "./format.ts";
 
 export const pictureSuffix = ".picture";

@@ -14,8 +14,9 @@ import { assert } from "../../domain/bug.ts";
 import type { JobId } from "../../domain/ids.ts";
 import { sumBy } from "../../domain/sum.ts";
 import type { Clock } from "../../runtime/clock.ts";
+import { isMissing } from "../../runtime/files.ts";
 import type { Random } from "../../runtime/random.ts";
-import { type Descriptor, datasync, isMissing, jobFile, sync, withFile, writeAllSync } from "./disk.ts";
+import { type Descriptor, datasync, jobFile, sync, withFile, writeAllSync } from "./disk.ts";
 import { nonceOf, readSlotSenderTag, sealRecord, slotBytes, unseal } from "./format.ts";
 import { FileSystemSync } from "./whole-sync.ts";
 

@@ -4,6 +4,7 @@ import { on } from "node:events";
 import { Readable } from "node:stream";
 import { Worker } from "node:worker_threads";
 import { Fault } from "../faults.ts";
+import { readBody } from "../whole-body.ts";
 import type { ThreadMessage } from "./worker.ts";
 
 export interface FileThreadOptions {
@@ -21,9 +22,7 @@ export async function makeFileInThread(
   input: object,
   options: FileThreadOptions = {},
 ): Promise<Uint8Array> {
-  const pieces: Uint8Array[] = [];
-  for await (const piece of runThread(script, input, options)) pieces.push(piece);
-  return Buffer.concat(pieces);
+  return readBody(runThread(script, input, options));
 }
 
 /**

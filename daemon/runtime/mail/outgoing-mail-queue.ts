@@ -9,6 +9,7 @@ import { replaceFile } from "../files.ts";
 import type { Log } from "../log.ts";
 import { runEvery, type ScheduledTask } from "../periodic-tasks.ts";
 import { type Random, uuidv7 } from "../random.ts";
+import { createSerialQueue } from "../serial-queue.ts";
 import type { Sealing } from "../text-encryption.ts";
 import type { ServerNumber } from "./mail-accounts.ts";
 import { isAboutConnection, type MailFailure } from "./mail-failure.ts";
@@ -54,7 +55,7 @@ export class Mailer {
   readonly #task: ScheduledTask;
   readonly #ready: Promise<void>;
   readonly #servers: MailServers;
-  #lastChange: Promise<unknown> = Promise.resolve();
+  readonly #inTurn = createSerialQueue();
   #turnedAway = { count: 0, lastAt: 0 };
 
   constructor(parts: MailerParts) {
@@ -193,13 +194,11 @@ export class Mailer {
    * write back what was erased meanwhile.
    */
   #change(id: string, change: (pending: PendingMail) => PendingMail | undefined): Promise<void> {
-    const done = this.#lastChange.then(async () => {
+    return this.#inTurn(async () => {
       const before = this.#mails.get(id);
       const after = before && change(before);
       if (after !== before) await (after ? this.#save(after) : this.#remove(id));
     });
-    this.#lastChange = done.catch(() => undefined);
-    return done;
   }
 
   async #save(mail: PendingMail): Promise<void> {

@@ -7,6 +7,7 @@ import { BlockList, isIP } from "node:net";
 import { networkInterfaces } from "node:os";
 import { dirname, resolve, sep } from "node:path";
 import { badInput, type Refusal } from "../../domain/refusal.ts";
+import { familyOf } from "../client-address.ts";
 
 /**
  * The only allowed ports below 1024, where system services listen. 35 is used by old print servers (CUPS
@@ -48,8 +49,6 @@ const alwaysBlocked = new BlockList();
 addAlwaysBlocked(alwaysBlocked);
 
 export type HostAndPort = { readonly host: string; readonly port: number };
-
-const familyOf = (address: string): "ipv4" | "ipv6" => (isIP(address) === 6 ? "ipv6" : "ipv4");
 
 /**
  * Lists the addresses that a connection to a printer must not reach. For that it keeps track of this box's

@@ -7,6 +7,7 @@ import { getCACertificates } from "node:tls";
 import type { Dispatcher } from "undici";
 import type { Clock } from "../clock.ts";
 import { assertJsonWithinLimits } from "../json-limits.ts";
+import { readAtMost } from "../whole-body.ts";
 import { chooseRoute, type HttpRoute, type RouteParts } from "./proxy-routing.ts";
 import { loadSiteAuthorities } from "./site-authorities.ts";
 
@@ -104,15 +105,8 @@ export function createHttpClient(parts: HttpClientParts): HttpClient {
 
 /** Reads a body as UTF-8 and closes it. Returns undefined if it is longer than `maxBytes`. */
 export async function readText(stream: HttpStream, maxBytes: number): Promise<string | undefined> {
-  const chunks: Uint8Array[] = [];
-  let bytes = 0;
   try {
-    for await (const chunk of stream.body) {
-      bytes += chunk.length;
-      if (bytes > maxBytes) return undefined;
-      chunks.push(chunk);
-    }
-    return Buffer.concat(chunks).toString();
+    return (await readAtMost(stream.body, maxBytes))?.toString();
   } finally {
     stream.close();
   }

@@ -1,4 +1,5 @@
 // Finds out how the cells of a workbook show their numbers (ECMA-376, part 1, 18.8.30 and 18.8.31).
+import { dayMs } from "../../domain/time-units.ts";
 import { SheetRefused } from "./sheet-limits.ts";
 import type { ZipEntry } from "./workbook-archive.ts";
 import { decode, readPart } from "./workbook-xml.ts";
@@ -19,7 +20,6 @@ const firstCustomFormat = 100;
 const builtInDuration = 46;
 const datePart = /^(?:[ymdhseg]+|a{3,5}|[ap]m?)$/;
 
-const dayMs = 86_400_000;
 /** The number of 1 January 1970, in workbooks that count from 1900 and from 1904. */
 const unixEpochDays = { 1900: 25_569, 1904: 24_107 } as const;
 

@@ -10,7 +10,6 @@ import { text } from "node:stream/consumers";
 import { test } from "node:test";
 import {
   buildConfinedCommand,
-  describeSandbox,
   findProgram,
   hasScratch,
   killGroup,
@@ -49,18 +48,6 @@ async function run(
   const [code, signal] = await once(child, "exit");
   return { ended: signal ?? code, out: await out };
 }
-
-test("doctor reports whether each part of the sandbox works", () => {
-  for (const sandbox of [found, {}]) {
-    const parts = describeSandbox(sandbox);
-    assert.deepEqual(
-      parts.map(({ part }) => part),
-      ["limits", "ends-with-the-daemon", "no-network", "no-files"],
-    );
-    assert.ok(parts.every(({ sentence }) => sentence.endsWith(".")));
-  }
-  assert.ok(describeSandbox({}).every(({ works }) => !works));
-});
 
 test("the sandbox is rated as full only if it hides the box's files", () => {
   const prlimit = "prlimit";

@@ -123,9 +123,11 @@ test("every validation error used in the code has a message", () => {
     (name) => name.endsWith(".ts") && !name.startsWith("words/"),
   );
   const given = files.flatMap((name) =>
-    [...readFileSync(new URL(name, daemon), "utf8").matchAll(/"bad-input", \{[^}]*detail: "([^"]+)"/g)].map(
-      (match) => match[1],
-    ),
+    [
+      ...readFileSync(new URL(name, daemon), "utf8").matchAll(
+        /(?:"bad-input", \{[^}]*detail: |badInput\([^,]*,\s*)"([^"]+)"/g,
+      ),
+    ].map((match) => match[1]),
   );
   assert.ok(given.length > 15, "the code is read");
   assert.deepEqual(

@@ -3,7 +3,7 @@
 import type { SnmpValue } from "../../../printing/printers/snmp/ber.ts";
 import type { SnmpRows } from "../../../printing/printers/snmp/codec.ts";
 import { SnmpConnection, type SnmpDeps } from "../../../printing/printers/snmp/connection.ts";
-import { Fault } from "../../../runtime/faults.ts";
+import { printerFault } from "../../../runtime/faults.ts";
 import type { CounterSource } from "../makers/maker-interface.ts";
 
 /**
@@ -95,8 +95,7 @@ async function walkTable(
   table: PartialTable,
 ): Promise<SnmpRows> {
   while (!table.isComplete) {
-    if (table.rows.size > maxRows)
-      throw new Fault("printer-failed", "a table of counters without end", { retry: "later" });
+    if (table.rows.size > maxRows) throw printerFault("a table of counters without end", "later");
     const rows = await line.rows(columns, rowsPerBatch, [...table.rows.keys()].at(-1));
     // In an SNMP table, only the first column has a value in every row. Fetching a batch from a column with
     // gaps therefore runs further down the table than the same batch from the first column. Drop the rows

@@ -3,7 +3,7 @@
 import { sumAll } from "../../../domain/sum.ts";
 import type { SnmpDeps } from "../../../printing/printers/snmp/connection.ts";
 import { mibColumns, type PrinterState, readState } from "../../../printing/printers/snmp/mib.ts";
-import { Fault } from "../../../runtime/faults.ts";
+import { printerFault } from "../../../runtime/faults.ts";
 import type { Counts } from "../counts.ts";
 import type { CopierMaker, CounterLayout, MakerCounter } from "../makers/maker-interface.ts";
 import { copierMakers, findMakerByObjectId } from "../makers/registry.ts";
@@ -37,7 +37,7 @@ export function createSnmpMeter(
       return ignoreScans ? withoutScans : counts;
     }
     agent.clearCache();
-    throw new Fault("printer-failed", `no counters of ${maker.title} at ${address}`, { retry: "later" });
+    throw printerFault(`no counters of ${maker.title} at ${address}`, "later");
   };
   return {
     lateMs: maker.lateMs,

@@ -5,6 +5,7 @@ import { type PanelOutcome, panelPlaceOf } from "../../../domain/printers/copier
 import type { CopierName, UserId } from "../../../domain/ids.ts";
 import { hasPermission } from "../../../domain/access/role-permissions.ts";
 import type { User } from "../../../domain/people/user.ts";
+import { waitAtMost } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
 import type { TerminalSessionLog } from "../../../terminals/terminal-session-log.ts";
 import { findCopyObstacle } from "../allowed-functions.ts";
@@ -49,8 +50,7 @@ export class PanelSessions {
     const open = this.#sessions.get(copier.name);
     const session = open?.user === user.id ? open : this.#begin(copier, user.id);
     this.#prolong(copier.name, session);
-    const { promise: waited, resolve } = Promise.withResolvers<void>();
-    await Promise.race([session.begun, waited]).finally(this.#parts.clock.after(maxBeginMs, resolve));
+    await waitAtMost(this.#parts.clock, maxBeginMs, session.begun);
     this.#release(copier, user, session, proof);
     return "admitted";
   }

@@ -5,7 +5,8 @@ import { createReadStream } from "node:fs";
 import { readdir, readFile, rm, stat, utimes } from "node:fs/promises";
 import { join } from "node:path";
 import type { LoginKeeper } from "../../../domain/people/erasure.ts";
-import { makeDirectory, replaceFile } from "../../../runtime/files.ts";
+import { ignoreMissing, makeDirectory, replaceFile } from "../../../runtime/files.ts";
+import { createSerialQueue } from "../../../runtime/serial-queue.ts";
 import { readUploadBytes } from "../../../runtime/sheets/sheet-reader.ts";
 import type { SourceProblem } from "./source-problem.ts";
 import type { WaitingSender } from "../../lists/index.ts";
@@ -27,7 +28,8 @@ export interface ListFile {
 
 export class ListFiles implements LoginKeeper {
   readonly #folder: string;
-  #lastAccess: Promise<unknown> = Promise.resolve();
+  /** Runs one access at a time, so that a reader never pairs one upload with the sender of another. */
+  readonly #inTurn = createSerialQueue();
 
   constructor(folder: string) {
     this.#folder = folder;
@@ -75,7 +77,7 @@ export class ListFiles implements LoginKeeper {
       const bytes = await readUploadBytes(createReadStream(path));
       if (bytes === "too-large") return { problem: "list-too-large", marker };
       const sender = await readFile(join(this.#sendersOf(file), hash("sha256", bytes)), "utf8").catch(
-        (error: NodeJS.ErrnoException) => (error.code === "ENOENT" ? undefined : Promise.reject(error)),
+        ignoreMissing,
       );
       return { bytes, marker, ...(sender === undefined ? {} : { sender: parseSender(sender) }) };
     });
@@ -113,13 +115,6 @@ export class ListFiles implements LoginKeeper {
 
   /** The folder that names a file's sender, under the hash of what they sent. No list's name begins with a dot. */
   #sendersOf = (file: string): string => join(this.#folder, ".senders", file);
-
-  /** Runs one access at a time, so that a reader never pairs one upload with the sender of another. */
-  #inTurn<T>(access: () => Promise<T>): Promise<T> {
-    const result = this.#lastAccess.then(access);
-    this.#lastAccess = result.catch(() => undefined);
-    return result;
-  }
 }
 
 function parseSender(text: string): WaitingSender {

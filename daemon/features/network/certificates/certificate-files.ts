@@ -3,7 +3,7 @@
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { Fault } from "../../../runtime/faults.ts";
-import { replaceFile } from "../../../runtime/files.ts";
+import { ignoreMissing, replaceFile } from "../../../runtime/files.ts";
 import type { AcmeProblem, AcmeSettings } from "./acme.ts";
 import { type CertificateBundle, formatCertificateBundle, parseCertificateBundle } from "./bundle.ts";
 import { loadFileKey } from "../../../runtime/file-key.ts";
@@ -124,10 +124,7 @@ export class CertificateFiles {
   }
 
   #read(file: string): Promise<string | undefined> {
-    return readFile(this.#path(file), "utf8").catch((error: NodeJS.ErrnoException) => {
-      if (error.code === "ENOENT") return undefined;
-      throw error;
-    });
+    return readFile(this.#path(file), "utf8").catch(ignoreMissing);
   }
 
   #damagedFault(file: string, cause: unknown): Fault {

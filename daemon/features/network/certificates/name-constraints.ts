@@ -4,6 +4,7 @@
 import type { X509Certificate } from "node:crypto";
 import { BlockList, isIP } from "node:net";
 import { sumBy } from "../../../domain/sum.ts";
+import { familyOf } from "../../../runtime/client-address.ts";
 
 export interface NameConstraints {
   /** Each of these DNS names is permitted, with all names below it. */
@@ -58,8 +59,6 @@ export function permitsHost({ domains, networks }: NameConstraints, host: string
   }
   return permitted.check(host, familyOf(host));
 }
-
-const familyOf = (address: string): "ipv4" | "ipv6" => (isIP(address) === 6 ? "ipv6" : "ipv4");
 
 /** The network that consists of one address. */
 export const networkOfAddress = (address: string): string => `${address}/${isIP(address) === 6 ? 128 : 32}`;

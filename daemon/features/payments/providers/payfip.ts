@@ -2,6 +2,7 @@
 // unsigned, so they only tell us which payment's status to fetch.
 import type { PaymentMode, PaymentReport } from "../../../domain/money/payment.ts";
 import { dateOf } from "../../../runtime/clock.ts";
+import { escapeHtml } from "../../../runtime/mail/html.ts";
 import { childNamed, elementsNamed, readXml, type XmlElement } from "../../../runtime/xml.ts";
 import { fromMinorUnits, minorUnit, toMinorUnits } from "../minor-units.ts";
 import {
@@ -32,10 +33,6 @@ const modes = { W: "live", X: "activation", T: "test" } as const;
 const invalidEmailCode = "A2";
 const transientFaults = ["TechDysfonctionnementErreur", "TechIndisponibiliteErreur"];
 
-/** Escapes text for the XML request. */
-const escapeXml = (text: string): string =>
-  text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;");
-
 const baseOf = ({ address = defaultBaseUrl }: ProviderCredentials): string => address.replace(/\/+$/, "");
 
 const modeOf = ({ saisie }: ProviderCredentials): PaymentMode =>
@@ -65,7 +62,7 @@ async function callService(
   operation: string,
   fields: Fields,
 ): Promise<Fields> {
-  const inner = Object.entries(fields).map(([name, value]) => `<${name}>${escapeXml(value)}</${name}>`);
+  const inner = Object.entries(fields).map(([name, value]) => `<${name}>${escapeHtml(value)}</${name}>`);
   const { status, text } = await http(`${baseOf(credentials)}/tpa/services/securite`, {
     method: "POST",
     headers: { "content-type": "text/xml; charset=utf-8", soapaction: '""' },

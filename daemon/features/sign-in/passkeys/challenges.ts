@@ -1,10 +1,10 @@
 // Makes and checks the challenges that passkeys sign. A challenge carries its own time and keyed hash, so a
 // voting box can check one that an observer made, and asking for one stores nothing.
-import { timingSafeEqual } from "node:crypto";
 import type { UserId } from "../../../domain/ids.ts";
 import { challengeRememberedMs, challengeValidMs } from "../../../domain/access/passkey.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Random } from "../../../runtime/random.ts";
+import { isSameSecret } from "../../../runtime/same-secret.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
 
 /** What a challenge is good for, and nothing else. */
@@ -42,9 +42,7 @@ export class Challenges {
   /** Returns the random part of a challenge that was made for this ceremony and has not expired. */
   read(challenge: string, user: UserId, ceremony: Ceremony): string | undefined {
     const [time, nonce = ""] = Buffer.from(challenge, "base64url").toString().split(".");
-    const expected = Buffer.from(this.#sign(user, ceremony, Number(time), nonce));
-    const actual = Buffer.from(challenge);
-    const isOurs = expected.length === actual.length && timingSafeEqual(expected, actual);
+    const isOurs = isSameSecret(this.#sign(user, ceremony, Number(time), nonce), challenge);
     return isOurs && Math.abs(this.#parts.clock.now() - Number(time)) < challengeValidMs ? nonce : undefined;
   }
 

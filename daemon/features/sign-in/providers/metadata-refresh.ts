@@ -4,6 +4,7 @@ import type { IdentityProvider } from "../../../domain/access/identity-provider.
 import type { ProviderName } from "../../../domain/ids.ts";
 import type { Refusal } from "../../../domain/refusal.ts";
 import { hourMs, minuteMs, secondMs } from "../../../domain/time-units.ts";
+import { waitAtMost } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
 import { runEvery } from "../../../runtime/periodic-tasks.ts";
 import { type DownloadParts, downloadMetadata } from "./metadata-download.ts";
@@ -68,9 +69,11 @@ export class MetadataRefresh {
     const since = Math.abs(clock.now() - (this.#demandedAt.get(name) ?? 0));
     if (this.#running.has(name) || since >= paceOf(provider).onDemandMs) {
       this.#demandedAt.set(name, clock.now());
-      const { promise: timeout, resolve } = Promise.withResolvers<void>();
-      const cancel = clock.after(maxWaitMs, resolve);
-      await Promise.race([this.refresh(provider).catch(() => undefined), timeout]).finally(cancel);
+      await waitAtMost(
+        clock,
+        maxWaitMs,
+        this.refresh(provider).catch(() => undefined),
+      );
     }
     const now = accounting.query({ name: "provider", provider: name });
     const isRenewed = now?.metadataRead?.validUntil !== provider.metadataRead?.validUntil;

@@ -5,6 +5,7 @@ import type { CardPayControls, CardPayReports, DeviceFault } from "../../../../d
 import { type CommandId, rowId, takeBackCommandId, type UserId } from "../../../domain/ids.ts";
 import { currencyUnit, type Money, money, zero } from "../../../domain/money/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { createSerialQueue } from "../../../runtime/serial-queue.ts";
 import type { CardPaymentRecord } from "./device-state-file.ts";
 import { bookingRetryMs, type CashlessParts, reportInterruptedPayment } from "./interrupted.ts";
 
@@ -24,7 +25,7 @@ export class CardTerminal {
   /** Sequence number of the payment whose job is printing. */
   #printing: number | undefined;
   #request = new AbortController();
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #enqueue = createSerialQueue();
   #cancelRetry: () => void = () => undefined;
 
   constructor(parts: CashlessParts) {
@@ -211,11 +212,5 @@ export class CardTerminal {
       ...record,
       cards: (record.cards ?? []).filter((card) => card.n !== n),
     }));
-  }
-
-  #enqueue<T>(step: () => Promise<T>): Promise<T> {
-    const done = this.#queue.then(step);
-    this.#queue = done.catch(() => undefined);
-    return done;
   }
 }

@@ -7,6 +7,7 @@ import type { UserId } from "../../../domain/ids.ts";
 import type { Money } from "../../../domain/money/money.ts";
 import { makeDirectory, replaceFile } from "../../../runtime/files.ts";
 import { newSalt, type Random } from "../../../runtime/random.ts";
+import { createSerialQueue } from "../../../runtime/serial-queue.ts";
 
 /**
  * An instruction to a hopper to pay out `coins` coins. `before` is the hopper's lifetime coin count before
@@ -94,7 +95,7 @@ export interface CashRecord {
 export class CashFile {
   readonly #path: string;
   #record: CashRecord;
-  #writing: Promise<unknown> = Promise.resolve();
+  readonly #inTurn = createSerialQueue();
 
   private constructor(path: string, record: CashRecord) {
     this.#path = path;
@@ -120,11 +121,9 @@ export class CashFile {
    */
   change(change: (record: CashRecord) => CashRecord): Promise<void> {
     this.#record = change(this.#record);
-    const written = this.#writing.then(async () => {
+    return this.#inTurn(async () => {
       await makeDirectory(dirname(this.#path));
       await replaceFile(this.#path, JSON.stringify(this.#record));
     });
-    this.#writing = written.catch(() => undefined);
-    return written;
   }
 }

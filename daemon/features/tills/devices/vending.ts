@@ -11,6 +11,7 @@ import { sumOfGrants } from "../../../domain/money/grant.ts";
 import type { CommandId, UserId } from "../../../domain/ids.ts";
 import { currencyUnit, money } from "../../../domain/money/money.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
+import { createSerialQueue } from "../../../runtime/serial-queue.ts";
 import type { VendingSale } from "./device-state-file.ts";
 import { bookingRetryMs, type CashlessParts, reportInterruptedPayment } from "./interrupted.ts";
 
@@ -18,7 +19,7 @@ export class VendingPoint {
   readonly #parts: CashlessParts;
   #controls: VendingControls | undefined;
   #user: UserId | undefined;
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #enqueue = createSerialQueue();
   #cancelRetry: () => void = () => undefined;
 
   constructor(parts: CashlessParts) {
@@ -162,11 +163,5 @@ export class VendingPoint {
 
   #id({ n }: VendingSale): CommandId {
     return `sale.${this.#parts.file.record.id}.${n}` as CommandId;
-  }
-
-  #enqueue<T>(step: () => Promise<T>): Promise<T> {
-    const done = this.#queue.then(step);
-    this.#queue = done.catch(() => undefined);
-    return done;
   }
 }

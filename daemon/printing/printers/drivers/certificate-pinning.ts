@@ -3,7 +3,7 @@
 import { mkdir, readFile } from "node:fs/promises";
 import path from "node:path";
 import { Fault } from "../../../runtime/faults.ts";
-import { replaceFile } from "../../../runtime/files.ts";
+import { isMissing, replaceFile } from "../../../runtime/files.ts";
 
 export interface CertificateTrust {
   /**
@@ -60,7 +60,7 @@ async function readPins(file: string): Promise<Map<string, string>> {
   try {
     text = await readFile(file, "utf8");
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "ENOENT") return new Map();
+    if (isMissing(error)) return new Map();
     throw new Fault("data-damaged", `${file} cannot be read`, { retry: "never", cause: error });
   }
   try {

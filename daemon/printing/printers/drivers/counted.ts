@@ -2,7 +2,7 @@
 // instead, and that machine's log is imported. In Quoin the printer only has a name, a price and a place in
 // reports.
 import type { Clock } from "../../../runtime/clock.ts";
-import { Fault } from "../../../runtime/faults.ts";
+import { printerFault } from "../../../runtime/faults.ts";
 import type { PrinterDevice } from "./driver-interface.ts";
 
 /**
@@ -14,12 +14,7 @@ export const isCountedPath = (pathname: string): boolean => /^\/[^/]+\/[^/]+$/.t
 /** Creates a device that is always idle, accepts no format, and fails every print. */
 export function createCountedPrinter(clock: Clock): PrinterDevice {
   const rejectPrint = (): Promise<never> =>
-    Promise.reject(
-      new Fault("printer-failed", "this printer is only counted", {
-        retry: "never",
-        trouble: "printer-cannot",
-      }),
-    );
+    Promise.reject(printerFault("this printer is only counted", "never", "printer-cannot"));
   return {
     // With no formats listed, no document can be sent to it.
     capabilities: async () => ({

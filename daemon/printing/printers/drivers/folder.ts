@@ -9,7 +9,7 @@ import { maxTicketCopies, type Ticket } from "../../../domain/jobs/document.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
 import type { Evidence } from "../../../domain/jobs/page-count-evidence.ts";
 import type { Clock } from "../../../runtime/clock.ts";
-import { Fault } from "../../../runtime/faults.ts";
+import { printerFault } from "../../../runtime/faults.ts";
 import type { JobWatcher, PrinterDevice, PrinterStatus, PrintOrder } from "./driver-interface.ts";
 import { openPaperLog, type PaperLog, readPaperCount } from "./paper-log.ts";
 
@@ -86,11 +86,7 @@ async function ensureDirectory(directory: string): Promise<void> {
     });
     await access(directory, constants.W_OK | constants.X_OK);
   } catch (error) {
-    throw new Fault("printer-failed", `the folder ${directory} cannot be written to`, {
-      retry: "later",
-      trouble: "printer-unreachable",
-      cause: error,
-    });
+    throw printerFault(`the folder ${directory} cannot be written to`, "later", "printer-unreachable", error);
   }
 }
 
@@ -107,16 +103,14 @@ async function print(
   watcher: JobWatcher,
 ): Promise<Evidence> {
   const extension = fileExtensions[order.format];
-  if (extension === undefined)
-    throw new Fault("printer-failed", `a folder printer does not take ${order.format}`, { retry: "never" });
-  if (!isFileName(order.reference))
-    throw new Fault("printer-failed", "the job's reference is no file name", { retry: "never" });
+  if (extension === undefined) throw printerFault(`a folder printer does not take ${order.format}`, "never");
+  if (!isFileName(order.reference)) throw printerFault("the job's reference is no file name", "never");
   await ensureDirectory(directory);
   deps.controls?.status();
   const name = `${order.reference}.${extension}`;
   const file = path.join(directory, name);
   if ((await exists(file)) || (await readPaperCount(directory, order.reference)) !== undefined) {
-    throw new Fault("printer-failed", `${name} was printed before`, { retry: "never" });
+    throw printerFault(`${name} was printed before`, "never");
   }
   watcher.signal.throwIfAborted();
   await watcher.started(name);

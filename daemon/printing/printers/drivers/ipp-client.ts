@@ -1,11 +1,10 @@
 // The client for one IPP printer. Every request to the printer goes through it.
-import { defined } from "../../../domain/defined.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
 import { type IppCallOptions, sendIppRequest } from "../../../ipp-protocol/client.ts";
 import { isSuccess, operations, statuses } from "../../../ipp-protocol/codes.ts";
 import { type Message, tags } from "../../../ipp-protocol/message.ts";
 import type { Clock } from "../../../runtime/clock.ts";
-import { Fault, isFault, type PrinterTrouble } from "../../../runtime/faults.ts";
+import { type Fault, isFault, printerFault, type PrinterTrouble } from "../../../runtime/faults.ts";
 import type { Guard } from "../../../runtime/outgoing/address-guard.ts";
 import type { CertificateTrust } from "./certificate-pinning.ts";
 import type { PrinterStatus } from "./driver-interface.ts";
@@ -246,11 +245,3 @@ export class RemoteJob implements WatchedJob {
 
 /** A short timeout, because a user is waiting for the error message that follows. */
 const cleanupTimeoutMs = 5_000;
-
-/** Builds a Fault printer-failed. */
-export const printerFault = (
-  message: string,
-  retry: Fault["retry"],
-  trouble?: PrinterTrouble,
-  cause?: unknown,
-): Fault => new Fault("printer-failed", message, { retry, cause, ...defined({ trouble }) });

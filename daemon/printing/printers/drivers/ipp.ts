@@ -9,9 +9,9 @@ import type { Capabilities } from "../../../domain/printers/printer-capabilities
 import { groupOf } from "../../../ipp-protocol/build.ts";
 import { operations, statuses } from "../../../ipp-protocol/codes.ts";
 import { type Message, tags } from "../../../ipp-protocol/message.ts";
-import { isFault, type PrinterTrouble } from "../../../runtime/faults.ts";
+import { isFault, printerFault, type PrinterTrouble } from "../../../runtime/faults.ts";
 import type { JobWatcher, PrinterDevice, PrintOrder } from "./driver-interface.ts";
-import { type IppDeps, IppPrinterClient, PrinterRefusal, printerFault, RemoteJob } from "./ipp-client.ts";
+import { type IppDeps, IppPrinterClient, PrinterRefusal, RemoteJob } from "./ipp-client.ts";
 import {
   addReading,
   buildIppEvidence,

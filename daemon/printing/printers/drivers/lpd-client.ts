@@ -2,7 +2,7 @@
 // 0 means success.
 import type { Socket } from "node:net";
 import type { Clock } from "../../../runtime/clock.ts";
-import { createUnreachableFault, Fault, isFault } from "../../../runtime/faults.ts";
+import { createUnreachableFault, isFault, printerFault } from "../../../runtime/faults.ts";
 import { openSocket, type PrinterAddress } from "./raw-connection.ts";
 
 /** Traditional LPD servers accept connections only from source ports 721 to 731 (RFC 1179 §3.1). */
@@ -64,11 +64,7 @@ export class LpdClient {
     this.#rest = this.#rest.subarray(1);
     if (ack === undefined)
       throw createUnreachableFault("the print server closed the connection without an answer");
-    if (ack !== 0)
-      throw new Fault("printer-failed", `the print server refused (${ack})`, {
-        retry: "later",
-        trouble: "printer-refuses",
-      });
+    if (ack !== 0) throw printerFault(`the print server refused (${ack})`, "later", "printer-refuses");
   }
 
   /** Reads text until the server closes the connection. */

@@ -5,7 +5,7 @@ import { maxTicketCopies } from "../../../domain/jobs/document.ts";
 import { canceledByUserReason, type Evidence } from "../../../domain/jobs/page-count-evidence.ts";
 import type { Capabilities } from "../../../domain/printers/printer-capabilities.ts";
 import type { Clock } from "../../../runtime/clock.ts";
-import { Fault, isFault } from "../../../runtime/faults.ts";
+import { isFault, printerFault } from "../../../runtime/faults.ts";
 import type { JobWatcher, PrinterDevice, PrinterStatus, PrintOrder } from "./driver-interface.ts";
 import { missingFeatures } from "./ipp-job-attributes.ts";
 import { jobTokenOf } from "./ipp-messages.ts";
@@ -132,10 +132,7 @@ async function print(server: LpdServer, order: PrintOrder, watcher: JobWatcher):
     const pjl = canSkipPjl || order.original?.raw ? undefined : await queryPjl(server, watcher.signal);
     const lacks = missingFeatures(order, pjl?.capabilities ?? server.assumed);
     if (lacks.length > 0)
-      throw new Fault("printer-failed", `the printer cannot do ${lacks.join(", ")}`, {
-        retry: "never",
-        trouble: "printer-cannot",
-      });
+      throw printerFault(`the printer cannot do ${lacks.join(", ")}`, "never", "printer-cannot");
     if (pjl?.response) job.begin(pjl.response);
     line.firstCount ??= job.report.before;
     await client.send(receiveJobCommand(server.queue));
@@ -173,10 +170,7 @@ const maxStrippedBytes = 4_096;
  */
 const emptyTrailer = (padding = 0): string => (padding === 0 ? "" : throwEmbeddedCommands());
 const throwEmbeddedCommands = (): never => {
-  throw new Fault("printer-failed", "the document holds commands for the printer", {
-    retry: "never",
-    trouble: "printer-cannot",
-  });
+  throw printerFault("the document holds commands for the printer", "never", "printer-cannot");
 };
 
 /**

@@ -3,7 +3,8 @@
 import { type FileHandle, open } from "node:fs/promises";
 import path from "node:path";
 import type { ReservationId } from "../../../domain/ids.ts";
-import { Fault } from "../../../runtime/faults.ts";
+import { Fault, printerFault } from "../../../runtime/faults.ts";
+import { isMissing } from "../../../runtime/files.ts";
 
 /** One log line: either a printed side or, with `final`, the end of a job. */
 export type PaperLine =
@@ -68,7 +69,7 @@ async function openToRead(directory: string): Promise<FileHandle | undefined> {
   try {
     file = await open(fileOf(directory));
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
+    if (isMissing(error)) return undefined;
     throw new Fault("printer-failed", `the paper log in ${directory} cannot be read`, {
       retry: "later",
       cause: error,
@@ -76,11 +77,7 @@ async function openToRead(directory: string): Promise<FileHandle | undefined> {
   }
   if ((await file.stat()).size <= maxLogBytes) return file;
   await file.close();
-  throw new Fault(
-    "printer-failed",
-    `the paper log in ${directory} is over ${maxLogBytes} bytes; move it away`,
-    { retry: "never" },
-  );
+  throw printerFault(`the paper log in ${directory} is over ${maxLogBytes} bytes; move it away`, "never");
 }
 
 function parseLine(line: string): PaperLine | undefined {

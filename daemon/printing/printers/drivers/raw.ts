@@ -3,7 +3,7 @@
 // for the pages that were sent, and the charge counts as unverified.
 import { canceledByUserReason, type Evidence } from "../../../domain/jobs/page-count-evidence.ts";
 import type { Clock } from "../../../runtime/clock.ts";
-import { createUnreachableFault, Fault, isFault, type PrinterTrouble } from "../../../runtime/faults.ts";
+import { createUnreachableFault, isFault, printerFault } from "../../../runtime/faults.ts";
 import type { JobWatcher, PrinterDevice, PrintOrder, Progress } from "./driver-interface.ts";
 import { missingFeatures } from "./ipp-job-attributes.ts";
 import { jobTokenOf } from "./ipp-messages.ts";
@@ -58,9 +58,6 @@ export function createRawDevice(port: RawPrinterPort): PrinterDevice {
     recall: (reference, handle, watcher) => recallRawJob(port, reference, handle, watcher),
   };
 }
-
-const printerFault = (message: string, retry: Fault["retry"], trouble: PrinterTrouble): Fault =>
-  new Fault("printer-failed", message, { retry, trouble });
 
 /** Timeout for the first response, long enough for the printer to wake up. */
 const firstResponseTimeoutMs = 5_000;

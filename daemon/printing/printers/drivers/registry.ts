@@ -3,7 +3,7 @@ import path from "node:path";
 import type { BoxId } from "../../../domain/ids.ts";
 import { badInput, type Refusal } from "../../../domain/refusal.ts";
 import type { Clock } from "../../../runtime/clock.ts";
-import { Fault } from "../../../runtime/faults.ts";
+import { printerFault } from "../../../runtime/faults.ts";
 import type { Guard } from "../../../runtime/outgoing/address-guard.ts";
 import type { Random } from "../../../runtime/random.ts";
 import type { AgentDeps } from "../snmp/agent.ts";
@@ -58,12 +58,7 @@ export function toClusterUri(box: BoxId, uri: string): string {
 }
 
 const rejectAsElsewhere = (): Promise<never> =>
-  Promise.reject(
-    new Fault("printer-failed", "the printer is connected to another box", {
-      retry: "never",
-      trouble: "printer-elsewhere",
-    }),
-  );
+  Promise.reject(printerFault("the printer is connected to another box", "never", "printer-elsewhere"));
 
 /**
  * Validates a network URI and returns what is wrong with it, if anything. Passwords are refused, because URIs

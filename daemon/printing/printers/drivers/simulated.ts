@@ -7,7 +7,7 @@ import type { PaperLevel } from "../../../domain/printers/paper-level.ts";
 import type { Capabilities } from "../../../domain/printers/printer-capabilities.ts";
 import { lowSupplyPercent, type Supply } from "../../../domain/printers/printer-supply.ts";
 import type { Clock } from "../../../runtime/clock.ts";
-import { Fault } from "../../../runtime/faults.ts";
+import { printerFault } from "../../../runtime/faults.ts";
 import type { PrinterDevice, PrinterStatus } from "./driver-interface.ts";
 import { createFolderPrinter, type PrintedSide as FolderSide } from "./folder.ts";
 
@@ -161,10 +161,7 @@ class SimulatedPrinterState implements SimulatedPrinter {
 
   status(): PrinterStatus {
     if (this.#trouble === "off")
-      throw new Fault("printer-failed", "the simulated printer is switched off", {
-        retry: "later",
-        trouble: "printer-unreachable",
-      });
+      throw printerFault("the simulated printer is switched off", "later", "printer-unreachable");
     return this.#trouble
       ? { state: "stopped", reasons: [reasons[this.#trouble]] }
       : { state: "idle", reasons: [] };

@@ -4,7 +4,7 @@
 import { constants, type FileHandle, open } from "node:fs/promises";
 import { Duplex } from "node:stream";
 import type { Clock } from "../../../runtime/clock.ts";
-import { createUnreachableFault, Fault } from "../../../runtime/faults.ts";
+import { createUnreachableFault, Fault, printerFault } from "../../../runtime/faults.ts";
 import { printerConnectTimeoutMs } from "./raw-connection.ts";
 
 /** The interval between reads, and the longest pause between attempts to write. */
@@ -31,11 +31,7 @@ export async function openDevice(file: string, clock: Clock, signal: AbortSignal
       // Only one process can have the device open, so on EBUSY wait for the previous one to close it.
       if (codeOf(error) !== "EBUSY")
         throw error instanceof Fault ? error : createUnreachableFault(`${file} cannot be opened`, error);
-      if (combinedSignal.aborted)
-        throw new Fault("printer-failed", `another program has ${file}`, {
-          retry: "later",
-          trouble: "printer-busy",
-        });
+      if (combinedSignal.aborted) throw printerFault(`another program has ${file}`, "later", "printer-busy");
     }
     await clock.sleep(pauseMs, combinedSignal).catch(() => undefined);
   }

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import type { Clock } from "../../../runtime/clock.ts";
-import { createUnreachableFault, Fault } from "../../../runtime/faults.ts";
+import { createUnreachableFault, printerFault } from "../../../runtime/faults.ts";
 import type { PrinterDevice } from "./driver-interface.ts";
 import { createRawDevice } from "./raw.ts";
 import { RawPrinterPort } from "./raw-port.ts";
@@ -102,10 +102,11 @@ export function createUsbPrinter(
         throw createUnreachableFault("no printer with this serial number is plugged in");
       const id = deviceIdOf(name, usb);
       if (id && needsDriver(id))
-        throw new Fault("printer-failed", `${id.model} takes ${id.commands.join(", ")} only`, {
-          retry: "never",
-          trouble: "printer-needs-driver",
-        });
+        throw printerFault(
+          `${id.model} takes ${id.commands.join(", ")} only`,
+          "never",
+          "printer-needs-driver",
+        );
       // A different printer is plugged in now, so forget what the previous one reported.
       if (id && JSON.stringify(id) !== lastDeviceId) {
         lastDeviceId = JSON.stringify(id);

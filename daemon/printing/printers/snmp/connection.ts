@@ -3,7 +3,12 @@
 import { createSocket, type Socket } from "node:dgram";
 import { lookup } from "node:dns/promises";
 import type { Clock } from "../../../runtime/clock.ts";
-import { createUnreachableFault, Fault, type PrinterTrouble } from "../../../runtime/faults.ts";
+import {
+  createUnreachableFault,
+  type Fault,
+  printerFault,
+  type PrinterTrouble,
+} from "../../../runtime/faults.ts";
 import type { Guard } from "../../../runtime/outgoing/address-guard.ts";
 import type { Random } from "../../../runtime/random.ts";
 import type { SnmpValue } from "./ber.ts";
@@ -159,7 +164,7 @@ export class SnmpConnection {
 
   async #getNext(oids: readonly string[]): Promise<readonly Binding[]> {
     if (++this.#requestCount > (this.#deps.maxQuestions ?? defaultMaxRequests))
-      throw new Fault("printer-failed", "SNMP answers without end", { retry: "never" });
+      throw printerFault("SNMP answers without end", "never");
     const { error, bindings } = await this.#request(oids);
     if (error === 0) return bindings.length === oids.length ? bindings : [];
     // v1 rejects the whole request if one column has ended, so ask for each OID separately.
@@ -255,7 +260,7 @@ export class SnmpConnection {
 }
 
 const refusedFault = (trouble: PrinterTrouble): Fault =>
-  new Fault("printer-failed", `SNMP is refused: ${trouble}`, { retry: "later", trouble });
+  printerFault(`SNMP is refused: ${trouble}`, "later", trouble);
 
 const noResponseFault = (cause?: unknown): Fault => createUnreachableFault("SNMP is not answered", cause);
 

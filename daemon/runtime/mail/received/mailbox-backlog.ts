@@ -2,7 +2,7 @@
 // that has to wait is tried again after growing pauses, and a slow one goes on while the next ones are taken.
 import type { ImapFlow } from "imapflow";
 import { minuteMs } from "../../../domain/time-units.ts";
-import type { Clock } from "../../clock.ts";
+import { type Clock, waitAtMost } from "../../clock.ts";
 import { listUnread } from "./imap-connection.ts";
 import { maxHeaderBytes } from "./mime-parts.ts";
 import { type MailOutcome, maxMailBytes } from "./smtp-listener.ts";
@@ -62,7 +62,11 @@ export class MailboxBacklog {
       await this.#begin(client, key, uid, handle);
       marked += await this.#markFinished(client, unread);
     }
-    await this.#waitAtMost(lastWaitMs, Promise.all([...this.#running.values()].map(({ ended }) => ended)));
+    await waitAtMost(
+      this.#clock,
+      lastWaitMs,
+      Promise.all([...this.#running.values()].map(({ ended }) => ended)),
+    );
     return marked + (await this.#markFinished(client, unread));
   }
 
@@ -98,7 +102,7 @@ export class MailboxBacklog {
         this.#running.delete(key);
       });
     this.#running.set(key, { bytes: raw.length, ended });
-    await this.#waitAtMost(headStartMs, ended);
+    await waitAtMost(this.#clock, headStartMs, ended);
   }
 
   /** Returns undefined if the server does not hand the mail out, or if there is no room for it now. */
@@ -117,7 +121,7 @@ export class MailboxBacklog {
       const running = [...this.#running.values()];
       const total = running.reduce((sum, mail) => sum + mail.bytes, bytes);
       if (running.length < maxRunningMails && total <= maxMailBytes) return true;
-      if (!(await this.#waitAtMost(lastWaitMs, Promise.race(running.map(({ ended }) => ended)))))
+      if (!(await waitAtMost(this.#clock, lastWaitMs, Promise.race(running.map(({ ended }) => ended)))))
         return false;
     }
   }
@@ -134,16 +138,5 @@ export class MailboxBacklog {
       marked++;
     }
     return marked;
-  }
-
-  /** Says whether the work ended in time. */
-  #waitAtMost(ms: number, work: Promise<unknown>): Promise<boolean> {
-    return new Promise((resolve) => {
-      const cancel = this.#clock.after(ms, () => resolve(false));
-      void work.then(() => {
-        cancel();
-        resolve(true);
-      });
-    });
   }
 }

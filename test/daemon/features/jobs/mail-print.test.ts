@@ -16,7 +16,6 @@ import {
   issueCertificate,
   makeAuthority,
 } from "../../../../daemon/features/network/certificates/authority.ts";
-import { readBodyText } from "../../../../daemon/printing/jobs/remote-documents.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
 import type { MailResolver } from "../../../../daemon/runtime/mail/received/dmarc-check.ts";
@@ -25,6 +24,7 @@ import { MailboxBacklog } from "../../../../daemon/runtime/mail/received/mailbox
 import { startSmtpListener } from "../../../../daemon/runtime/mail/received/smtp-listener.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import type { Tls } from "../../../../daemon/runtime/tls.ts";
+import { readBodyText } from "../../../../daemon/runtime/whole-body.ts";
 import { type FakeBox, fakeBox } from "../../../fakes/api-box.ts";
 import type { BoxParts } from "../../../fakes/api-parts.ts";
 import { noScans } from "../../../fakes/api-scans.ts";

@@ -11,8 +11,8 @@ import {
   parsePort,
 } from "../../../../daemon/features/scans/ftp-data.ts";
 import { type FtpListenerParts, startFtpListener } from "../../../../daemon/features/scans/ftp-listener.ts";
-import { readBodyText } from "../../../../daemon/printing/jobs/remote-documents.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
+import { readBodyText } from "../../../../daemon/runtime/whole-body.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { needs } from "../../../setup/tools.ts";
 import { amelie, createScanFixture, hall, hugo, pdf, scanner, until } from "./scan-fixture.ts";

@@ -6,9 +6,10 @@ import type { BoxId, ScanId, UserId } from "../../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { PersonalScans, type PersonalScansParts } from "../../../../daemon/features/scans/personal-scans.ts";
 import type { Scan } from "../../../../daemon/features/scans/scan-store.ts";
-import { type DocumentPeers, readBodyText } from "../../../../daemon/printing/jobs/remote-documents.ts";
+import type { DocumentPeers } from "../../../../daemon/printing/jobs/remote-documents.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
 import { tokenHash } from "../../../../daemon/runtime/secrets.ts";
+import { readBodyText } from "../../../../daemon/runtime/whole-body.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 
 const office = "office" as BoxId;
