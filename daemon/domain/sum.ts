@@ -7,3 +7,6 @@ export function sumBy<Item>(items: Iterable<Item>, numberOf: (item: Item) => num
 }
 
 export const sumAll = (numbers: Iterable<number>): number => sumBy(numbers, (number) => number);
+
+export const totalAmount = (items: Iterable<{ readonly amount: number }>): number =>
+  sumBy(items, ({ amount }) => amount);

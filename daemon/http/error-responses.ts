@@ -3,7 +3,7 @@
 import type { z } from "zod";
 import type { FaultCode } from "../domain/fault-code.ts";
 import { namePattern } from "../domain/ids.ts";
-import { type Refusal, refuse } from "../domain/refusal.ts";
+import { badInput, type Refusal, refuse } from "../domain/refusal.ts";
 import { isFault } from "../runtime/faults.ts";
 import type { Key } from "../words/en.ts";
 import { faultHttpStatus, faultSentence } from "../words/faults.ts";

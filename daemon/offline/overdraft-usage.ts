@@ -3,7 +3,7 @@ import type { Settlement } from "../domain/jobs/final-charge.ts";
 import { type AccountId, type ReservationId, userAccount } from "../domain/ids.ts";
 import { type Money, money } from "../domain/money/money.ts";
 import type { Hold, Reservation } from "../domain/jobs/reservation.ts";
-import { sumAll, sumBy } from "../domain/sum.ts";
+import { sumAll, totalAmount } from "../domain/sum.ts";
 import type { JournalFact } from "../state/journal.ts";
 import type { OfflinePolicy } from "./overdraft-policy.ts";
 
@@ -76,7 +76,7 @@ const countedHoldsOf = ({ holds, user, quote }: Reservation): readonly Hold[] =>
 /** Returns what a settlement charges for a hold, or its price where the establishment pays. */
 const chargedOf = ({ account }: Hold, { charges, lines }: Settlement): number =>
   charges.length === 0
-    ? sumBy(lines, ({ amount }) => amount)
+    ? totalAmount(lines)
     : (charges.find((charge) => charge.account === account)?.amount ?? 0);
 
 /**

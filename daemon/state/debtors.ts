@@ -5,7 +5,7 @@ import type { UserId } from "../domain/ids.ts";
 import { type Money, money } from "../domain/money/money.ts";
 import { isWithinReach, type Reach } from "../domain/access/role-permissions.ts";
 import type { User } from "../domain/people/user.ts";
-import { sumBy } from "../domain/sum.ts";
+import { totalAmount } from "../domain/sum.ts";
 
 export const debtorStandings = ["left", "guest", "present"] as const;
 
@@ -51,7 +51,7 @@ export class Debtors {
     const found = [...this.#debtors.values()].filter(
       (debtor) => (all || debtor.standing !== "present") && isWithinReach(within, debtor),
     );
-    const total = money(sumBy(found, ({ amount }) => amount));
+    const total = money(totalAmount(found));
     const debtors =
       limit === 0
         ? []

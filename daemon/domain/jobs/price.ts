@@ -1,6 +1,6 @@
 // Calculates the price of a print. A price consists of separate lines, as on an invoice, so that each can be
 // explained. Each line is rounded once, half up.
-import { sumBy } from "../sum.ts";
+import { sumBy, totalAmount } from "../sum.ts";
 import { countSheetsOut, countSides, countTimesOut, outputOrderOf, tallyFirstSides } from "./output-order.ts";
 import type { Approver } from "../limits/print-approval.ts";
 import { toBilledFacts } from "./blank-backs.ts";
@@ -368,7 +368,7 @@ const costOf = (impression: Impression, profile: UserPrices): number =>
   unitPrice(impression, profile) * sizeFactorOf(impression, profile);
 
 const noImpressions = { color: false, size: "other", impressions: 0 } as const;
-const sumOf = (lines: readonly PriceLine[]): Money => money(sumBy(lines, ({ amount }) => amount));
+const sumOf = (lines: readonly PriceLine[]): Money => money(totalAmount(lines));
 
 interface Paper {
   readonly sheets: number;

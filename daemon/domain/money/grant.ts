@@ -1,7 +1,7 @@
 // Grants: free credit from the site, with an expiry date. Granted money is spent before the user's own money
 // and is never paid out.
 import { dateAt } from "../calendar.ts";
-import { sumBy } from "../sum.ts";
+import { totalAmount } from "../sum.ts";
 import { type Money, money, zero } from "./money.ts";
 
 export interface Grant {
@@ -23,7 +23,7 @@ export interface GrantedMoney {
 }
 
 /** Sums up the amounts of grants. */
-export const sumOfGrants = (grants: readonly Grant[]): Money => money(sumBy(grants, ({ amount }) => amount));
+export const sumOfGrants = (grants: readonly Grant[]): Money => money(totalAmount(grants));
 
 /** Returns what is left of each grant, given that the earliest to expire is spent first. */
 export function listRemainingGrants({ granted = zero, grants = [] }: GrantedMoney): readonly Grant[] {

@@ -1,7 +1,7 @@
 // What a charge that is moved to another payer keeps of the one that it replaces.
 import type { Impression } from "../jobs/document.ts";
 import type { ReservationId } from "../ids.ts";
-import { sumBy } from "../sum.ts";
+import { sumBy, totalAmount } from "../sum.ts";
 import type { Service } from "./ledger.ts";
 import { divideRounded, type Money, money } from "./money.ts";
 import { listSides, type SideSequence } from "../limits/offered-pages.ts";
@@ -57,19 +57,14 @@ export function toChargedSequence(charged: ChargedSides): SideSequence {
   const weightOf = (side: Impression): number => {
     const alike = kinds.filter(({ color, size }) => color === side.color && size === side.size);
     return (
-      sumBy(alike, ({ amount }) => amount) /
+      totalAmount(alike) /
       Math.max(
         1,
         sumBy(alike, ({ impressions }) => impressions),
       )
     );
   };
-  const whole = BigInt(
-    Math.max(
-      1,
-      sumBy(kinds, ({ amount }) => amount),
-    ),
-  );
+  const whole = BigInt(Math.max(1, totalAmount(kinds)));
   return {
     sides,
     count: sides.length,

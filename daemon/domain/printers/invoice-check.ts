@@ -2,7 +2,7 @@
 // the device can have made; only what is billed beyond the most is called an excess.
 import { addDays } from "../calendar.ts";
 import { defined } from "../defined.ts";
-import { sumBy } from "../sum.ts";
+import { sumBy, totalAmount } from "../sum.ts";
 import { type CheckedPrice, checkPrices } from "./invoice-prices.ts";
 import {
   type BilledCounter,
@@ -139,7 +139,7 @@ export function checkInvoice<Reading extends MeterReading>(
     ...clicks,
     prices,
     verdict: invoiceVerdicts.find((verdict) => judged.some((each) => each.verdict === verdict)) ?? "unproven",
-    amount: money(sumBy(judged, ({ amount }) => amount)),
+    amount: money(totalAmount(judged)),
   };
 }
 

@@ -3,7 +3,7 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
-import { sumBy } from "../../domain/sum.ts";
+import { totalAmount } from "../../domain/sum.ts";
 import { mapInTurns } from "../../runtime/event-loop.ts";
 import type { LeaverView } from "./routes/pay-outs.ts";
 
@@ -21,5 +21,5 @@ export async function listPayOuts(core: Core): Promise<{ people: LeaverView[]; t
   const people = (await mapInTurns(ids, (id) => describeLeaver(core, id)))
     .flat()
     .sort((a, b) => (a.login < b.login ? -1 : 1));
-  return { people, total: sumBy(people, ({ amount }) => amount) };
+  return { people, total: totalAmount(people) };
 }

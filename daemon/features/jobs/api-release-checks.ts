@@ -12,7 +12,7 @@ import type { Purse } from "../../domain/limits/purse.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { ReservationAnswer } from "../../domain/jobs/reservation.ts";
 import type { User } from "../../domain/people/user.ts";
-import { sumBy } from "../../domain/sum.ts";
+import { totalAmount } from "../../domain/sum.ts";
 import type { Call } from "../../http/handler.ts";
 import { isOnSite } from "../../http/on-site.ts";
 import { printerDisplayName } from "../../http/printer-titles.ts";
@@ -22,7 +22,7 @@ import type { myJobRoutes } from "./routes/my-jobs.ts";
 import type { JobsContext } from "./service.ts";
 
 /** The total amount reserved for printing a job, over all paying accounts. */
-export const reservedAmount = ({ holds }: ReservationAnswer): number => sumBy(holds, (hold) => hold.amount);
+export const reservedAmount = ({ holds }: ReservationAnswer): number => totalAmount(holds);
 
 export const releaseView = (reservation: ReservationAnswer) => ({
   reservation: reservation.id,

@@ -15,7 +15,7 @@ import {
 } from "../../domain/printers/lease.ts";
 import type { ChainedReading } from "../../domain/printers/meter-reading.ts";
 import { badInput, notFound, type Refusal } from "../../domain/refusal.ts";
-import { sumBy } from "../../domain/sum.ts";
+import { totalAmount } from "../../domain/sum.ts";
 import type { FileAnswer } from "../../http/handler.ts";
 import { beginningOf } from "../../runtime/days.ts";
 import { inTurns } from "../../runtime/event-loop.ts";
@@ -94,7 +94,7 @@ export async function sumOverbilled(
   for await (const invoice of inTurns(invoices)) checks.push(await runCheck(core, found, invoice, readings));
   const verdict = checks.some((check) => check.verdict === "over") ? "over" : "above";
   const count = checks.filter((check) => check.verdict === verdict).length;
-  return count > 0 ? { verdict, count, amount: sumBy(checks, ({ amount }) => amount) } : undefined;
+  return count > 0 ? { verdict, count, amount: totalAmount(checks) } : undefined;
 }
 
 export const buildCheckView = async (

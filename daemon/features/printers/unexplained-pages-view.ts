@@ -7,7 +7,7 @@ import { type Money, money } from "../../domain/money/money.ts";
 import { pricesAt } from "../../domain/jobs/price.ts";
 import { deviceOf, type Printer } from "../../domain/printers/printing.ts";
 import { findUnexplainedPagesByDay } from "../../domain/printers/unexplained-pages.ts";
-import { sumBy } from "../../domain/sum.ts";
+import { sumBy, totalAmount } from "../../domain/sum.ts";
 import { lastDays } from "../../runtime/days.ts";
 import type { PrintersContext } from "./service.ts";
 import { yieldToEventLoop } from "../../runtime/event-loop.ts";
@@ -119,7 +119,7 @@ async function computeUnexplainedTotals(
       totals.push({
         printer: printer.name,
         pages,
-        amount: money(sumBy(days, (day) => day.amount)),
+        amount: money(totalAmount(days)),
       });
   }
   return totals.sort((a, b) => b.pages - a.pages);

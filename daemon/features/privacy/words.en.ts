@@ -101,7 +101,6 @@ export const privacy = {
   "cli.help.privacy.erase": "Erase a person for good; their totals stay",
   "cli.option.yes": "Erase without asking",
   "cli.usage.erase": "This cannot be undone. Add --yes to erase {login}.",
-  "cli.privacy.kept": "{kind}: {n} days",
   "cli.privacy.exported": "Data of {login} written to {file}.",
   "papers.title": "Papers to show",
   "papers.hint": "Made from your settings, in French. Open one to fill it in and print it.",

@@ -106,7 +106,6 @@ export const privacy: Translation<typeof english> = {
   "cli.help.privacy.erase": "Effacer définitivement une personne ; ses totaux restent",
   "cli.option.yes": "Effacer sans demander",
   "cli.usage.erase": "C'est irréversible. Ajoutez --yes pour effacer {login}.",
-  "cli.privacy.kept": "{kind} : {n} jours",
   "cli.privacy.exported": "Données de {login} écrites dans {file}.",
   "papers.title": "Documents à présenter",
   "papers.hint": "Établis d'après vos réglages. Ouvrez-en un pour le compléter et l'imprimer.",

@@ -2,7 +2,7 @@
 import type { UnpaidOrigin } from "../../domain/money/credit-origin.ts";
 import { findMovement, movements, type PaymentMeans } from "../../domain/money/movement.ts";
 import { noSums, type ReportResult, type ReportSums } from "../../domain/reports/report.ts";
-import { sumBy } from "../../domain/sum.ts";
+import { sumBy, totalAmount } from "../../domain/sum.ts";
 import { movementLabelOf } from "../../words/movement-label.ts";
 import { type Language, say } from "../../words/say.ts";
 import type { ReportTable, TableParts } from "./table.ts";
@@ -112,7 +112,7 @@ export function statementTable(
     total: {
       key: "",
       name: say(language, "report.total"),
-      values: [null, sumBy(lines, ({ amount }) => amount), lines[0]?.balance ?? null],
+      values: [null, totalAmount(lines), lines[0]?.balance ?? null],
     },
   };
 }

@@ -31,8 +31,6 @@ const hashFirstPassword = (keys: Keys, user: UserId, typed: string): string =>
 
 const hashLink = (keys: Keys, link: string): string => keys.mac(`slip link ${link}`);
 
-const isSame = (a: string, b = ""): boolean => isSameSecret(a, b);
-
 export function drawSlipSecrets(keys: Keys, random: Random, user: UserId): SlipSecrets {
   const unbiasedBelow = 256 - (256 % alphabet.length);
   let letters = "";
@@ -50,14 +48,14 @@ export function drawSlipSecrets(keys: Keys, random: Random, user: UserId): SlipS
 }
 
 export const isFirstPassword = (keys: Keys, user: User, typed: string): boolean =>
-  isSame(`${firstPasswordPrefix}${hashFirstPassword(keys, user.id, typed)}`, user.password);
+  isSameSecret(`${firstPasswordPrefix}${hashFirstPassword(keys, user.id, typed)}`, user.password ?? "");
 
 /** Returns the user whom a link claims to be for. */
 export const userOfLink = (link: string): UserId =>
   link.slice(0, Math.max(0, link.lastIndexOf("."))) as UserId;
 
 export const isLinkOf = (keys: Keys, user: User, link: string): boolean =>
-  isSame(hashLink(keys, link), user.slip?.link);
+  isSameSecret(hashLink(keys, link), user.slip?.link ?? "");
 
 /** Spends the link by which `user` was just found. Refused if another browser was faster. */
 export async function spendSlipLink(

@@ -4,7 +4,7 @@ import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { RowId, TillName } from "../../domain/ids.ts";
 import type { Refusal } from "../../domain/refusal.ts";
-import { sumBy } from "../../domain/sum.ts";
+import { totalAmount } from "../../domain/sum.ts";
 import type { Call } from "../../http/handler.ts";
 import { byNameOf } from "../../http/person-names.ts";
 import type { routes, TillLineView } from "./routes.ts";
@@ -34,6 +34,6 @@ function withDifferences({ books }: Core, till: TillName, lines: readonly TillLi
     const first = each.closing?.first ?? each.counted?.first ?? each.line;
     const last = each.closing?.last ?? each.line;
     const covered = differences.filter(({ line }) => line >= first && line <= last);
-    return { ...each, difference: sumBy(covered, ({ amount }) => amount) };
+    return { ...each, difference: totalAmount(covered) };
   });
 }

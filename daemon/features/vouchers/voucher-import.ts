@@ -5,7 +5,7 @@ import { dateAt } from "../../domain/calendar.ts";
 import { type Money, money } from "../../domain/money/money.ts";
 import { badInput, type Refusal } from "../../domain/refusal.ts";
 import { maxVouchersPerBatch } from "../../domain/money/voucher.ts";
-import { sumBy } from "../../domain/sum.ts";
+import { totalAmount } from "../../domain/sum.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";
 import type { ImportTable, RefusedCell } from "../../runtime/sheets/table.ts";
@@ -51,6 +51,6 @@ export async function planVoucherImport(
     ...list.refused,
     ...[...known].map(({ row }) => ({ row, why: "known", what: "" }) as const),
   ];
-  const total = money(sumBy(cards, ({ amount }) => amount));
+  const total = money(totalAmount(cards));
   return { table: list.table, cards, total, refused: refused.toSorted((a, b) => a.row - b.row) };
 }

@@ -11,7 +11,7 @@ import { money, zero } from "../../domain/money/money.ts";
 import { type Evidence, type Stop, withStop } from "../../domain/jobs/page-count-evidence.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import type { Reservation } from "../../domain/jobs/reservation.ts";
-import { sumBy } from "../../domain/sum.ts";
+import { totalAmount } from "../../domain/sum.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
@@ -152,7 +152,7 @@ export class Recovery {
     });
     if (isRefusal(voided)) return;
     this.#deps.log.info("reservation voided, job held again", { job: reservation.job });
-    const refunded = money(sumBy(reservation.holds, ({ amount }) => amount));
+    const refunded = money(totalAmount(reservation.holds));
     this.#finishStop(reservation.id, {
       charged: zero,
       refunded,

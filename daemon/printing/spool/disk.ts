@@ -18,6 +18,7 @@ import { promisify } from "node:util";
 import type { JobId } from "../../domain/ids.ts";
 import { sumBy } from "../../domain/sum.ts";
 import { Fault } from "../../runtime/faults.ts";
+import { isMissing } from "../../runtime/files.ts";
 import { keyPlace } from "./format.ts";
 
 export type Descriptor = number;

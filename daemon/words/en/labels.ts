@@ -37,8 +37,6 @@ export const labels = {
   "money.audit": "change",
   "money.attempt": "not printed",
 
-  "state.waiting": "waiting",
-
   "job.unclaimed": "no owner",
   "job.waiting": "waiting",
   "job.checking": "checking",

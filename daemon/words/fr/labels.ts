@@ -39,8 +39,6 @@ export const labels: Translation<typeof english> = {
   "money.audit": "modification",
   "money.attempt": "non imprimé",
 
-  "state.waiting": "en attente",
-
   "job.unclaimed": "sans propriétaire",
   "job.waiting": "en attente",
   "job.checking": "en cours d'analyse",

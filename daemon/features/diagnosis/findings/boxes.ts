@@ -1,7 +1,7 @@
 // Findings about boxes that are away from their cluster, cannot come back, or have just come back.
 import { boxOutOfUseMs } from "../../../domain/boxes/box.ts";
 import { money } from "../../../domain/money/money.ts";
-import { sumBy } from "../../../domain/sum.ts";
+import { totalAmount } from "../../../domain/sum.ts";
 import { dayMs } from "../../../domain/time-units.ts";
 import { formatDate, formatMoney } from "../../../words/format.ts";
 import type { Language } from "../../../words/say.ts";
@@ -43,7 +43,7 @@ export function* checkReturnedBoxes(context: DiagnosisContext, language: Languag
   const { accounting, clock, zone, currency } = context;
   const held = accounting.query({ name: "held-payments" });
   if (held.length > 0) {
-    const total = money(sumBy(held, ({ amount }) => amount));
+    const total = money(totalAmount(held));
     const facts = { n: held.length, amount: formatMoney(language, total, currency) };
     yield { level: "needs", code: "payments-held", facts, command: "quoin cluster payments" };
   }

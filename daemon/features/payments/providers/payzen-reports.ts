@@ -1,7 +1,7 @@
 // Parses PayZen's transactions and notifications, and lists its currencies. It makes no requests.
 import { type Money, money } from "../../../domain/money/money.ts";
 import type { PaymentReport } from "../../../domain/money/payment.ts";
-import { sumBy } from "../../../domain/sum.ts";
+import { totalAmount } from "../../../domain/sum.ts";
 import { asJsonObject, asJsonObjects, asJsonString, type JsonObject } from "../json.ts";
 import { fromMinorUnits } from "../minor-units.ts";
 import { lookUpProviderValue, type NotificationResult, UnreadableResponse } from "../provider-interface.ts";
@@ -48,8 +48,7 @@ const readTransaction = (transaction: JsonObject, currency: string): Transaction
   amount: fromMinorUnits(transaction["amount"], payzenDecimals(currency)),
 });
 
-const sumOf = (transactions: readonly Transaction[]): Money =>
-  money(sumBy(transactions, ({ amount }) => amount));
+const sumOf = (transactions: readonly Transaction[]): Money => money(totalAmount(transactions));
 
 /** Extracts the mode, currency and order id, which must be the same in all transactions. */
 function commonFields(

@@ -4,7 +4,7 @@ import { type IppCallOptions, sendIppRequest } from "../../../ipp-protocol/clien
 import { isSuccess, operations, statuses } from "../../../ipp-protocol/codes.ts";
 import { type Message, tags } from "../../../ipp-protocol/message.ts";
 import type { Clock } from "../../../runtime/clock.ts";
-import { type Fault, isFault, printerFault, type PrinterTrouble } from "../../../runtime/faults.ts";
+import { Fault, isFault, printerFault, type PrinterTrouble } from "../../../runtime/faults.ts";
 import type { Guard } from "../../../runtime/outgoing/address-guard.ts";
 import type { CertificateTrust } from "./certificate-pinning.ts";
 import type { PrinterStatus } from "./driver-interface.ts";

@@ -20,7 +20,7 @@ import { cutOffTakingsLimit } from "../../../domain/boxes/observer-takings-limit
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { Hold } from "../../../domain/jobs/reservation.ts";
 import type { TillLine } from "../../../domain/money/till.ts";
-import { sumBy } from "../../../domain/sum.ts";
+import { totalAmount } from "../../../domain/sum.ts";
 import type { JournalEntry, JournaledCommand, JournalFact } from "../../journal.ts";
 import { keys } from "../../keys.ts";
 import type { Stamp, View } from "../../transaction-view.ts";
@@ -303,7 +303,7 @@ function bookSettled(
   if (reservation) return void bookSettlement(drain, view, { reservation, settlement });
   // already settled; only the response was lost
   if (view.get(keys.resolve(id)) === "settled" || hasJobEnded(view, of.job, past, id)) return;
-  const amount = sumBy(settlement.charges, (charge) => charge.amount);
+  const amount = totalAmount(settlement.charges);
   if (amount === 0) return;
   // The print came out, but the box was declared dead before it reported that.
   const row = {

@@ -42,7 +42,7 @@ import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Hold, Reservation, Resolution } from "../../../domain/jobs/reservation.ts";
 import { savingsOfPart } from "../../../domain/reports/saving.ts";
 import type { User } from "../../../domain/people/user.ts";
-import { sumBy } from "../../../domain/sum.ts";
+import { totalAmount } from "../../../domain/sum.ts";
 import { featureLevelOf, freePaperFrom, saltedRowsFrom } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import type { Stamp, View } from "../../transaction-view.ts";
@@ -197,7 +197,7 @@ export function bookSettlement(
     : chargeRelease(command, view, { reservation, settlement }, attribution);
   if (settlement.overrun !== undefined)
     recordOverrun(view, reservation, job?.sender.user, settlement.overrun);
-  const held = sumBy(reservation.holds, ({ amount }) => amount);
+  const held = totalAmount(reservation.holds);
   const refunded = money(Math.max(0, held - charged));
   view.delete(keys.reservation(reservation.id));
   // Never retry a job that a user stopped. The user was told that the job is canceled, which must hold even
@@ -380,7 +380,7 @@ function countInQuotas(view: View, { reservation, settlement }: EndedReservation
   return counted;
 }
 
-const priceOf = ({ lines }: Settlement): Money => money(sumBy(lines, ({ amount }) => amount));
+const priceOf = ({ lines }: Settlement): Money => money(totalAmount(lines));
 
 interface ReleasedHold {
   readonly after: Account;

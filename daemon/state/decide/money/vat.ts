@@ -15,7 +15,7 @@ import {
   vatOfPayOut,
 } from "../../../domain/money/taxed-credit.ts";
 import { paymentRateAt, toRowVatFields, vatBetween, vatIn, vatOfRefund } from "../../../domain/money/vat.ts";
-import { sumBy } from "../../../domain/sum.ts";
+import { totalAmount } from "../../../domain/sum.ts";
 import { keys } from "../../keys.ts";
 import type { View } from "../../transaction-view.ts";
 import type { EarlierRows } from "../repeated-commands.ts";
@@ -131,7 +131,7 @@ export function taxCharge(view: View, { before, after, permille }: Charge): RowV
     ownMoney(before),
     paymentRateAt(rule, 0),
   );
-  const sum = (parts: readonly CreditPart[]): number => sumBy(parts, ({ amount }) => amount);
+  const sum = (parts: readonly CreditPart[]): number => totalAmount(parts);
   const other = paymentRateAt(rule, view.today) === undefined ? before.balance - after.balance - sum(own) : 0;
   const taxable = sum(own.filter((part) => part.permille === undefined)) + other;
   const prepaid = tracksCreditParts(view) ? own.filter((part) => part.permille !== undefined) : [];
