@@ -48,7 +48,7 @@ test("each documented limit appears once and matches its constant in the code", 
 
 test("every limit behind a too-many refusal is documented", () => {
   const used = globSync("daemon/state/**/*.ts", { cwd: root }).flatMap((path) =>
-    Array.from(read(path).matchAll(/detail: "too-many",\s+n: (\w+)/g), ([, name]) => name as string),
+    Array.from(read(path).matchAll(/"too-many",[\s{]+n: (\w+)/g), ([, name]) => name as string),
   );
   assert.ok(used.length > 0);
   const known = new Set([...rows.map(({ name }) => name), ...batchLimits]);
