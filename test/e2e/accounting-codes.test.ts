@@ -7,6 +7,7 @@ import { writeSimplePdf } from "../../daemon/printing/documents/plain-pdf.ts";
 import { runQuoinInProcess } from "../daemon/cli/quoin.ts";
 import { startLpdServer } from "../fakes/lpd-server.ts";
 import { startPjlPrinter } from "../fakes/pjl-printer.ts";
+import { needs } from "../setup/tools.ts";
 import { hallConfig, printJob, type TestBox } from "./box-process.ts";
 import { fetchUser, startHall, startHallInOwnProcess, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 
@@ -89,7 +90,9 @@ test("a Ricoh gets the payer's accounting code by PJL, and its counter file char
   assert.deepEqual([(await readCounters(1)).pages, (await fetchUser(box)).balance], [0, 49_500]);
 });
 
-test("over LPD without PJL, a Kyocera gets its accounting code in PostScript and a Sharp in a header", async (t) => {
+test("over LPD without PJL, a Kyocera gets its accounting code in PostScript and a Sharp in a header", {
+  skip: needs("gs"),
+}, async (t) => {
   const server = await startLpdServer();
   t.after(() => server.close());
   const { box } = await startHall(t, { box: configFor(server.port) });

@@ -175,7 +175,7 @@ test("the console prints a free, logged test page or explains why not, and finds
 });
 
 test("an administrator can enter the capabilities of a printer that reports none, and conversion uses them", {
-  skip,
+  skip: needs("window", "gs"),
   timeout,
 }, async (t) => {
   const mute = await startPjlPrinter({ mute: true, pages: 1 });
