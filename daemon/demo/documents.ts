@@ -1,5 +1,6 @@
 // Generates the demo's small PDF documents. Each page has a heading, some text and a bar chart, in colour or
 // black.
+import { toPdfString, writeSimplePdf } from "../printing/documents/plain-pdf.ts";
 
 export interface DemoPage {
   readonly heading: string;
@@ -9,36 +10,14 @@ export interface DemoPage {
 }
 
 /** Builds a PDF 1.4 file. It uses the standard fonts, so the text must be Latin-1. */
-export function buildDemoPdf(leaves: readonly DemoPage[]): Uint8Array {
-  const firstPage = 5;
-  const kids = leaves.map((_, place) => `${firstPage + 2 * place} 0 R`).join(" ");
-  const objects = [
-    "<</Type/Catalog/Pages 2 0 R>>",
-    `<</Type/Pages/Kids[${kids}]/Count ${leaves.length}/Resources<</Font<</R 3 0 R/B 4 0 R>>>>>>`,
-    "<</Type/Font/Subtype/Type1/BaseFont/Helvetica/Encoding/WinAnsiEncoding>>",
-    "<</Type/Font/Subtype/Type1/BaseFont/Helvetica-Bold/Encoding/WinAnsiEncoding>>",
-    ...leaves.flatMap((leaf, place) => {
-      const content = drawPage(leaf, place + 1, leaves.length);
-      return [
-        `<</Type/Page/Parent 2 0 R/MediaBox[0 0 ${leaf.a3 ? "842 1191" : "595 842"}]/Contents ${firstPage + 1 + 2 * place} 0 R>>`,
-        `<</Length ${content.length}>>stream\n${content}\nendstream`,
-      ];
-    }),
-  ];
-  let text = "%PDF-1.4\n";
-  const offsets = objects.map((object, place) => {
-    const at = text.length;
-    text += `${place + 1} 0 obj ${object}\nendobj\n`;
-    return `${String(at).padStart(10, "0")} 00000 n \n`;
-  });
-  const size = objects.length + 1;
-  text += `xref\n0 ${size}\n0000000000 65535 f \n${offsets.join("")}trailer<</Size ${size}/Root 1 0 R>>\nstartxref\n${text.length}\n%%EOF\n`;
-  return Buffer.from(text, "latin1");
-}
+export const buildDemoPdf = (leaves: readonly DemoPage[]): Uint8Array =>
+  writeSimplePdf(
+    leaves.map((leaf, place) => drawPage(leaf, place + 1, leaves.length)),
+    { hasBold: true, isA3: (place) => leaves[place]?.a3 === true },
+  );
 
-const toPdfString = (text: string): string => `(${text.replaceAll("’", "'").replaceAll(/[\\()]/g, "\\$&")})`;
 const line = (font: string, size: number, x: number, y: number, text: string): string =>
-  `BT /${font} ${size} Tf ${x} ${y} Td ${toPdfString(text)} Tj ET`;
+  `BT /${font} ${size} Tf ${x} ${y} Td ${toPdfString(text.replaceAll("’", "'").replaceAll("\u00a0", " "))} Tj ET`;
 
 /** Red, green and blue from 0 to 1. */
 const inks = ["0.05 0.37 0.35", "0.85 0.55 0.10", "0.75 0.20 0.20", "0.35 0.25 0.60", "0.20 0.45 0.70"];
@@ -56,11 +35,11 @@ function drawPage(
   return [
     `${ink(0)} rg 64 ${top - 14} 6 34 re f 0 0 0 rg`,
     line("B", a3 ? 32 : 22, 80, top - 6, heading),
-    ...lines.map((text, place) => line("R", a3 ? 18 : 12, 80, top - 60 - place * (a3 ? 28 : 20), text)),
+    ...lines.map((text, place) => line("F", a3 ? 18 : 12, 80, top - 60 - place * (a3 ? 28 : 20), text)),
     ...bars.map(
       (height, place) => `${ink(place)} rg ${90 + place * 80} ${floor} 48 ${a3 ? height * 2 : height} re f`,
     ),
     `0 0 0 rg 80 ${floor - 2} ${bars.length * 80} 1 re f`,
-    line("R", 9, 80, 60, `${page} / ${pageCount}`),
+    line("F", 9, 80, 60, `${page} / ${pageCount}`),
   ].join("\n");
 }

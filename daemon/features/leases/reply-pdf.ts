@@ -1,11 +1,20 @@
 // Lays out the reply to a lessor's invoice: one page with the result, then the readings that prove it.
-import type { Content } from "pdfmake";
 import type { Letterhead } from "../../domain/boxes/establishment.ts";
 import { splitByRevision } from "../../domain/printers/lease-revisions.ts";
 import { clickKinds, type LeaseTerms } from "../../domain/printers/lease.ts";
 import { type ChainedReading, detailCounters } from "../../domain/printers/meter-reading.ts";
-import { listLetterheadImages, renderLetterhead } from "../../runtime/pdf-letterhead.ts";
-import { faint, ink, renderPdf } from "../../runtime/pdf.ts";
+import { parseTimestamp } from "../../runtime/clock.ts";
+import {
+  type Block,
+  heading,
+  layOutLetterhead,
+  mainHeading,
+  pageBreak,
+  paragraph,
+  space,
+} from "../../runtime/paper/blocks.ts";
+import { type PaperFile, renderPages } from "../../runtime/paper/pages.ts";
+import { layOutTable } from "../../runtime/paper/table.ts";
 import { formatClickPrice, formatIsoDay } from "../../words/clicks.ts";
 import { formatCents } from "../../words/costs.ts";
 import { formatCount, formatWhen } from "../../words/format.ts";
@@ -29,41 +38,26 @@ export interface ReplyRequest {
 /** Enough of a row's hash to recognise it in the ledger. */
 const hashLength = 16;
 
-const heading = (text: string): Content => ({ text, fontSize: 12, bold: true, margin: [0, 18, 0, 6] });
-const paragraph = (text: string): Content => ({ text, margin: [0, 4, 0, 0] });
-
-export function renderReplyPdf(request: ReplyRequest): Promise<Uint8Array> {
-  const { letterhead, check, language } = request;
+export function renderReplyPdf(request: ReplyRequest): PaperFile {
+  const { letterhead, check, language, today } = request;
   const title = say(language, check.counters.length > 0 ? "lease.reply.title" : "lease.reply.title.rent");
-  return renderPdf({
-    pageSize: "A4",
-    pageMargins: [48, 48, 48, 48],
-    info: { title },
-    language,
-    images: listLetterheadImages(letterhead),
-    defaultStyle: { fontSize: 10, color: ink },
-    footer: (page: number, pages: number) => ({
-      text: `${page} / ${pages}`,
-      alignment: "center",
-      fontSize: 8,
-    }),
-    content: [
-      renderLetterhead(letterhead),
-      { text: formatIsoDay(language, request.today), alignment: "right" },
-      { text: title, fontSize: 18, bold: true, margin: [0, 12, 0, 12] },
-      { table: { widths: [150, "*"], body: listFacts(request) }, layout: "noBorders" },
-      heading(check.title),
-      ...[...check.counters, ...check.prices].map(({ sentence, verdict }) => ({
-        text: sentence,
-        fontSize: 13,
-        bold: verdict === "over" || verdict === "above",
-        margin: [0, 0, 0, 4],
-      })),
-      ...check.notes.map(paragraph),
-      { text: describeRequest(request), margin: [0, 14, 0, 0] },
-      ...layOutProof(request),
-    ],
-  });
+  return renderPages({ title, language, createdAt: parseTimestamp(today), margin: 48, textSize: 10 }, [
+    layOutLetterhead(letterhead),
+    paragraph(formatIsoDay(language, today), { align: "right" }),
+    space(12),
+    mainHeading(title),
+    space(12),
+    layOutTable({ columns: [{ width: 150 }, { width: "fill" }], rows: listFacts(request), rules: "none" }),
+    heading(check.title),
+    ...[...check.counters, ...check.prices].flatMap(({ sentence, verdict }) => [
+      paragraph(sentence, { size: 13, isBold: verdict === "over" || verdict === "above" }),
+      space(4),
+    ]),
+    ...check.notes.flatMap((note) => [space(4), paragraph(note)]),
+    space(14),
+    paragraph(describeRequest(request)),
+    ...layOutProof(request),
+  ]);
 }
 
 function listFacts({
@@ -135,23 +129,21 @@ function describeRequest({ check, language, currency }: ReplyRequest): string {
     .join(" ");
 }
 
-function layOutProof(request: ReplyRequest): Content[] {
+function layOutProof(request: ReplyRequest): Block[] {
   const { readings, language } = request;
   if (readings.length === 0) return [];
   const ends = readings.filter((_, at) => at === 0 || at === readings.length - 1);
-  const all = {
-    stack: [heading(say(language, "lease.reply.all")), layOutReadings(request, readings)],
-    pageBreak: "before",
-  };
+  const all = [pageBreak, heading(say(language, "lease.reply.all")), layOutReadings(request, readings)];
   return [
     heading(say(language, "lease.reply.ends")),
     layOutReadings(request, ends),
-    { text: say(language, "lease.reply.chain"), fontSize: 8, margin: [0, 8, 0, 0] },
-    ...(readings.length > ends.length ? [all] : []),
+    space(8),
+    paragraph(say(language, "lease.reply.chain"), { size: 8 }),
+    ...(readings.length > ends.length ? all : []),
   ];
 }
 
-function layOutReadings({ language, zone }: ReplyRequest, readings: readonly ChainedReading[]): Content {
+function layOutReadings({ language, zone }: ReplyRequest, readings: readonly ChainedReading[]): Block {
   const reported = detailCounters.filter((name) => readings.some((reading) => reading[name] !== undefined));
   const counters = [...reported, "total"] as const;
   const heads = (["at", ...counters, "row", "hash"] as const).map((name) =>
@@ -163,12 +155,6 @@ function layOutReadings({ language, zone }: ReplyRequest, readings: readonly Cha
     String(reading.row),
     reading.hash.slice(0, hashLength),
   ]);
-  const body = [heads, ...rows].map((cells, row) =>
-    cells.map((text, column) => ({ text, bold: row === 0, alignment: column === 0 ? "left" : "right" })),
-  );
-  return {
-    fontSize: 8,
-    table: { headerRows: 1, widths: [84, ...counters.map(() => "*"), 40, 80], body },
-    layout: { vLineWidth: () => 0, hLineWidth: (line: number) => (line === 0 ? 0 : 0.3), hLineColor: faint },
-  };
+  const figures = heads.slice(1).map(() => ({ width: "fill", align: "right" }) as const);
+  return layOutTable({ columns: [{}, ...figures], head: heads, rows, style: { size: 8 } });
 }

@@ -3,4 +3,4 @@ import { workerData } from "node:worker_threads";
 import { sendFile } from "../../runtime/file-threads/worker.ts";
 import { renderReplyPdf } from "./reply-pdf.ts";
 
-await sendFile([await renderReplyPdf(workerData)]);
+await sendFile(renderReplyPdf(workerData));

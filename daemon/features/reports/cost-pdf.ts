@@ -1,6 +1,17 @@
 // Lays out the cost report on one page for a head teacher: the total, a monthly chart and the largest rows.
-import type { Content } from "pdfmake";
-import { accent, ink } from "../../runtime/pdf.ts";
+import {
+  type Block,
+  columns,
+  drawing,
+  heading,
+  paragraph,
+  singleLine,
+  type Span,
+  space,
+  stack,
+} from "../../runtime/paper/blocks.ts";
+import { accent, type Paper, type Pen, type Place } from "../../runtime/paper/paper.ts";
+import { layOutTable, type TableColumn, type TableRow } from "../../runtime/paper/table.ts";
 import { buildCurvePath, listAxisTicks, placeChartLines } from "../../words/chart.ts";
 import {
   costColumnAt,
@@ -17,71 +28,70 @@ import type { ReportTable, ReportTableRow } from "./table.ts";
 
 const quiet = "#636b79";
 const grey = "#8d929b";
-const hairline = "#e3e0d8";
+const hairline: Pen = { color: "#e3e0d8", width: 0.6 };
 const slate = "#78849a";
-const chart = { width: 523, height: 150, left: 52, top: 8, bottom: 20 };
+const chart = { height: 150, left: 52, top: 8, bottom: 20 };
 const barWidth = 60;
 /** These limits make the table fit below the chart, however long the names are. */
 const maxRows = 14;
 const maxNameLength = 28;
 
-export function layOutCosts(table: ReportTable, trend: CostTrend, language: Language): Content[] {
+export function layOutCosts(table: ReportTable, trend: CostTrend, language: Language): Block[] {
   const { currency } = table;
   const { period, year } = trend;
-  const fact = (name: string, figure: string): Content => ({
-    columns: [
-      { text: name, color: quiet },
-      { text: figure, width: "auto", bold: true },
-    ],
-    margin: [0, 0, 0, 4],
-  });
   const money = (amount: number): string => formatCents(language, amount, currency);
   const change = describeYearChange(language, period.now.cost, period.before?.cost, money);
-  const heading = (text: string): Content => ({ text, fontSize: 12, bold: true, margin: [0, 16, 0, 6] });
+  const total = stack([
+    paragraph(money(period.now.cost), { size: 28, isBold: true }),
+    paragraph(change ? [{ text: change.percent, isBold: true }, { text: ` ${change.sentence}` }] : ""),
+  ]);
+  const facts = stack([
+    layOutFact(say(language, "report.column.pages"), formatCount(language, period.now.pages)),
+    layOutFact(say(language, "costs.of-year", { year: nameYear(year.from) }), money(year.now.cost)),
+    ...(year.forecast
+      ? [
+          layOutFact(
+            say(language, "costs.forecast"),
+            formatRoundMoney(language, year.forecast.cost, currency),
+          ),
+        ]
+      : []),
+    layOutFact(say(language, "report.savings"), money(period.now.saved)),
+    layOutFact(say(language, "report.column.saved-sheets"), formatCount(language, period.now.savedSheets)),
+  ]);
   return [
-    {
-      columnGap: 28,
-      columns: [
-        {
-          stack: [
-            { text: money(period.now.cost), fontSize: 28, bold: true },
-            change ? { text: [{ text: change.percent, bold: true }, ` ${change.sentence}`] } : "",
-          ],
-        },
-        {
-          width: 220,
-          stack: [
-            fact(say(language, "report.column.pages"), formatCount(language, period.now.pages)),
-            fact(say(language, "costs.of-year", { year: nameYear(year.from) }), money(year.now.cost)),
-            ...(year.forecast
-              ? [
-                  fact(
-                    say(language, "costs.forecast"),
-                    formatRoundMoney(language, year.forecast.cost, currency),
-                  ),
-                ]
-              : []),
-            fact(say(language, "report.savings"), money(period.now.saved)),
-            fact(say(language, "report.column.saved-sheets"), formatCount(language, period.now.savedSheets)),
-          ],
-        },
-      ],
-    },
+    columns([{ block: total }, { block: facts, width: 220 }], 28),
     heading(say(language, "costs.months")),
-    { svg: drawMonths(trend, language, currency), width: chart.width },
-    { text: listLegend(trend, language), color: quiet, alignment: "right", margin: [0, 2, 0, 14] },
+    drawing(chart.height, (paper, place) => drawMonths(paper, place, trend, language, currency)),
+    space(2),
+    paragraph(listLegend(trend, language), { color: quiet, align: "right" }),
+    space(14),
     layOutRows(table, language),
-    ...table.notes.slice(-4).map((text) => ({ text, color: quiet, fontSize: 8, margin: [0, 5, 0, 0] })),
+    ...table.notes.slice(-4).flatMap((note) => [space(5), paragraph(note, { color: quiet, size: 8 })]),
   ];
 }
 
-const listLegend = ({ year, months }: CostTrend, language: Language): Content[] => [
-  { text: `— ${nameYear(year.from)}`, color: accent, bold: true },
+function layOutFact(name: string, figure: string): Block {
+  const cells = [
+    { block: paragraph(name, { color: quiet }) },
+    { block: singleLine(figure, { isBold: true, align: "right" }), width: 64 },
+  ];
+  return stack([columns(cells), space(4)]);
+}
+
+const listLegend = ({ year, months }: CostTrend, language: Language): Span[] => [
+  { text: `— ${nameYear(year.from)}`, color: accent, isBold: true },
   ...(year.forecast ? [{ text: `    ··· ${say(language, "curve.forecast")}`, color: accent }] : []),
   ...(months.some(({ before }) => before) ? [{ text: `    — ${nameYear(year.from, -1)}` }] : []),
 ];
 
-function drawMonths({ months }: CostTrend, language: Language, currency: string): string {
+function drawMonths(
+  paper: Paper,
+  { x, y, width }: Place,
+  { months }: CostTrend,
+  language: Language,
+  currency: string,
+): void {
   const values = months.map(({ finished, before, forecast }) => ({
     value: finished?.cost,
     before: before?.cost,
@@ -93,32 +103,28 @@ function drawMonths({ months }: CostTrend, language: Language, currency: string)
   );
   const lowest = ticks[0] ?? 0;
   const highest = ticks.at(-1) ?? 1;
-  const { width, height, left, top, bottom } = chart;
-  const xOf = (index: number): number => left + ((width - left) * (index + 0.5)) / months.length;
+  const { height, left, top, bottom } = chart;
+  const monthWidth = (width - left) / months.length;
+  const xOf = (index: number): number => x + left + monthWidth * index;
   const yOf = (value: number): number =>
-    top + ((height - top - bottom) * (highest - value)) / (highest - lowest);
-  const lines = placeChartLines(values, (index, value) => [xOf(index), yOf(value)]);
-  // The font of the SVG chart has no narrow no-break space, so the labels use an ordinary no-break space.
-  const label = (x: number, y: number, anchor: string, text: string): string =>
-    `<text x="${x}" y="${y}" text-anchor="${anchor}" font-family="Roboto" font-size="9" fill="${quiet}">${text.replaceAll("\u202f", "\u00a0")}</text>`;
-  const stroke = (line: keyof typeof lines, style: string): string =>
-    lines[line].length > 1 ? `<path d="${buildCurvePath(lines[line])}" fill="none" ${style}/>` : "";
-  return [
-    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}">`,
-    ...ticks.flatMap((tick) => [
-      `<path d="M${left} ${yOf(tick)}H${width}" stroke="${hairline}" stroke-width="0.6"/>`,
-      label(left - 6, yOf(tick) + 3, "end", formatRoundMoney(language, tick, currency)),
-    ]),
-    ...months.map(({ month }, i) => label(xOf(i), height - 4, "middle", formatShortMonth(language, month))),
-    stroke("before", `stroke="${grey}" stroke-width="0.9"`),
-    stroke(
-      "forecast",
-      `stroke="${accent}" stroke-width="1.5" stroke-linecap="round" stroke-dasharray="0.1 4"`,
-    ),
-    stroke("value", `stroke="${accent}" stroke-width="1.8"`),
-    ...lines.value.map(([x, y]) => `<circle cx="${x}" cy="${y}" r="2.6" fill="${accent}"/>`),
-    "</svg>",
-  ].join("");
+    y + top + ((height - top - bottom) * (highest - value)) / (highest - lowest);
+  for (const tick of ticks) {
+    paper.stroke(`M${x + left} ${yOf(tick)}H${x + width}`, hairline);
+    const place = { x, y: yOf(tick) + 3, width: left - 6 };
+    paper.write(formatRoundMoney(language, tick, currency), place, { color: quiet, align: "right" });
+  }
+  for (const [i, { month }] of months.entries()) {
+    const place = { x: xOf(i), y: y + height - 4, width: monthWidth };
+    paper.write(formatShortMonth(language, month), place, { color: quiet, align: "center" });
+  }
+  const lines = placeChartLines(values, (index, value) => [xOf(index + 0.5), yOf(value)]);
+  const drawCurve = (line: keyof typeof lines, pen: Pen): void => {
+    if (lines[line].length > 1) paper.stroke(buildCurvePath(lines[line]), pen);
+  };
+  drawCurve("before", { color: grey, width: 0.9 });
+  drawCurve("forecast", { color: accent, width: 1.5, pattern: "dotted" });
+  drawCurve("value", { color: accent, width: 1.8 });
+  for (const point of lines.value) paper.fillCircle(...point, 2.6, accent);
 }
 
 /** Keeps the largest rows, and sums the costs and pages of the others in one row. */
@@ -136,8 +142,13 @@ function shortenRows({ rows }: ReportTable, language: Language): readonly Report
   ];
 }
 
-function layOutRows(table: ReportTable, language: Language): Content {
-  const { columns, total, currency } = table;
+function shortenName(name: string): string {
+  const letters = [...name];
+  return letters.length > maxNameLength ? `${letters.slice(0, maxNameLength - 1).join("")}…` : name;
+}
+
+function layOutRows(table: ReportTable, language: Language): Block {
+  const { total, currency } = table;
   const rows = shortenRows(table, language);
   const shown = Object.values(costColumnAt).filter(
     (at) => at !== costColumnAt.before && at !== costColumnAt.spent && (total.values[at] ?? null) !== null,
@@ -145,47 +156,30 @@ function layOutRows(table: ReportTable, language: Language): Content {
   const largest = Math.max(1, ...rows.map(({ values, isRest }) => (isRest ? 0 : (values[0] ?? 0))));
   const format = (value: number | null | undefined, at: number): string => {
     if (value === null || value === undefined) return "";
-    const kind = columns[at + 1]?.kind;
+    const kind = table.columns[at + 1]?.kind;
     if (kind === "percent") return formatShare(language, value, at === costColumnAt.change);
     return kind === "money" ? formatCents(language, value, currency) : formatCount(language, value);
   };
-  const toCells = (name: string, figures: readonly string[], bar: Content, style: object): Content[] => {
-    const letters = [...name];
-    const text = letters.length > maxNameLength ? `${letters.slice(0, maxNameLength - 1).join("")}…` : name;
-    const cells = figures.map((figure) => ({ text: figure, alignment: "right", noWrap: true, ...style }));
-    return [
-      { text: text.replace(/\s+/g, " "), noWrap: true, ...style },
-      ...cells.slice(0, 1),
-      bar,
-      ...cells.slice(1),
-    ];
-  };
+  const toCells = (
+    name: string | Block,
+    [cost = "", ...others]: readonly string[],
+    bar?: Block,
+  ): TableRow => [name, cost, bar ?? "", ...others];
   const figuresOf = ({ values }: ReportTableRow): string[] => shown.map((at) => format(values[at], at));
-  const drawBar = ({ values, isRest }: ReportTableRow): Content => {
-    const w = (barWidth * (values[0] ?? 0)) / largest;
-    return w > 0 && !isRest
-      ? { canvas: [{ type: "rect", x: 0, y: 3, w, h: 4.5, color: slate }] }
-      : { text: "" };
-  };
-  const heads = shown.map((at) => columns[at + 1]?.head ?? "");
-  return {
-    color: ink,
-    table: {
-      widths: ["*", "auto", barWidth, ...shown.slice(1).map(() => "auto")],
-      body: [
-        toCells(columns[0]?.head ?? "", heads, { text: "" }, { color: quiet }),
-        ...rows.map((row) => toCells(row.name, figuresOf(row), drawBar(row), {})),
-        toCells(total.name, figuresOf(total), { text: "" }, { bold: true }),
-      ],
-    },
-    layout: {
-      hLineWidth: (line: number) => (line === 0 || line > rows.length + 1 ? 0 : 0.6),
-      hLineColor: () => hairline,
-      vLineWidth: () => 0,
-      paddingLeft: (column: number) => (column === 0 ? 0 : 8),
-      paddingRight: () => 0,
-      paddingTop: () => 3.5,
-      paddingBottom: () => 3.5,
-    },
-  };
+  const barOf = ({ values, isRest }: ReportTableRow): Block =>
+    drawing(0, (paper, { x, y, width }) => {
+      const length = (width * (values[0] ?? 0)) / largest;
+      if (length > 0 && !isRest) paper.fillRectangle(x, y + 3, length, 4.5, slate);
+    });
+  const heads = shown.map((at) => table.columns[at + 1]?.head ?? "");
+  const figure: TableColumn = { align: "right" };
+  return layOutTable({
+    columns: [{ width: "fill" }, figure, { width: barWidth }, ...shown.slice(1).map(() => figure)],
+    head: toCells(table.columns[0]?.head ?? "", heads),
+    rows: rows.map((row) => toCells(singleLine(shortenName(row.name)), figuresOf(row), barOf(row))),
+    total: toCells(total.name, figuresOf(total)),
+    headStyle: { color: quiet },
+    rules: hairline,
+    padding: 3.5,
+  });
 }

@@ -1,107 +1,72 @@
 // Renders a report as a PDF: the letterhead, a bar chart of the largest lines, and the full table.
-import type { Content } from "pdfmake";
 import type { Letterhead } from "../../domain/boxes/establishment.ts";
-import { dateOf, parseTimestamp } from "../../runtime/clock.ts";
-import { listLetterheadImages, renderLetterhead } from "../../runtime/pdf-letterhead.ts";
-import { accent, faint, ink, renderPdf } from "../../runtime/pdf.ts";
+import { parseTimestamp } from "../../runtime/clock.ts";
+import {
+  type Block,
+  columns,
+  drawing,
+  layOutLetterhead,
+  mainHeading,
+  paragraph,
+  space,
+} from "../../runtime/paper/blocks.ts";
+import { type PaperFile, renderPages } from "../../runtime/paper/pages.ts";
+import { accent, grey } from "../../runtime/paper/paper.ts";
+import { layOutTable, type TableColumn } from "../../runtime/paper/table.ts";
 import { formatDay } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
 import { barLengthOf, formatReportCell, formatReportRow } from "./cells.ts";
 import { layOutCosts } from "./cost-pdf.ts";
-import type { ReportTable, ReportTableRow } from "./table.ts";
+import type { ReportTable } from "./table.ts";
 
 const maxBars = 12;
 const barWidth = 360;
 
 /** Lays a report out as a PDF, under the establishment's letterhead. */
-export async function renderReportPdf(
-  table: ReportTable,
-  language: Language,
-  letterhead: Letterhead,
-): Promise<Uint8Array> {
-  const line = (row: ReportTableRow, bold = false): Content[] =>
-    formatReportRow(language, table, row).map((text, i) => ({
-      text,
-      bold,
-      ...(i === 0 || i > row.values.length ? {} : { alignment: "right" as const }),
-    }));
+export function renderReportPdf(table: ReportTable, language: Language, letterhead: Letterhead): PaperFile {
+  const { title, from, to, trend } = table;
   const day = (date: string): string => formatDay(language, parseTimestamp(date), "UTC");
-  const content: Content[] = [
-    renderLetterhead(letterhead),
-    { text: table.title, fontSize: 18, bold: true },
-    {
-      text: say(language, "report.period", { from: day(table.from), to: day(table.to) }),
-      margin: [0, 2, 0, 14],
-    },
-  ];
-  const details = (): Content[] => [
-    ...renderBars(table, language),
-    {
-      table: {
-        headerRows: 1,
-        widths: ["*", ...table.columns.slice(1).map(() => "auto")],
-        body: [
-          table.columns.map(({ head, kind }) => ({
-            text: head,
-            bold: true,
-            alignment: kind === "text" ? ("left" as const) : ("right" as const),
-          })),
-          ...table.rows.map((row) => line(row)),
-          line(table.total, true),
-        ],
-      },
-      layout: "lightHorizontalLines",
-    },
-    ...table.notes.map((note) => ({ text: note, color: faint, margin: [0, 8, 0, 0] })),
-  ];
-  return renderPdf({
-    pageSize: "A4",
-    pageOrientation: table.trend ? "portrait" : "landscape",
-    pageMargins: [36, 36, 36, 40],
-    defaultStyle: { font: "Roboto", fontSize: 9, color: ink },
-    info: { title: table.title, creationDate: dateOf(parseTimestamp(table.to)) },
-    images: listLetterheadImages(letterhead),
-    footer: (page: number, pages: number) => ({
-      text: `${page} / ${pages}`,
-      alignment: "center",
-      color: faint,
-      margin: [0, 10, 0, 0],
-    }),
-    content: [...content, ...(table.trend ? layOutCosts(table, table.trend, language) : details())],
-  });
+  return renderPages({ title, language, createdAt: parseTimestamp(to), isLandscape: !trend, margin: 36 }, [
+    layOutLetterhead(letterhead),
+    mainHeading(title),
+    space(2),
+    paragraph(say(language, "report.period", { from: day(from), to: day(to) })),
+    space(14),
+    ...(trend ? layOutCosts(table, trend, language) : layOutDetails(table, language)),
+  ]);
 }
 
-/** Draws the bar chart of the report's largest lines. */
-function renderBars(table: ReportTable, language: Language): Content[] {
-  const {
-    rows,
-    columns,
-    currency,
-    bars: [first],
-  } = table;
+const layOutDetails = (table: ReportTable, language: Language): Block[] => [
+  ...layOutBars(table, language),
+  layOutTable({
+    columns: table.columns.map(
+      ({ kind }, i): TableColumn =>
+        i === 0 ? { width: "fill" } : { align: kind === "text" ? "left" : "right" },
+    ),
+    head: table.columns.map(({ head }) => head),
+    rows: table.rows.map((row) => formatReportRow(language, table, row)),
+    total: formatReportRow(language, table, table.total),
+  }),
+  ...table.notes.flatMap((note) => [space(8), paragraph(note, { color: grey })]),
+];
+
+/** Lays out the bar chart of the report's largest lines. */
+function layOutBars(table: ReportTable, language: Language): Block[] {
+  const { rows, currency } = table;
+  const [first] = table.bars;
   if (first === undefined) return [];
   const longest = Math.max(1, ...rows.map((row) => barLengthOf(table, row)));
-  return rows.slice(0, maxBars).map((row) => ({
-    columns: [
-      { width: 150, text: row.name, noWrap: true },
-      {
-        width: barWidth + 8,
-        canvas: [
-          {
-            type: "rect",
-            x: 0,
-            y: 2,
-            w: Math.max(1, (barWidth * barLengthOf(table, row)) / longest),
-            h: 9,
-            color: accent,
-          },
-        ],
-      },
-      {
-        width: "*",
-        text: formatReportCell(language, barLengthOf(table, row), columns[first + 1]?.kind, currency),
-      },
-    ],
-    margin: [0, 0, 0, 3],
-  }));
+  return rows.slice(0, maxBars).flatMap((row) => {
+    const length = barLengthOf(table, row);
+    const bar = drawing(11, (paper, { x, y, width }) =>
+      paper.fillRectangle(x, y + 1, Math.max(1, (width * length) / longest), 9, accent),
+    );
+    const figure = formatReportCell(language, length, table.columns[first + 1]?.kind, currency);
+    const cells = [
+      { block: paragraph(row.name), width: 180 },
+      { block: bar, width: barWidth },
+      { block: paragraph(figure) },
+    ];
+    return [columns(cells, 8), space(3)];
+  });
 }

@@ -1,5 +1,4 @@
-// Worker thread that renders report files, voucher sheets and compliance PDFs for
-// `daemon/features/reports/files.ts`.
+// Worker thread that renders report files for `daemon/features/reports/files.ts`.
 
 import { workerData } from "node:worker_threads";
 import { reportProgress, requestBatch, sendFile } from "../../runtime/file-threads/worker.ts";
@@ -40,7 +39,7 @@ async function* renderChunks(request: ReportFileRequest): AsyncGenerator<Uint8Ar
   } else {
     const all: ReportTableRow[] = [];
     for await (const rows of readRowBatches(request)) all.push(...rows);
-    yield await (await import("./pdf.ts")).renderReportPdf({ ...table, rows: all }, language, letterhead);
+    yield* (await import("./pdf.ts")).renderReportPdf({ ...table, rows: all }, language, letterhead);
   }
 }
 

@@ -7,7 +7,8 @@ import { mapInTurns } from "../../runtime/event-loop.ts";
 import type { Language } from "../../words/index.ts";
 import { deriveVoucherCodes } from "./code-derivation.ts";
 import type { VouchersContext } from "./service.ts";
-import { voucherSheets } from "./voucher-sheets-file.ts";
+import { makeFileInThread } from "../../runtime/file-threads/runner.ts";
+import type { VoucherSheetRequest } from "./vouchers-pdf.ts";
 
 /**
  * Renders a batch of vouchers as a PDF. The codes are not stored, so they are derived again for printing. An
@@ -24,7 +25,7 @@ export async function printBatch(
   const codes = await mapInTurns(await deriveVoucherCodes(context.secrets, id, count), formatVoucherCode);
   const letterhead = context.accounting.query({ name: "letterhead" }) ?? { name: context.config.box.name };
   const { http, https = http } = context.addresses();
-  const order = {
+  const order: VoucherSheetRequest = {
     codes,
     title,
     amount,
@@ -38,6 +39,6 @@ export async function printBatch(
   return {
     name: `${title.replaceAll(/[^\p{L}\p{N}]+/gu, "-")}.pdf`,
     type: "application/pdf",
-    body: await voucherSheets(order),
+    body: await makeFileInThread(new URL("./voucher-sheets-thread.ts", import.meta.url), order),
   };
 }

@@ -3,4 +3,4 @@ import { workerData } from "node:worker_threads";
 import { sendFile } from "../../runtime/file-threads/worker.ts";
 import { renderVouchersPdf } from "./vouchers-pdf.ts";
 
-await sendFile([await renderVouchersPdf(workerData)]);
+await sendFile(renderVouchersPdf(workerData));

@@ -1,11 +1,16 @@
 // Renders vouchers as a PDF of cut-out cards, eighteen per page.
-import type { Content } from "pdfmake";
 import { defined } from "../../domain/defined.ts";
 import type { Letterhead } from "../../domain/boxes/establishment.ts";
 import type { Money } from "../../domain/money/money.ts";
-import { dateOf } from "../../runtime/clock.ts";
-import { listLetterheadImages, renderLetterhead } from "../../runtime/pdf-letterhead.ts";
-import { faint, ink, renderPdf } from "../../runtime/pdf.ts";
+import {
+  type Block,
+  layOutLetterhead,
+  paragraph,
+  singleLine,
+  space,
+  stack,
+} from "../../runtime/paper/blocks.ts";
+import { type PaperFile, renderCards } from "../../runtime/paper/pages.ts";
 import { formatDay, formatMoney } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
 
@@ -22,64 +27,37 @@ export interface VoucherSheetRequest {
   readonly zone: string;
 }
 
-const columns = 3;
-const cardHeight = 118;
-
-export function renderVouchersPdf(request: VoucherSheetRequest): Promise<Uint8Array> {
-  const { codes, title } = request;
-  const rows = Array.from({ length: Math.ceil(codes.length / columns) }, (_, i) =>
-    Array.from({ length: columns }, (_, j) => renderCard(request, codes[i * columns + j])),
+export function renderVouchersPdf(request: VoucherSheetRequest): PaperFile {
+  const { codes, title, language } = request;
+  return renderCards(
+    { title, language },
+    {
+      groups: [{ cards: codes }],
+      top: 30,
+      perRow: 3,
+      minHeight: 122,
+      padding: 12,
+      layOut: (code) => layOutVoucher(request, code),
+    },
   );
-  return renderPdf({
-    pageSize: "A4",
-    pageMargins: [24, 30, 24, 24],
-    defaultStyle: { font: "Roboto", fontSize: 9, color: ink },
-    info: { title, creationDate: dateOf(0) },
-    images: listLetterheadImages(request.letterhead),
-    content: [
-      {
-        table: {
-          widths: Array.from({ length: columns }, () => "*"),
-          heights: cardHeight,
-          dontBreakRows: true,
-          body: rows,
-        },
-        layout: {
-          hLineColor: () => faint,
-          vLineColor: () => faint,
-          hLineWidth: () => 0.5,
-          vLineWidth: () => 0.5,
-        },
-      },
-    ],
-  });
 }
 
-function renderCard(
+function layOutVoucher(
   { title, amount, endsAt, letterhead: { name, logo }, page, language, currency, zone }: VoucherSheetRequest,
-  code: string | undefined,
-): Content {
-  if (code === undefined) return { text: "" };
-  return {
-    stack: [
-      renderLetterhead({ name, ...defined({ logo }) }, 18),
-      {
-        text: formatMoney(language, amount, currency),
-        fontSize: 20,
-        bold: true,
-      },
-      { text: title },
-      { text: code, fontSize: 14, bold: true, margin: [0, 8, 0, 4] },
-      { text: say(language, "voucher.card.use", { page }), fontSize: 7 },
-      ...(endsAt === undefined
-        ? []
-        : [
-            {
-              text: say(language, "voucher.card.until", { day: formatDay(language, endsAt - 1, zone) }),
-              fontSize: 7,
-            },
-          ]),
-    ],
-    margin: [8, 6, 8, 6],
-  };
+  code: string,
+): Block {
+  const notes = [say(language, "voucher.card.use", { page })];
+  if (endsAt !== undefined)
+    notes.push(say(language, "voucher.card.until", { day: formatDay(language, endsAt - 1, zone) }));
+  return stack([
+    space(8),
+    layOutLetterhead({ name, ...defined({ logo }) }, 18),
+    paragraph(formatMoney(language, amount, currency), { size: 20, isBold: true }),
+    paragraph(title),
+    space(8),
+    singleLine(code, { size: 14, isBold: true, isUnique: true }),
+    space(4),
+    ...notes.map((note) => paragraph(note, { size: 7 })),
+    space(8),
+  ]);
 }

@@ -1,17 +1,32 @@
 // Writes small PDF files for the box's own prints: A4 pages in a font every PDF reader has (ISO 32000-1
-// §9.6.2.2).
+// §9.6.2.2). They need no thread and no library, so a waiting printer gets them at once. Papers that people
+// download are made with `daemon/runtime/paper/pages.ts`.
+
+interface SimplePdfOptions {
+  /** Adds Helvetica Bold as `/B`. */
+  readonly hasBold?: boolean;
+  readonly isA3?: (page: number) => boolean;
+}
+
+const describeFont = (name: string): string =>
+  `<</Type/Font/Subtype/Type1/BaseFont/${name}/Encoding/WinAnsiEncoding>>`;
 
 /** Writes a PDF with one page for each content stream, and the font Helvetica as `/F`. */
-export function writeSimplePdf(contents: readonly string[]): Uint8Array {
+export function writeSimplePdf(
+  contents: readonly string[],
+  { hasBold, isA3 }: SimplePdfOptions = {},
+): Uint8Array {
+  const bold = hasBold ? `/B ${4 + 2 * contents.length} 0 R` : "";
   const kids = contents.map((_, i) => `${4 + 2 * i} 0 R`).join(" ");
   const objects = [
     "<</Type/Catalog/Pages 2 0 R>>",
-    `<</Type/Pages/Kids[${kids}]/Count ${contents.length}/MediaBox[0 0 595 842]/Resources<</Font<</F 3 0 R>>>>>>`,
-    "<</Type/Font/Subtype/Type1/BaseFont/Helvetica/Encoding/WinAnsiEncoding>>",
+    `<</Type/Pages/Kids[${kids}]/Count ${contents.length}/MediaBox[0 0 595 842]/Resources<</Font<</F 3 0 R${bold}>>>>>>`,
+    describeFont("Helvetica"),
     ...contents.flatMap((content, i) => [
-      `<</Type/Page/Parent 2 0 R/Contents ${5 + 2 * i} 0 R>>`,
+      `<</Type/Page/Parent 2 0 R${isA3?.(i) ? "/MediaBox[0 0 842 1191]" : ""}/Contents ${5 + 2 * i} 0 R>>`,
       `<</Length ${content.length}>>stream\n${content}\nendstream`,
     ]),
+    ...(hasBold ? [describeFont("Helvetica-Bold")] : []),
   ];
   let text = "%PDF-1.4\n";
   const offsets = objects.map((object, i) => {

@@ -1,13 +1,26 @@
-// Tests that generated PDFs show names in other scripts, as poppler reads them.
+// Tests papers as poppler reads them: names in other scripts, and what happens at the end of a line or a page.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
+import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
-import { PdfFonts } from "../../../daemon/runtime/pdf-fonts.ts";
-import { typeset } from "../../../daemon/runtime/pdf-text.ts";
-import { renderPdf } from "../../../daemon/runtime/pdf.ts";
+import { type Block, heading, paragraph, space } from "../../../daemon/runtime/paper/blocks.ts";
+import { PdfFonts } from "../../../daemon/runtime/paper/fonts.ts";
+import { type PaperFile, renderCards, renderPages } from "../../../daemon/runtime/paper/pages.ts";
+import { layOutTable } from "../../../daemon/runtime/paper/table.ts";
+import { splitIntoPieces } from "../../../daemon/runtime/paper/text-pieces.ts";
+import { reorderVisually } from "../../../daemon/runtime/text-direction.ts";
 import { needs } from "../../setup/tools.ts";
 
 const skip = needs("pdftoppm", "truetype/noto/NotoSansTamil-Regular.ttf", "truetype/wqy/wqy-microhei.ttc");
+const options = { title: "Test", language: "en", margin: 40, textSize: 12 };
+
+const readText = async (file: PaperFile, ...flags: string[]): Promise<string> =>
+  execFileSync("pdftotext", [...flags, "-", "-"], { input: await buffer(file), encoding: "utf8" });
+
+const readPages = async (...blocks: Block[]): Promise<string[]> =>
+  (await readText(renderPages(options, blocks), "-layout")).split("\f").slice(0, -1);
+
+const numberWords = (length: number): string[] => Array.from({ length }, (_, i) => `word${i}`);
 
 test("generated PDFs pick fonts for every script, also in tables and footers", { skip }, async () => {
   const names = [
@@ -23,22 +36,17 @@ test("generated PDFs pick fonts for every script, also in tables and footers", {
     "Արամ",
     "ሰላም",
   ];
-  const pdf = await renderPdf({
-    defaultStyle: { font: "Roboto" },
-    footer: () => ({ text: "李娜", bold: true }),
-    content: [{ table: { body: names.map((name) => [name]) } }],
-  });
-  const text = execFileSync("pdftotext", ["-", "-"], { input: pdf, encoding: "utf8" });
-  for (const name of [...names, "李娜"]) assert.ok(text.includes(name), `${name} in ${text}`);
+  const table = layOutTable({ columns: [{}], rows: names.map((name) => [name]), total: ["张伟"] });
+  const text = await readText(renderPages({ ...options, footer: "李娜" }, [table]));
+  for (const name of [...names, "张伟", "李娜"]) assert.ok(text.includes(name), `${name} in ${text}`);
 });
 
 test("generated PDFs lay out right-to-left words, and identify a character that no font has", {
   skip,
 }, () => {
   const listPieces = (text: string) =>
-    [typeset(new PdfFonts(), text)]
-      .flat()
-      .map((piece) => Object(piece).text)
+    reorderVisually(splitIntoPieces(new PdfFonts(), text))
+      .map((piece) => piece.text)
       .join("|");
   assert.equal(listPieces("6A محمد (عمر)"), "6A |(|عمر|)| |محمد");
   assert.equal(listPieces("a\u{10fffd}b"), "a[U+10FFFD]b");
@@ -46,12 +54,9 @@ test("generated PDFs lay out right-to-left words, and identify a character that 
 
 test("a right-to-left text that wraps begins at the right of its first line", { skip }, async () => {
   const words = ["אחד", "שתיים", "שלוש", "ארבע", "חמש", "שש", "שבע", "שמונה"];
-  const pdf = await renderPdf({
-    defaultStyle: { font: "Roboto" },
-    content: [{ table: { widths: [90], body: [[words.join(" ")]] } }],
-  });
-  const boxes = execFileSync("pdftotext", ["-bbox", "-", "-"], { input: pdf, encoding: "utf8" });
-  const placed = [...boxes.matchAll(/xMin="([\d.]+)" yMin="([\d.]+)".*>(.+)<\/word>/g)]
+  const table = layOutTable({ columns: [{ width: 90 }], rows: [[words.join(" ")]] });
+  const boxes = await readText(renderPages(options, [table]), "-bbox");
+  const placed = [...boxes.matchAll(/xMin="([\d.]+)" yMin="([\d.]+)".*>(\p{L}+)<\/word>/gu)]
     .map(([, x, y, word = ""]) => ({ x: Number(x), y: Number(y), word }))
     .toSorted((a, b) => a.y - b.y || b.x - a.x);
   assert.ok(new Set(placed.map(({ y }) => y)).size > 1, "the text wraps");
@@ -60,4 +65,46 @@ test("a right-to-left text that wraps begins at the right of its first line", { 
     placed.map(({ word }) => [...word].toReversed().join("")),
     words,
   );
+});
+
+test("a long table repeats its head on each numbered page and loses no row", { skip }, async () => {
+  const words = numberWords(100);
+  const pages = await readPages(
+    layOutTable({ columns: [{}], head: ["Name"], rows: words.map((word) => [word]) }),
+  );
+  assert.deepEqual(pages.join("").match(/word\d+/g), words);
+  for (const [i, page] of pages.entries())
+    assert.match(page, new RegExp(`^Name\\s+word.*${i + 1} ?/ ?3\\s*$`, "s"));
+});
+
+test("a cell higher than a page, a table too wide and a word too long lose no text", { skip }, async () => {
+  const words = numberWords(150);
+  const high = await readPages(layOutTable({ columns: [{ width: 60 }], rows: [[words.join(" ")]] }));
+  assert.deepEqual(high.join("").match(/word\d+/g), words);
+  const row = numberWords(20);
+  const wide = await readPages(layOutTable({ columns: row.map(() => ({})), rows: [row] }));
+  assert.deepEqual(wide.join("").match(/word\d+/g), row);
+  const [long = ""] = await readPages(paragraph(`${"w".repeat(300)}\nend`));
+  assert.equal(long.match(/w/g)?.length, 300);
+  assert.match(long, /^(w+\n){2,}end\n/);
+});
+
+test("a heading and a table's head move to the next page with the first row", { skip }, async () => {
+  const table = layOutTable({ columns: [{}], head: ["Name"], rows: [["Ada"]] });
+  const [first = "", second = ""] = await readPages(space(700), heading("People"), table);
+  assert.doesNotMatch(first, /People|Name/);
+  assert.match(second, /^People\s+Name\s+Ada/);
+});
+
+test("cards are laid out only when their page is read", async () => {
+  const laidOut = new Set<string>();
+  const layOut = (card: string): Block => {
+    laidOut.add(card);
+    return paragraph(card);
+  };
+  const groups = [{ cards: numberWords(1_000) }];
+  const file = renderCards(options, { groups, top: 52, perRow: 2, minHeight: 190, padding: 14, layOut });
+  await file.next();
+  await file.next();
+  assert.equal(laidOut.size, 8);
 });

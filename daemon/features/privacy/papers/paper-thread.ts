@@ -3,4 +3,4 @@ import { workerData } from "node:worker_threads";
 import { sendFile } from "../../../runtime/file-threads/worker.ts";
 import { renderCompliancePdf } from "./paper-pdf.ts";
 
-await sendFile([await renderCompliancePdf(workerData)]);
+await sendFile(renderCompliancePdf(workerData));

@@ -2,11 +2,16 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { writeFile } from "node:fs/promises";
+import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
+import { PDFDocument } from "@cantoo/pdf-lib";
 import writeXlsxFile from "write-excel-file/node";
 import { addDays } from "../../../../daemon/domain/calendar.ts";
 import { noSums, type PeriodsQuery } from "../../../../daemon/domain/reports/report.ts";
-import { renderPdf } from "../../../../daemon/runtime/pdf.ts";
+import { writeSimplePdf } from "../../../../daemon/printing/documents/plain-pdf.ts";
+import { type Block, paragraph } from "../../../../daemon/runtime/paper/blocks.ts";
+import { renderPages } from "../../../../daemon/runtime/paper/pages.ts";
+import { layOutTable } from "../../../../daemon/runtime/paper/table.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { needs } from "../../../setup/tools.ts";
 import { runQuoinInProcess } from "../../cli/quoin.ts";
@@ -40,6 +45,14 @@ async function startLeasedHall(readings = dailyReadings): Promise<ServedBox> {
   assert.equal(code, 0, stderr);
   return it;
 }
+
+const renderInvoice = (lines: readonly string[], ...below: Block[]): Promise<Uint8Array> =>
+  buffer(
+    renderPages({ title: "Facture", language: "fr", margin: 40, textSize: 8 }, [
+      ...lines.map((line) => paragraph(line)),
+      ...below,
+    ]),
+  );
 
 test("an invoice for 4,210 colour pages against 3,870 counted is flagged, with the meter readings", {
   skip: needs("pdftoppm"),
@@ -78,10 +91,8 @@ test("an invoice is read from CSV, XLSX and PDF, and other files are refused wit
     return quoin(it, `lease read hall ${it.data}/invoice --json`);
   };
   const rows = [...invoiceHead.map((line) => [line]), ...invoiceRows];
-  const pdf = await renderPdf({
-    defaultStyle: { fontSize: 8 },
-    content: [...invoiceHead, { table: { widths: ["*", 52, 52, 42, 42, 48], body: invoiceRows } }],
-  });
+  const columns = (["fill", 52, 52, 42, 42, 48] as const).map((width) => ({ width }));
+  const pdf = await renderInvoice(invoiceHead, layOutTable({ columns, rows: invoiceRows }));
   for (const bytes of [
     Buffer.from(rows.map((row) => row.join(";")).join("\r\n"), "latin1"),
     await writeXlsxFile(rows).toBuffer(),
@@ -97,7 +108,7 @@ test("an invoice is read from CSV, XLSX and PDF, and other files are refused wit
     });
   for (const [bytes, reason] of [
     [pdf.subarray(0, 300), /damaged/],
-    [await renderPdf({ content: [" "] }), /without text/],
+    [writeSimplePdf([""]), /without text/],
     [Buffer.from("a;b\n".repeat(10_001)), /10,000 lines/],
   ] as const) {
     const { code, stdout, stderr } = await read(bytes);
@@ -140,13 +151,12 @@ test("errors in a Factur-X invoice's page count, price and rent are claimed in o
     const { stdout, stderr } = await quoin(it, `lease check hall ${it.data}/invoice${options}`);
     return stdout + stderr;
   };
-  const attach = (xml: string) =>
-    renderPdf({
-      content: [...invoiceHead, "Copies couleur, ancien index : 34 702 nouvel index : 38 912"],
-      files: {
-        xml: { name: "factur-x.xml", src: `data:text/xml;base64,${Buffer.from(xml).toString("base64")}` },
-      },
-    });
+  const attach = async (xml: string) => {
+    const lines = [...invoiceHead, "Copies couleur, ancien index : 34 702 nouvel index : 38 912"];
+    const pdf = await PDFDocument.load(await renderInvoice(lines));
+    await pdf.attach(Buffer.from(xml), "factur-x.xml", { mimeType: "text/xml" });
+    return pdf.save();
+  };
   const reply = `${it.data}/reply.pdf`;
   const output = await check(
     await attach(writeCii([rentLine, { ...colorLine, price: 42, base: 1_000 }])),

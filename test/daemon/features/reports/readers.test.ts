@@ -5,6 +5,7 @@ import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { jobReports, noSums, type ReportLine } from "../../../../daemon/domain/reports/report.ts";
@@ -65,7 +66,7 @@ const tables: readonly ReportTable[] = jobReports.map((name) => {
  */
 async function fileOf(table: ReportTable, as: "xlsx" | "pdf"): Promise<Uint8Array> {
   if (table === tables[0]) return generateReportFile({ table, as, language: "en", site: "School" });
-  return as === "pdf" ? renderReportPdf(table, "en", { name: "School" }) : reportToXlsx(table);
+  return as === "pdf" ? buffer(renderReportPdf(table, "en", { name: "School" })) : reportToXlsx(table);
 }
 
 const isAdded = (kind: string): boolean => kind === "count" || kind === "money" || kind === "decimal";

@@ -1,4 +1,4 @@
-// Minimal types for PDFKit, on which pdfmake is built.
+// Minimal types for PDFKit, which has none of its own.
 declare module "pdfkit" {
   import { Readable } from "node:stream";
   interface TextOptions {
@@ -17,9 +17,16 @@ declare module "pdfkit" {
     text(text: string, x: number, y: number, options: TextOptions): this;
     image(png: Buffer | string, x: number, y: number, options: { readonly width: number }): this;
     rect(x: number, y: number, width: number, height: number): this;
+    circle(x: number, y: number, radius: number): this;
+    path(svg: string): this;
     lineWidth(points: number): this;
-    dash(length: number): this;
-    stroke(color: string): this;
+    lineCap(shape: "round"): this;
+    dash(lengths: readonly number[]): this;
+    strokeColor(color: string): this;
+    stroke(): this;
+    fill(): this;
+    save(): this;
+    restore(): this;
     end(): void;
   }
 }

@@ -1,13 +1,15 @@
 // Finds a font for each character of a generated PDF: Roboto, which has Latin, Greek and Cyrillic, or else one of
 // the machine's fonts.
 import { readdirSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type Font, openSync } from "fontkit";
 
 export const mainFont = "Roboto";
 
-const ownFolder = join(dirname(fileURLToPath(import.meta.resolve("pdfmake/package.json"))), "fonts/Roboto");
+const findOwnFile = (name: string): string =>
+  fileURLToPath(import.meta.resolve(`pdfmake/fonts/Roboto/${name}.ttf`));
+const mainFiles = { normal: findOwnFile("Roboto-Regular"), bold: findOwnFile("Roboto-Medium") };
 const systemFolders = ["/usr/share/fonts/", "/usr/local/share/fonts/"];
 /** The files that are tried first, in this order. The Debian package depends on them. */
 const preferredFiles = [
@@ -19,11 +21,6 @@ const preferredFiles = [
   /^DroidSansFallback/,
   /^DejaVuSans\./,
 ];
-
-const mainFile = join(ownFolder, "Roboto-Regular.ttf");
-
-export const isFontFile = (path: string): boolean =>
-  [ownFolder, ...systemFolders].some((folder) => path.startsWith(folder));
 
 function listSystemFonts(): string[] {
   const list = (folder: string): string[] => {
@@ -44,11 +41,19 @@ function listSystemFonts(): string[] {
     .toSorted((a, b) => rank(a) - rank(b) || a.localeCompare(b));
 }
 
+interface FontSource {
+  readonly file: string;
+  /** The font's name in a file with several. */
+  readonly name?: string;
+}
+
 interface OpenFont {
   readonly font: Font;
-  /** Its file, and its name in a file with several. */
-  readonly source: string | readonly [string, string];
+  readonly source: FontSource;
 }
+
+type Weight = "normal" | "bold";
+type UsedFont = { readonly font: Font } & Readonly<Record<Weight, FontSource>>;
 
 /** Returns undefined for a damaged file, and for a font of pictures, which a PDF cannot embed. */
 function openFont(path: string): OpenFont | undefined {
@@ -57,7 +62,7 @@ function openFont(path: string): OpenFont | undefined {
     const font = "fonts" in file ? (file.fonts[0] as Font) : file;
     const { glyf, "CFF ": cff, COLR, CBDT, sbix } = font.directory.tables;
     if (!(glyf ?? cff) || (COLR ?? CBDT ?? sbix)) return undefined;
-    return { font, source: "fonts" in file ? [path, font.postscriptName] : path };
+    return { font, source: "fonts" in file ? { file: path, name: font.postscriptName } : { file: path } };
   } catch {
     return undefined;
   }
@@ -73,17 +78,22 @@ const hasGlyphs = (font: Font, cluster: string): boolean =>
 
 /** The fonts of one document. Files are read only when a character needs them. */
 export class PdfFonts {
-  /** The files of the fonts that were found so far, by their names. */
-  readonly files: Record<string, Record<"normal" | "bold", OpenFont["source"]>> = {
-    [mainFont]: { normal: mainFile, bold: join(ownFolder, "Roboto-Medium.ttf") },
-  };
-  readonly #used = new Map([[mainFont, (openFont(mainFile) as OpenFont).font]]);
+  /** The fonts that were found so far, by their names. */
+  readonly #used = new Map<string, UsedFont>().set(mainFont, {
+    font: (openFont(mainFiles.normal) as OpenFont).font,
+    normal: { file: mainFiles.normal },
+    bold: { file: mainFiles.bold },
+  });
   readonly #opened = new Map<string, OpenFont | undefined>();
   readonly #fontOf = new Map<string, string | undefined>();
   #files: readonly string[] | undefined;
 
   has(name: string, cluster: string): boolean {
-    return hasGlyphs(this.#used.get(name) as Font, cluster);
+    return hasGlyphs((this.#used.get(name) as UsedFont).font, cluster);
+  }
+
+  sourceOf(name: string, weight: Weight): FontSource {
+    return (this.#used.get(name) as UsedFont)[weight];
   }
 
   /** Returns the name of the first font that has a letter and all its marks. */
@@ -102,8 +112,7 @@ export class PdfFonts {
       if (!this.#used.has(path)) {
         const boldPath = path.replace("-Regular.", "-Bold.");
         const bold = (boldPath === path ? undefined : openFont(boldPath)) ?? opened;
-        this.files[path] = { normal: opened.source, bold: bold.source };
-        this.#used.set(path, opened.font);
+        this.#used.set(path, { font: opened.font, normal: opened.source, bold: bold.source });
       }
       return path;
     }

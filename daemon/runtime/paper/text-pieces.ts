@@ -1,7 +1,7 @@
 // Splits a text into pieces of one font and one direction. PDFKit joins the letters within a piece, but knows
 // neither fallback fonts nor the order of words that run from right to left.
-import { mainFont, type PdfFonts } from "./pdf-fonts.ts";
-import { bidi, reorderVisually } from "./text-direction.ts";
+import { mainFont, type PdfFonts } from "./fonts.ts";
+import { bidi } from "../text-direction.ts";
 
 interface Run {
   readonly font: string;
@@ -11,7 +11,7 @@ interface Run {
   text: string;
 }
 
-const graphemes = new Intl.Segmenter("en", { granularity: "grapheme" });
+export const graphemes = new Intl.Segmenter("en", { granularity: "grapheme" });
 /** Roboto has all of these. */
 const plainText = /^[\n\x20-\x7e\xa0-\u017e€…’–—]*$/;
 const rightToLeftLetter = /(?=\p{L})[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{1e900}-\u{1e95f}]/u;
@@ -21,29 +21,23 @@ const directionMarks = /[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/g;
 const spellOut = (cluster: string): string =>
   Array.from(cluster, (each) => `[U+${(each.codePointAt(0) ?? 0).toString(16).toUpperCase()}]`).join("");
 
-interface Piece {
+export interface Piece {
   readonly text: string;
-  readonly font?: string;
+  readonly font: string;
   /** The embedding level of the Unicode bidirectional algorithm. An odd one runs from right to left. */
   readonly level: number;
 }
 
-/** Returns the pieces of one line from left to right, or just the text if the main font has all of it. */
-export function typeset(fonts: PdfFonts, line: string): string | readonly Piece[] {
-  const pieces = splitIntoPieces(fonts, line);
-  return typeof pieces === "string" ? pieces : reorderVisually(pieces);
-}
-
 /** Returns the pieces in reading order, because that is the order that line breaking needs. */
-export function splitIntoPieces(fonts: PdfFonts, written: string): string | readonly Piece[] {
+export function splitIntoPieces(fonts: PdfFonts, written: string): readonly Piece[] {
   // Roboto lacks the narrow no-break space of French numbers.
-  const text = written.replaceAll("\u202f", "\u00a0").normalize("NFC");
-  if (plainText.test(text)) return text;
+  const text = written.replaceAll("\u202f", "\u00a0").replaceAll("\t", " ").normalize("NFC");
+  if (plainText.test(text)) return [{ text, font: mainFont, level: 0 }];
   return text
     .split("\n")
     .flatMap((line, i) => [
-      ...(i === 0 ? [] : [{ text: "\n", level: 0 }]),
-      ...splitIntoRuns(fonts, line).map(({ font, level, text: piece }) => ({ text: piece, font, level })),
+      ...(i === 0 ? [] : [{ text: "\n", font: mainFont, level: 0 }]),
+      ...splitIntoRuns(fonts, line),
     ]);
 }
 

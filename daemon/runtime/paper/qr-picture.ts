@@ -13,7 +13,6 @@ function buildChunk(type: string, data: Uint8Array): Buffer {
   return chunk;
 }
 
-/** The picture has no margin: leave four squares of white around it. */
 export function drawQrPicture(text: string): Buffer {
   // Trying all eight masks takes most of the time, and gains little on random text.
   const { data, size } = encode(text, { ecc: "M", border: 0, maskPattern: 2 });
