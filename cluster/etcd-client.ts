@@ -8,6 +8,7 @@ import {
   type ClientReadableStream,
   type ClientUnaryCall,
   credentials,
+  type GrpcObject,
   loadPackageDefinition,
   Metadata,
   type ServiceClientConstructor,
@@ -86,11 +87,11 @@ type Unary = (
 type OpenWatch = (metadata: Metadata) => ClientDuplexStream<object, WatchAnswer>;
 type OpenSnapshot = (request: object, metadata: Metadata) => ClientReadableStream<{ readonly blob: Buffer }>;
 type Stream = ReturnType<OpenWatch> | ReturnType<OpenSnapshot>;
-type Service = Record<string, unknown> & { close(): void };
+type Service = InstanceType<ServiceClientConstructor>;
 
-const services = ["KV", "Watch", "Cluster", "Maintenance"] as const;
+type ServiceName = "KV" | "Watch" | "Cluster" | "Maintenance";
 
-const serviceOf: Readonly<Record<keyof Calls, (typeof services)[number]>> = {
+const serviceOf: Readonly<Record<keyof Calls, ServiceName>> = {
   Range: "KV",
   Txn: "KV",
   Compact: "KV",
@@ -120,7 +121,7 @@ const maintenanceTimeoutMs = 120_000;
 
 /** A gRPC client of one etcd server: keys, watches, members and maintenance. */
 export class EtcdClient {
-  readonly #services: Readonly<Record<(typeof services)[number], Service>>;
+  readonly #services: Readonly<Record<ServiceName, Service>>;
   readonly #clock: { now(): number };
   readonly #timeoutMs: number;
   readonly #leaderSignal: () => AbortSignal | undefined;
@@ -136,9 +137,14 @@ export class EtcdClient {
       ? { ...channelOptions, "grpc.ssl_target_name_override": tls.serverName }
       : channelOptions;
     const protocol = loadProtocol();
-    const connect = (name: string): Service =>
-      new (protocol[name] as ServiceClientConstructor)(address, channelCredentials, options) as never;
-    this.#services = Object.fromEntries(services.map((name) => [name, connect(name)])) as never;
+    const connect = (name: ServiceName): Service =>
+      new (protocol[name] as ServiceClientConstructor)(address, channelCredentials, options);
+    this.#services = {
+      KV: connect("KV"),
+      Watch: connect("Watch"),
+      Cluster: connect("Cluster"),
+      Maintenance: connect("Maintenance"),
+    };
     this.#clock = clock;
     this.#timeoutMs = timeoutMs;
     this.#leaderSignal = reign ?? (() => undefined);
@@ -292,12 +298,12 @@ export class EtcdClient {
   }
 }
 
-let definition: Record<string, unknown> | undefined;
+let definition: GrpcObject | undefined;
 
-function loadProtocol(): Record<string, unknown> {
+function loadProtocol(): GrpcObject {
   const file = fileURLToPath(new URL("./etcd.proto", import.meta.url));
   definition ??= loadPackageDefinition(loadSync(file, { keepCase: true, longs: String, defaults: true }))[
     "etcdserverpb"
-  ] as never;
-  return definition as Record<string, unknown>;
+  ] as GrpcObject;
+  return definition;
 }

@@ -2,7 +2,7 @@
 // reserved for its unfinished prints.
 import type { FollowedProjection, RunningVoter } from "../../cluster/index.ts";
 import type { Accounting } from "../accounting.ts";
-import type { BoxId } from "../domain/ids.ts";
+import type { AccountId, BoxId } from "../domain/ids.ts";
 import { isHeld } from "../domain/jobs/job.ts";
 import type { Actor } from "../domain/money/ledger.ts";
 import { type Money, money } from "../domain/money/money.ts";
@@ -30,7 +30,7 @@ export function sumHeldCredit(replica: ReplicaReader, box: string): HeldCredit {
   let setAside = 0;
   let open = 0;
   let pages = 0;
-  for (const { value } of replica.scan(keys.allowance(box as BoxId, "" as never))) {
+  for (const { value } of replica.scan(keys.allowance(box as BoxId, "" as AccountId))) {
     const record = JSON.parse(value) as Allowance;
     if (isQuotaAccount(record.account)) pages += outstandingAllowance(record);
     else setAside += outstandingAllowance(record);

@@ -2,7 +2,7 @@
 // that box's offline journal (its epoch). The credit that was reserved or set aside for the box is freed, in
 // batches.
 
-import type { BoxId } from "../domain/ids.ts";
+import type { AccountId, BoxId } from "../domain/ids.ts";
 import type { Actor } from "../domain/money/ledger.ts";
 import type { Allowance } from "../domain/boxes/offline-allowance.ts";
 import { isRefusal, type Refusal } from "../domain/refusal.ts";
@@ -45,7 +45,7 @@ export async function declareDead(
   const reservations = readRecords<Reservation>(copy, "/q/reservation/").filter(
     ({ settler }) => settler === box,
   );
-  const allowances = readRecords<Allowance>(copy, keys.allowance(box, "" as never));
+  const allowances = readRecords<Allowance>(copy, keys.allowance(box, "" as AccountId));
   const listed = [
     ...reservations.map(({ id }) => ({ reservation: id })),
     ...allowances.map(({ account }) => ({ account })),

@@ -4,6 +4,7 @@ import type { Log } from "../runtime/log.ts";
 import type { JournalFiles } from "./journal-files.ts";
 import {
   type ChainPosition,
+  type Entry,
   type EntryTexts,
   journalStart,
   type ReadLines,
@@ -59,10 +60,9 @@ export interface JournalDisk {
   readonly texts?: EntryTexts;
 }
 
-interface Opening<Fact, S> extends JournalDisk {
+interface Opening<S> extends JournalDisk {
   readonly sum: (saved?: unknown) => S;
   readonly log: Log;
-  readonly _fact?: Fact;
 }
 
 /**
@@ -70,11 +70,11 @@ interface Opening<Fact, S> extends JournalDisk {
  * their entries into the running totals. Also says whether the journal is quarantined, that is, out of use
  * because it is damaged or does not match the cluster.
  */
-export async function readJournalFiles<Fact, S extends { add(entry: never): void }>({
+export async function readJournalFiles<Fact, S extends { add(entry: Entry<Fact>): void }>({
   sum: open,
   log,
   ...disk
-}: Opening<Fact, S>): Promise<OpenedJournal<S>> {
+}: Opening<S>): Promise<OpenedJournal<S>> {
   const { files } = disk;
   const names = await files.names();
   const text = async (name: string): Promise<string> =>
@@ -129,7 +129,7 @@ interface JournalLocation {
   readonly witness: number;
 }
 
-async function readParts<Fact, S extends { add(entry: never): void }>(
+async function readParts<Fact, S extends { add(entry: Entry<Fact>): void }>(
   { sum, log, ...disk }: JournalDisk & { readonly sum: S; readonly log: Log },
   { base, firsts, witness }: JournalLocation,
 ): Promise<JournalContents> {
@@ -151,7 +151,7 @@ async function readParts<Fact, S extends { add(entry: never): void }>(
     if (first !== last.sequence + 1) return toContents(last.sequence + 1);
     const { entries, length, broken } = await readPart<Fact>(disk, first, last);
     for (const entry of entries) {
-      sum.add(entry as never);
+      sum.add(entry);
       hashes.push(entry.hash);
       last = { sequence: entry.sequence, hash: entry.hash };
     }

@@ -44,9 +44,14 @@ const receiptTills: { readonly [N in ReceiptCommand]: (command: Command<N>) => T
   "pay-out-cash": ({ till }) => till,
 };
 
+const findTill = <N extends ReceiptCommand>(name: N, command: Command<N>): TillName | undefined =>
+  receiptTills[name](command);
+
 /** Returns the till that issues a receipt for a command, if any. */
 export const receiptTillOf = (command: Command): TillName | undefined =>
-  command.name in receiptTills ? receiptTills[command.name as ReceiptCommand](command as never) : undefined;
+  command.name in receiptTills
+    ? findTill(command.name as ReceiptCommand, command as Command<ReceiptCommand>)
+    : undefined;
 
 export class ReceiptNumbers {
   readonly #files: JournalFiles;

@@ -3,7 +3,7 @@
 // too.
 import { defined } from "../domain/defined.ts";
 import type { LongWork } from "../domain/long-work.ts";
-import type { Prefix, Records } from "./keys.ts";
+import type { Prefix, RecordOf, Records } from "./keys.ts";
 import { findOwnerOfPart, parseEarlier } from "./long-records.ts";
 import type { StateReader } from "./reader.ts";
 import { createRecordReader, type ReadableKeys } from "./records.ts";
@@ -103,13 +103,13 @@ export class KeptRecords {
   readonly get: StateReader["get"] = (key) => {
     const list = this.#listOf(key);
     return list?.isLoaded && this.#isCurrent()
-      ? (list.entries.get(key)?.record as never)
+      ? (list.entries.get(key)?.record as RecordOf<typeof key> | undefined)
       : this.#stored.get(key);
   };
 
   readonly scan: StateReader["scan"] = (prefix, options) => {
     const list = options === undefined && this.#isCurrent() ? this.#lists.get(prefix) : undefined;
-    return list ? (list.records as never) : this.#stored.scan(prefix, options);
+    return list ? (list.records as readonly Records[typeof prefix][]) : this.#stored.scan(prefix, options);
   };
 
   apply(revision: number, changes: readonly { key: string; value: string | undefined }[]): void {

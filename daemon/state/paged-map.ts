@@ -1,7 +1,7 @@
 // A map of any size, stored as pages of a few entries each. The hash of an entry's name gives its page. When
 // the map grows, one page at a time is split in two (linear hashing), so a change writes at most three pages.
 import { entryOf } from "../domain/people/group-nesting.ts";
-import type { Key } from "./keys.ts";
+import type { Key, RecordOf } from "./keys.ts";
 import type { MapSize, Page } from "./table-records.ts";
 import type { View } from "./transaction-view.ts";
 
@@ -36,7 +36,7 @@ const readPage = <T>(view: Records, { keyOf }: MapLayout, page: number): Page<T>
 
 function writePage<T>(view: View, { keyOf }: MapLayout, page: number, entries: readonly [string, T][]): void {
   if (entries.length === 0) view.delete(keyOf(page));
-  else view.put(keyOf(page), Object.fromEntries(entries) as never);
+  else view.put(keyOf(page), Object.fromEntries(entries) as RecordOf<Key>);
 }
 
 export const findMapEntry = <T>(

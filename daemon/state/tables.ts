@@ -3,7 +3,7 @@
 // decision may read any number of pages.
 import { entryOf } from "../domain/people/group-nesting.ts";
 import { featureLevelOf, tablesFrom } from "./feature-levels.ts";
-import { type Key, keys } from "./keys.ts";
+import { type Key, keys, type RecordOf } from "./keys.ts";
 import { emptyMap, findMapEntry, listMapEntries, type MapLayout, setMapEntries } from "./paged-map.ts";
 import type { Page, TableHead, TableName, Tables } from "./table-records.ts";
 import type { View } from "./transaction-view.ts";
@@ -90,11 +90,11 @@ export function setTableEntry<N extends TableName>(
   const single = readSingleRecord(view, table);
   const { [name]: _before, ...others } = single ?? {};
   if (singleKey && !hasTables(view)) {
-    view.put(singleKey, (entry === undefined ? others : { ...others, [name]: entry }) as never);
+    view.put(singleKey, (entry === undefined ? others : { ...others, [name]: entry }) as RecordOf<Key>);
     return;
   }
   if (singleKey && single && Object.keys(others).length === 0) view.delete(singleKey);
-  else if (singleKey && entryOf(single, name) !== undefined) view.put(singleKey, others as never);
+  else if (singleKey && entryOf(single, name) !== undefined) view.put(singleKey, others as RecordOf<Key>);
   const size = setMapEntries(view, layoutOf(table), view.get(keys.table(table)) ?? emptyMap, [[name, entry]]);
   const head: TableHead = { ...size, changes: nextChangeOf(view, table) };
   view.put(keys.table(table), head);

@@ -50,7 +50,8 @@ export function openIoModule(address: string, closed: ClosedAddresses): IoModule
     client.setID(model.unit);
     // The library passes these options to the socket, which must not connect to a blocked address.
     const blockList = closed(port);
-    await client.connectTCP(host, { port, socketOpts: { blockList }, blockList } as never);
+    const options = { port, socketOpts: { blockList }, blockList };
+    await client.connectTCP(host, options);
     const { promise, reject } = Promise.withResolvers<never>();
     client.on("close", () => reject(new Error("the module closed the connection")));
     lost = promise;

@@ -34,18 +34,18 @@ export async function runBenchmarks(): Promise<Figure[]> {
       module: module.address,
     } as const;
     await box.client.call("PUT /api/v1/copiers/{copier}", {
-      params: { copier: "library" as never },
-      body: body as never,
+      params: { copier: "library" },
+      body,
     });
     const trial = box.client.call("POST /api/v1/copiers/{copier}/trial", {
-      params: { copier: "library" as never },
+      params: { copier: "library" },
       body: {},
     });
     await until("the trial to begin", async () => (module.isOpen() ? true : undefined));
     module.pulse(3);
     await trial;
     await box.client.call("POST /api/v1/terminals/{terminal}/card", {
-      params: { terminal: "hall" as never },
+      params: { terminal: "hall" },
       body: { number: "C0FFEE" },
     });
     await until("the copier to open", async () => (module.isOpen() ? true : undefined));

@@ -41,8 +41,8 @@ export async function runBenchmarks(): Promise<Figure[]> {
     await furnishBox(box, printer.uri);
     // Print jobs without holding them, as the other servers do: a held job would never end.
     await box.client.call("PUT /api/v1/queues/{queue}", {
-      params: { queue: "school" as never },
-      body: { mode: "tracked", printers: ["hall" as never], makeDefault: true },
+      params: { queue: "school" },
+      body: { mode: "tracked", printers: ["hall"], makeDefault: true },
     });
     const figures: Figure[] = [];
     for (const suite of suites) figures.push(await measureSuite(box.ready.ipp, suite, letter.uri));

@@ -23,14 +23,14 @@ export async function runBenchmarks(): Promise<Figure[]> {
   try {
     await furnishBox(box, printer.uri);
     const { address } = await box.client.call("POST /api/v1/terminals/{terminal}/screens", {
-      params: { terminal: "hall" as never },
+      params: { terminal: "hall" },
     });
     const folder = { path: `${server.share}/{login}`, user: server.user, password: "secret" };
     await box.client.call("PUT /api/v1/scanning", { body: { to: "folder", folder } });
-    const body = { terminal: "hall" as never, escl: scanner.address };
+    const body = { terminal: "hall", escl: scanner.address };
     await box.client.call("PUT /api/v1/scanning/scanners/{scanner}", { params: { scanner: "copier" }, body });
     await box.client.call("POST /api/v1/terminals/{terminal}/card", {
-      params: { terminal: "hall" as never },
+      params: { terminal: "hall" },
       body: { number: "C0FFEE" },
     });
     scanner.sheets = pages;

@@ -63,7 +63,7 @@ test("a Ricoh gets the payer's accounting code by PJL, and its counter file char
   await assert.rejects(release("without-a-code"), /needs a copier code/);
   assert.equal(ricoh.documents.length, 0);
 
-  const params = { copier: "ricoh" as never };
+  const params = { copier: "ricoh" };
   await box.client.call("PUT /api/v1/copiers/{copier}", {
     params,
     body: { address: "127.0.0.1", interface: "codes", profile: "ricoh", printer },

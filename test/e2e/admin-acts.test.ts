@@ -26,8 +26,8 @@ test("the console reassigns, moves and releases jobs in bulk, with error reports
 }, async (t) => {
   const { box } = await shared();
   await box.client.call("PUT /api/v1/queues/{queue}", {
-    params: { queue: "classe" as never },
-    body: { mode: "pull", printers: ["hall" as never] },
+    params: { queue: "classe" },
+    body: { mode: "pull", printers: ["hall"] },
   });
   for (const title of ["Rapport", "Exposé", "Affiche"])
     await printJob(box.ready.ipp, buildCalibrationPdf(title), "amelie", title);

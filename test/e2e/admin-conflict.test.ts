@@ -32,7 +32,7 @@ test("after an edit conflict, keeping the other version leaves the form open for
 }, async (t) => {
   const { box, printer } = await startHall(t);
   await box.client.call("PUT /api/v1/printers/{printer}", {
-    params: { printer: "attic" as never },
+    params: { printer: "attic" },
     body: { uri: printer.uri },
   });
   const { page, picture } = await openConsole(t, box, {}, "/admin/prices?open=default");
@@ -46,8 +46,8 @@ test("after an edit conflict, keeping the other version leaves the form open for
 
   await field("La page en noir, A4").fill("0,07");
   await box.client.call("PUT /api/v1/prices/{price}", {
-    params: { price: "default" as never },
-    body: { mono: 900 as never },
+    params: { price: "default" },
+    body: { mono: 900 },
   });
   await keepTheirs(page);
   await holds("La page en noir, A4", "0,09");
@@ -58,8 +58,8 @@ test("after an edit conflict, keeping the other version leaves the form open for
 
   await goto("/admin/queues?open=school");
   await dialog.getByRole("radio", { name: /^enregistrée/ }).check();
-  const queue = { mode: "pull", printers: ["hall", "attic"], makeDefault: true } as never;
-  await box.client.call("PUT /api/v1/queues/{queue}", { params: { queue: "school" as never }, body: queue });
+  const queue = { mode: "pull" as const, printers: ["hall", "attic"], makeDefault: true };
+  await box.client.call("PUT /api/v1/queues/{queue}", { params: { queue: "school" }, body: queue });
   await keepTheirs(page);
   assert.ok(await dialog.getByRole("radio", { name: /^à carte/ }).isChecked());
   await dialog.getByText("attic").waitFor();
@@ -69,8 +69,8 @@ test("after an edit conflict, keeping the other version leaves the form open for
   await page.getByRole("option", { name: "attic" }).click();
   await page.keyboard.press("Escape");
   await box.client.call("PUT /api/v1/terminals/{terminal}", {
-    params: { terminal: "hall" as never },
-    body: { printers: ["attic"] } as never,
+    params: { terminal: "hall" },
+    body: { printers: ["attic"] },
   });
   await keepTheirs(page);
   await dialog.getByText("attic").waitFor();
@@ -83,7 +83,7 @@ test("after an edit conflict, keeping the other version leaves the form open for
   await goto("/admin/printers/hall?tab=settings&edit=comment");
   await page.getByRole("textbox", { name: "Commentaire" }).fill("le mien");
   await box.client.call("PUT /api/v1/printers/{printer}", {
-    params: { printer: "hall" as never },
+    params: { printer: "hall" },
     body: { uri: printer.uri, comment: "le leur" },
   });
   await page.getByRole("button", { name: "Enregistrer" }).click();

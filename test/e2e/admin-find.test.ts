@@ -72,7 +72,7 @@ test("a top-up typed into the console's search is previewed first, and can be re
   await box.client.call("POST /api/v1/users/{login}/top-ups", {
     params: { login: "karim" },
     once: "paid-in-elsewhere",
-    body: { amount: 10_000 as never, reason: "Guichet" },
+    body: { amount: 10_000, reason: "Guichet" },
   });
   await waitForStatus(page, /6,00.€ avant, 11,50.€ après/);
   await page.keyboard.press("Enter");

@@ -29,8 +29,8 @@ test("reports show a moved charge under its budget, and saved sheets by cause", 
   await box.quoin("user", "change", "amelie", "--department", "Maths");
   await box.quoin("budget", "set", "department:Maths");
   await box.quoin("budget", "allocate", "department:Maths", "2.00", "--reason", "this year");
-  const rules = [{ id: "both", when: { pagesOver: 3 }, action: { do: "two-sided" } }];
-  await box.client.call("PUT /api/v1/rules", { body: { rules, version: 0 } as never });
+  const rules = [{ id: "both", when: { pagesOver: 3 }, action: { do: "two-sided" as const } }];
+  await box.client.call("PUT /api/v1/rules", { body: { rules, version: 0 } });
   const send = async (pages: number): Promise<string> => {
     await printJob(box.ready.ipp, await pagesPdf(Array.from({ length: pages }, () => ({ kind: "text" }))));
     return (await waitForPricedJobs(box, 1))[0]?.id ?? "";

@@ -2,6 +2,7 @@
 // credit from another product.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { money } from "../../daemon/domain/money/money.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { readDownloadText, browserTestMs as timeout } from "./browser.ts";
@@ -47,7 +48,7 @@ test("an administrator shortens how long titles are kept, downloads a person's d
   assert.match(await readDownloadText(file), /Données personnelles de Amélie|Personal data of Amélie/);
   await page.getByRole("button", { name: "Effacer cette personne" }).click();
   await page.getByText("Remboursez d'abord les 5,00 € restants.").waitFor();
-  const paidOut = { amount: -(await fetchUser(box)).balance as never, reason: "remboursé" };
+  const paidOut = { amount: money(-(await fetchUser(box)).balance), reason: "remboursé" };
   await box.client.call("POST /api/v1/users/{login}/adjustments", {
     params: { login: "amelie" },
     once: "paid-out-1",

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Locator, Page } from "playwright-core";
+import { money } from "../../daemon/domain/money/money.ts";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
@@ -42,7 +43,7 @@ test("two clicks show why a user could not print, the missing amount and the rem
   await waitForEndedJobs(box);
   const params = { login: "amelie" };
   const { balance } = await box.client.call("GET /api/v1/users/{login}", { params });
-  const taken = { params, body: { amount: -balance as never, reason: "paid out" }, once: "timeline-test" };
+  const taken = { params, body: { amount: money(-balance), reason: "paid out" }, once: "timeline-test" };
   await box.client.call("POST /api/v1/users/{login}/adjustments", taken);
   await printJob(box.ready.ipp, buildCalibrationPdf("Affiche"), "amelie", "Affiche");
   const [poster] = await waitForPricedJobs(box, 1);

@@ -78,7 +78,7 @@ test("a group named on a user's record gets a page with its title, members, pric
   await picture("unit-site-printers");
   if (isSweep) await accessible();
   assert.equal(
-    (await box.client.call("GET /api/v1/printers/{printer}", { params: { printer: "hall" as never } })).site,
+    (await box.client.call("GET /api/v1/printers/{printer}", { params: { printer: "hall" } })).site,
     "A-7",
   );
 });
@@ -224,7 +224,7 @@ test("a department's page updates after a print, and exhausted quotas are two cl
   });
   await box.client.call("PUT /api/v1/quotas/{kind}/{name}", {
     params: { kind: "user", name: "samir" },
-    body: { pages: 3, span: "month" } as never,
+    body: { pages: 3, span: "month" },
   });
   const { page, picture } = await consoleOn("/admin/departments/2de%20B");
   await page.getByText("0,00 €").waitFor();

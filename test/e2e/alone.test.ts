@@ -9,7 +9,7 @@ import { startHall, waitForEndedJobs } from "./hall.ts";
 test("a job on a tracking-only queue is printed once after its printer first refuses it", async (t) => {
   const { box, printer } = await startHall(t);
   await box.client.call("PUT /api/v1/queues/{queue}", {
-    params: { queue: "main" as never },
+    params: { queue: "main" },
     body: { mode: "tracked", printers: ["hall"], makeDefault: true },
   });
   printer.refuse(operations.createJob, statuses.notAcceptingJobs, 1);

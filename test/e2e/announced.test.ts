@@ -55,7 +55,7 @@ test("another computer resolves quoin-XXXX.local and discovers the console until
   await until("the plain service", async () => (await isPlainAnnounced()) || undefined);
   await box.quoin("plain-printing", "close");
   await until("the end of the plain service", async () => ((await isPlainAnnounced()) ? undefined : true));
-  await box.client.call("DELETE /api/v1/queues/{queue}", { params: { queue: "school" as never } });
+  await box.client.call("DELETE /api/v1/queues/{queue}", { params: { queue: "school" } });
   await until("it is gone from the list", async () =>
     (await ask("avahi-browse", "-rptk", "_universal._sub._ipps._tcp")).includes("school") ? undefined : true,
   );

@@ -7,7 +7,7 @@ import { startDispenser } from "../fakes/card-dispenser.ts";
 import { until } from "./box-process.ts";
 import { pressKeys, restartBoxProcess, startHallInOwnProcess, waitForScreen } from "./hall.ts";
 
-const params = { terminal: "hall" as never };
+const params = { terminal: "hall" };
 
 const configOf = (address: string): string => `
 devices: { simulated: true }

@@ -24,7 +24,7 @@ async function openAsCashier(t: TestContext, box: TestBox): Promise<Window> {
   await box.client.call("PUT /api/v1/users/{login}/password", { params, body: { password } });
   await box.client.call("PATCH /api/v1/users/{login}", { params, body: { roles: ["cashier"] } });
   await box.client.call("PUT /api/v1/tills/{till}", {
-    params: { till: "cdi" as never },
+    params: { till: "cdi" },
     body: { title: "CDI", mostHeld: 1_000_000 },
   });
   const window = await openWindow(t, await openBrowser(t));
@@ -134,7 +134,7 @@ test("an auditor sees a till's cash count, its discrepancy and its current conte
   await box.client.call("POST /api/v1/users", { body: params });
   await box.client.call("PUT /api/v1/users/{login}/password", { params, body: { password } });
   await box.client.call("PATCH /api/v1/users/{login}", { params, body: { roles: ["auditor"] } });
-  const till = { till: "annexe" as never };
+  const till = { till: "annexe" };
   await box.client.call("PUT /api/v1/tills/{till}", { params: till, body: { title: "Annexe" } });
   await box.client.call("POST /api/v1/tills/{till}/opening", {
     params: till,
@@ -195,7 +195,7 @@ test("an administrator makes vouchers, and a pupil adds one to their credit on a
   const { batches } = await box.client.call("GET /api/v1/vouchers", {});
   assert.deepEqual(batches.map(({ creditAs }) => creditAs).toSorted(), ["carried-over", "offered"]);
   const { codes } = await box.client.call("POST /api/v1/vouchers", {
-    body: { title: "Test", amount: 20_000 as never, count: 1 },
+    body: { title: "Test", amount: 20_000, count: 1 },
   });
   const phone = await openWindow(t, await openBrowser(t), { size: "phone" });
   await box.client.call("PUT /api/v1/users/{login}/password", {

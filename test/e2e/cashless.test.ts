@@ -145,7 +145,7 @@ test("a vending machine charges the signed-in user, and refunds if nothing is di
   machine.choose(80, 5);
   await until("a refusal", async () => (machine.denied > 0 ? true : undefined));
   await box.client.call("POST /api/v1/terminals/{terminal}/card", {
-    params: { terminal: "hall" as never },
+    params: { terminal: "hall" },
     body: { number: "C0FFEE" },
   });
   await until("the credit on the machine", async () => (machine.credit === 500 ? true : undefined));

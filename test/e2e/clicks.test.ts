@@ -26,14 +26,14 @@ test("printing two black pages from a phone takes at most six taps after scannin
   const { client, ready } = box;
   // Add a cheaper printer whose name sorts first, so that the box proposes it first.
   await client.call("PUT /api/v1/prices/{price}", {
-    params: { price: "cheap" as never },
+    params: { price: "cheap" },
     body: { mono: 100, color: 100 },
   });
   await client.call("PUT /api/v1/printers/{printer}", {
     params: { printer: "attic" },
-    body: { uri: upstairs.uri, price: "cheap" as never },
+    body: { uri: upstairs.uri, price: "cheap" },
   });
-  const printers = ["hall", "attic"] as never;
+  const printers = ["hall", "attic"];
   await client.call("PUT /api/v1/queues/{queue}", {
     params: { queue: "school" },
     body: { mode: "pull", printers, makeDefault: true },
@@ -82,16 +82,16 @@ test("printing at the touch screen takes two taps after the card, even if anothe
   const { box, printer } = await startHall(t);
   const { client, ready } = box;
   await client.call("PUT /api/v1/prices/{price}", {
-    params: { price: "cheap" as never },
+    params: { price: "cheap" },
     body: { mono: 100, color: 100 },
   });
   const upstairs = await startFakePrinter();
   t.after(() => upstairs.close());
   await client.call("PUT /api/v1/printers/{printer}", {
     params: { printer: "attic" },
-    body: { uri: upstairs.uri, price: "cheap" as never },
+    body: { uri: upstairs.uri, price: "cheap" },
   });
-  const printers = ["hall", "attic"] as never;
+  const printers = ["hall", "attic"];
   await client.call("PUT /api/v1/queues/{queue}", {
     params: { queue: "school" },
     body: { mode: "pull", printers, makeDefault: true },
@@ -131,7 +131,7 @@ test("a voucher, a transfer, a refund request and a data export each take three 
   await client.call("POST /api/v1/users", { body: { login: "hugo", name: "Hugo" } });
   await client.call("PUT /api/v1/transfers", { body: { open: true } });
   const { codes } = await client.call("POST /api/v1/vouchers", {
-    body: { title: "Prix", amount: 20_000 as never, count: 1 },
+    body: { title: "Prix", amount: 20_000, count: 1 },
   });
   await printJob(ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Rapport");
   await waitForPricedJobs(box, 1);

@@ -78,7 +78,7 @@ class CoinSite {
   async visit(chance: Chance, mishap: () => Promise<void>): Promise<void> {
     const { login, card } = chance.pick(people);
     await this.ready();
-    const params = { terminal: "hall" as never };
+    const params = { terminal: "hall" };
     await this.box.client.call("POST /api/v1/terminals/{terminal}/card", { params, body: { number: card } });
     const amid = chance.below(coinsEach);
     for (let n = 0, tries = 0; n < coinsEach && tries < coinsEach + 3; tries++) {

@@ -13,7 +13,7 @@ import { openKioskScreen } from "./kiosk-screen.ts";
 
 const skip = needs("window");
 const words = (key: Key, values = {}): string => fill("fr", key, values);
-const terminal = "hall" as never;
+const terminal = "hall";
 
 test("inserted coins are shown and returned at the touch screen, and counted in the console", {
   skip,

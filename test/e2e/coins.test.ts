@@ -20,7 +20,7 @@ import {
 import { fetchUser, pressKeys, waitForScreen } from "./hall.ts";
 
 const skip = needs("socat");
-const till = "coins-hall" as never;
+const till = "coins-hall";
 
 async function hallWithCoins(t: TestContext) {
   const data = await newDirectory();
@@ -41,7 +41,7 @@ async function hallWithCoins(t: TestContext) {
 
 const tapCard = (box: TestBox): Promise<unknown> =>
   box.client.call("POST /api/v1/terminals/{terminal}/card", {
-    params: { terminal: "hall" as never },
+    params: { terminal: "hall" },
     body: { number: "C0FFEE" },
   });
 

@@ -98,7 +98,7 @@ test("a copier is added, tried with three copies and locked; then a card opens i
   // Test a copier at which users type their own codes. The pages in an uploaded file of counts per code are
   // charged. Uploading an older file then raises an alarm. That file is accepted once the operator declares
   // that the copier's counters were reset.
-  const params = { copier: "canon" as never };
+  const params = { copier: "canon" };
   await box.client.call("PUT /api/v1/copiers/{copier}", {
     params,
     body: { address: "127.0.0.1", interface: "codes", profile: "canon" },

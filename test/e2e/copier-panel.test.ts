@@ -29,7 +29,7 @@ import { addCopier, connectPanel, panelConfig } from "./panel-box.ts";
 
 const skip = needs("ldapsearch");
 const password = "a long enough sécret";
-const params = { copier: "library" as never };
+const params = { copier: "library" };
 const amelie = { login: "amelie" };
 const ameliesName = "uid=amelie,ou=people,dc=quoin";
 const ameliesEntry = `dn: ${ameliesName}\nuid: amelie`;
@@ -42,7 +42,7 @@ const heldTitles = async (box: TestBox) => (await fetchHeldJobs(box)).map(({ tit
 
 /** Returns a user's personal address. */
 async function personalAddress(box: TestBox, login = "amelie"): Promise<string> {
-  const body = { queue: "school" as never };
+  const body = { queue: "school" };
   const { token } = await box.client.call("POST /api/v1/users/{login}/queue-tokens", {
     params: { login },
     body,

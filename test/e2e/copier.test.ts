@@ -17,7 +17,7 @@ import {
 } from "./hall.ts";
 import { signInToOwnPage } from "./own-page.ts";
 
-const params = { copier: "library" as never };
+const params = { copier: "library" };
 
 test("after a copier's setup test, seven copies are charged and appear in the usage chart", {
   skip: needs("snmpd"),
@@ -48,7 +48,7 @@ test("after a copier's setup test, seven copies are charged and appear in the us
   assert.equal((await trial).control, "counted");
 
   await box.client.call("POST /api/v1/terminals/{terminal}/card", {
-    params: { terminal: "hall" as never },
+    params: { terminal: "hall" },
     body: { number: "C0FFEE" },
   });
   await waitForScreen(box, /copier open/);
@@ -84,7 +84,7 @@ test("a box killed during a copier session charges every page once and locks the
     until(`the relay to be ${wanted}`, async () => (module.isOpen() === wanted ? true : undefined));
   const body = {
     address: "127.0.0.1",
-    terminal: "hall" as never,
+    terminal: "hall",
     interface: "coin-box",
     module: module.address,
   } as const;
@@ -102,7 +102,7 @@ test("a box killed during a copier session charges every page once and locks the
     module.pulse(1);
     assert.equal((await lock).control, "locked");
     await box.client.call("POST /api/v1/terminals/{terminal}/card", {
-      params: { terminal: "hall" as never },
+      params: { terminal: "hall" },
       body: { number: "C0FFEE" },
     });
     await isOpen(true);

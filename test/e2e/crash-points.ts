@@ -73,7 +73,7 @@ export async function startSignedInBox(prepared: PreparedData): Promise<BoxProce
     const { printers } = await box.client.call("GET /api/v1/printers", {});
     return printers[0]?.state === "idle" ? true : undefined;
   });
-  const params = { terminal: "hall" as never };
+  const params = { terminal: "hall" };
   await box.client.call("POST /api/v1/terminals/{terminal}/card", { params, body: { number: "C0FFEE" } });
   await until("the list at the terminal", async () => {
     const { state, lines } = await box.client.call("GET /api/v1/terminals/{terminal}/screen", { params });
@@ -86,7 +86,7 @@ export async function startSignedInBox(prepared: PreparedData): Promise<BoxProce
 export const pressPrintAll = (box: BoxProcess): Promise<void> =>
   box.client
     .call("POST /api/v1/terminals/{terminal}/keys", {
-      params: { terminal: "hall" as never },
+      params: { terminal: "hall" },
       body: { keys: "##" },
     })
     .then(

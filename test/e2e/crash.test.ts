@@ -68,7 +68,7 @@ async function prepare(t: TestContext, printJobOnly: boolean): Promise<CrashSite
   // is listed for review.
   if (!printJobOnly)
     await box.client.call("POST /api/v1/printers/{printer}/calibration", {
-      params: { printer: "hall" as never },
+      params: { printer: "hall" },
     });
   const number = await printJob(box.ready.ipp, document);
   const job = await until("a priced job", async () => {
@@ -197,7 +197,7 @@ async function printAfterAll(
 ): Promise<void> {
   const now = await printer.fetchReport();
   await box.client.call("POST /api/v1/terminals/{terminal}/card", {
-    params: { terminal: "hall" as never },
+    params: { terminal: "hall" },
     body: { number: "C0FFEE" },
   });
   await pressPrintAll(box);

@@ -41,7 +41,7 @@ function nextFriday(now: Date): { readonly friday: string; readonly toSaturdayS:
 async function addOdile(box: TestBox): Promise<void> {
   const params = { login: "odile" };
   await box.client.call("POST /api/v1/users", { body: { login: "odile", name: "Odile Marchand" } });
-  await box.client.call("POST /api/v1/users/{login}/cards", { params, body: { number: "0D11E0" as never } });
+  await box.client.call("POST /api/v1/users/{login}/cards", { params, body: { number: "0D11E0" } });
   await box.client.call("PUT /api/v1/users/{login}/password", { params, body: { password } });
 }
 

@@ -120,7 +120,7 @@ test("a desk printer's pages are counted, and a cheaper printer is offered for a
   });
   await box.client.call("POST /api/v1/jobs/{job}/release", {
     params: { job: offered?.id ?? "" },
-    body: { printer: "hall" as never },
+    body: { printer: "hall" },
     once: "accepted-offer",
   });
   const taken = (await waitForEndedJobs(box, 2)).find(({ printer: at }) => at === "hall");

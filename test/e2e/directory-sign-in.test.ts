@@ -32,7 +32,7 @@ test("a directory password works during a directory outage, but only for users w
     isAway = true;
   };
   t.after(leave);
-  const params = { source: "lycee" as never };
+  const params = { source: "lycee" };
   const directory = {
     preset: "openldap",
     address: server.secure,

@@ -30,10 +30,10 @@ test("a new box's monitor shows its address and setup code, and later each termi
     async () => /\/admin/.test(shown()) && /[A-Z0-9]{5}-[A-Z0-9]{5}/.test(shown()),
     "address and code are shown",
   );
-  const params = { terminal: "hall" as never };
+  const params = { terminal: "hall" };
   await box.client.call("PUT /api/v1/terminals/{terminal}", {
     params,
-    body: { printers: ["hall" as never] },
+    body: { printers: ["hall"] },
   });
   await box.client.call("POST /api/v1/terminals/{terminal}/devices", {
     params,

@@ -85,7 +85,7 @@ test("a job released at two boxes prints once, and one from an unreachable box o
     await printJob(boxes.at(0).ready.ipp, buildCalibrationPdf("Homework"));
     const [job] = await waitForPricedJobs(boxes.at(2), 1);
     await waitForPricedJobs(boxes.at(1), 1);
-    const params = { job: job?.id as never };
+    const params = { job: job?.id ?? assert.fail() };
     const ask = (i: number) =>
       boxes
         .at(i)

@@ -44,7 +44,7 @@ test("the Chromebook policy uses IPP over TLS, and its jobs are matched to users
   );
   const personal = await box.client.call("POST /api/v1/users/{login}/queue-tokens", {
     params: { login: "amelie" },
-    body: { queue: "school" as never },
+    body: { queue: "school" },
   });
   assert.equal(personal.uri, `${uri}/${personal.token}`);
   await box.client.call("PATCH /api/v1/users/{login}", {

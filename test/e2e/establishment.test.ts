@@ -60,9 +60,9 @@ test("the establishment's name and logo appear on sign-in, portal, terminal, sli
   const fetchPdf = async (path: string): Promise<Buffer> =>
     (await desk.page.request.get(new URL(`/api/v1/${path}`, box.ready.http).href)).body();
   await client.call("POST /api/v1/users", { body: { login: "hugo", name: "Hugo" } });
-  const slips = await client.call("POST /api/v1/slips", { body: { logins: ["hugo"] } as never });
+  const slips = await client.call("POST /api/v1/slips", { body: { logins: ["hugo"] } });
   const { batch } = await client.call("POST /api/v1/vouchers", {
-    body: { title: "Prix", amount: 20_000 as never, count: 19 },
+    body: { title: "Prix", amount: 20_000, count: 19 },
   });
   for (const [paper, pdf] of Object.entries({
     slips: Buffer.from(slips.pdf ?? "", "base64"),

@@ -23,7 +23,6 @@ import {
   linkedPaths,
   listLookFaults,
   widerThanWindow,
-  // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
 } from "./in-page.mjs";
 import { findForeignTexts } from "./one-language.ts";
 
@@ -56,7 +55,7 @@ async function startHostileBox(t: TestContext): Promise<TestBox> {
   await box.client.call("POST /api/v1/users/{login}/adjustments", {
     params: { login: "mallory" },
     once: "a-hostile-reason",
-    body: { amount: 100 as never, reason: bad.reason },
+    body: { amount: 100, reason: bad.reason },
   });
   const socket = { socketPath: `${box.data}/quoin.sock` };
   for (const units of ["groups", "activities", "sites"])

@@ -113,7 +113,7 @@ export const waitForPricedJobs = (box: TestBox, count: number) =>
     return jobs.length >= count ? jobs : undefined;
   });
 
-const params = { terminal: "hall" as never };
+const params = { terminal: "hall" };
 
 /** Returns the text on the terminal's screen as one line. */
 export const readScreenText = async (box: TestBox): Promise<string> => {

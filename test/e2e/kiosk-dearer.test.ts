@@ -21,7 +21,7 @@ test("the touch screen asks before printing jobs that are cheaper elsewhere, and
   const { box, printer } = await startHall(t);
   const { client, ready } = box;
   await client.call("PUT /api/v1/prices/{price}", {
-    params: { price: "dear" as never },
+    params: { price: "dear" },
     body: { mono: 1_000, color: 4_000 },
   });
   await client.call("PUT /api/v1/printers/{printer}", {
@@ -30,9 +30,9 @@ test("the touch screen asks before printing jobs that are cheaper elsewhere, and
   });
   await client.call("PUT /api/v1/printers/{printer}", {
     params: { printer: "hall" },
-    body: { uri: printer.uri, price: "dear" as never },
+    body: { uri: printer.uri, price: "dear" },
   });
-  const body = { mode: "pull" as const, printers: ["hall", "upstairs"] as never };
+  const body = { mode: "pull" as const, printers: ["hall", "upstairs"] };
   await client.call("PUT /api/v1/queues/{queue}", { params: { queue: "school" }, body });
   await client.call("PATCH /api/v1/users/{login}", {
     params: { login: "amelie" },

@@ -21,10 +21,10 @@ test("a refund message appears before the job list without swallowing the usual 
   const stopped = await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Essay");
   await waitForPricedJobs(box, 1);
   printer.jam(1);
-  const job = { job: String(stopped) } as never;
+  const job = { job: String(stopped) };
   await box.client.call("POST /api/v1/jobs/{job}/release", {
     params: job,
-    body: { printer: "hall" } as never,
+    body: { printer: "hall" },
     once: "release-essay",
   });
   await until("the first side", async () => printer.paper.length === 1 || undefined);

@@ -39,7 +39,7 @@ export async function openKioskScreen(t: TestContext, box: TestBox, look: Screen
     body: { moreTime: true },
   });
   const { address } = await box.client.call("POST /api/v1/terminals/{terminal}/screens", {
-    params: { terminal: "hall" as never },
+    params: { terminal: "hall" },
   });
   const { page, picture, assertAccessible: accessible } = await openWindow(t, await openBrowser(t), look);
   // Hide the demo's simulation bar, which has its own test.
@@ -59,7 +59,7 @@ export async function openKioskScreen(t: TestContext, box: TestBox, look: Screen
   };
   const missing = (what: string) => async (cause: unknown) => {
     const { state } = await box.client.call("GET /api/v1/terminals/{terminal}/screen", {
-      params: { terminal: "hall" as never },
+      params: { terminal: "hall" },
     });
     throw new Error(
       `no ${what}: the terminal is in "${state}", and the page says ${await page.textContent("body")}`,
@@ -85,7 +85,7 @@ export async function openKioskScreen(t: TestContext, box: TestBox, look: Screen
         .catch(missing(`${label} to press`)),
     card: (number = "C0FFEE") =>
       box.client.call("POST /api/v1/terminals/{terminal}/card", {
-        params: { terminal: "hall" as never },
+        params: { terminal: "hall" },
         body: { number },
       }),
   };
@@ -94,7 +94,7 @@ export async function openKioskScreen(t: TestContext, box: TestBox, look: Screen
 /** Returns the URL in the QR code on the hall terminal's screen. */
 export async function readQrCodeUrl(box: TestBox): Promise<string> {
   const { address } = await box.client.call("POST /api/v1/terminals/{terminal}/screens", {
-    params: { terminal: "hall" as never },
+    params: { terminal: "hall" },
   });
   const url = new URL("/api/v1/kiosk", box.ready.http);
   const headers = { "content-type": "application/json", "quoin-csrf": "kiosk" };

@@ -74,7 +74,7 @@ test("rights set for directory and local groups in the matrix apply to the next 
     base: domainOf(realm),
   };
   const directory = { preset: "active-directory", ...reached } as const;
-  const params = { source: realm as never };
+  const params = { source: realm };
   await box.client.call("PUT /api/v1/sources/{source}", {
     params,
     body: { title: "Lycée", directory, password: readerPassword },

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { request } from "node:https";
 import { readIdentity } from "../../daemon/boxes/identity-files.ts";
-import type { CommandId } from "../../daemon/domain/ids.ts";
+import type { CommandId, UserId } from "../../daemon/domain/ids.ts";
 import { money } from "../../daemon/domain/money/money.ts";
 import type { Command } from "../../daemon/state/commands.ts";
 import { type ApiAnswer, requestApi } from "../daemon/http/api-fixture.ts";
@@ -42,7 +42,7 @@ export const forgedTopUp = (user: string): Command<"top-up"> => ({
   name: "top-up",
   by: { kind: "operator", name: params.login },
   id: "forged-top-up" as CommandId,
-  user: user as never,
+  user: user as UserId,
   amount: money(990_000),
   reason: "cash",
 });

@@ -190,7 +190,7 @@ test("a cluster credits a payment once despite duplicate and forged notification
     await boxes.at(1).client.call("POST /api/v1/users/{login}/top-ups", {
       params: { login: "odile" },
       once: "after-the-failover",
-      body: { amount: 10_000 as never, reason: "cash" },
+      body: { amount: 10_000, reason: "cash" },
     });
     return true;
   });

@@ -29,8 +29,8 @@ const run = promisify(execFile);
  */
 const printAtOnce = (box: TestBox): Promise<unknown> =>
   box.client.call("PUT /api/v1/queues/{queue}", {
-    params: { queue: "school" as never },
-    body: { mode: "tracked", printers: ["hall" as never], makeDefault: true },
+    params: { queue: "school" },
+    body: { mode: "tracked", printers: ["hall"], makeDefault: true },
   });
 
 const timeout = 180_000;
@@ -125,7 +125,7 @@ for (const { how, command, review } of [
     const peer = await startIppeveprinter(command === undefined ? {} : { command });
     t.after(() => peer.close());
     await box.client.call("PUT /api/v1/printers/{printer}", {
-      params: { printer: "hall" as never },
+      params: { printer: "hall" },
       body: { uri: peer.uri },
     });
     await printJob(box.ready.ipp, buildCalibrationPdf("Essay"));

@@ -40,9 +40,9 @@ test("one click assigns a newly plugged-in reader to a terminal, where it can le
     [],
     "nothing is plugged in here",
   );
-  const printers = ["hall" as never];
+  const printers = ["hall"];
   await box.client.call("PUT /api/v1/terminals/{terminal}", {
-    params: { terminal: "hall" as never },
+    params: { terminal: "hall" },
     body: { printers },
   });
   const { page, picture, assertAccessible: accessible } = await openConsole(t, box);
@@ -85,7 +85,7 @@ test("the console says so when terminals are fixed by the operator's settings fi
   const { kind: _kind, ...body } = reader;
   await assert.rejects(
     box.client.call("POST /api/v1/terminals/{terminal}/devices", {
-      params: { terminal: "hall" as never },
+      params: { terminal: "hall" },
       body,
     }),
     /quoin\.yaml/,

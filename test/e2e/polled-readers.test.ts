@@ -19,7 +19,7 @@ import {
   waitForScreen,
 } from "./hall.ts";
 
-const params = { terminal: "hall" as never };
+const params = { terminal: "hall" };
 const devicesOf = async (box: TestBox) =>
   (await box.client.call("GET /api/v1/terminals", {})).terminals[0]?.devices ?? [];
 

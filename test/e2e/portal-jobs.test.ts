@@ -123,8 +123,8 @@ test("a user claims a phone's anonymous job in the portal, and its next job is t
 }, async (t) => {
   const { box } = await startHall(t);
   await box.client.call("PUT /api/v1/queues/{queue}", {
-    params: { queue: "school" as never },
-    body: { mode: "pull", printers: ["hall" as never], least: "bound", makeDefault: true },
+    params: { queue: "school" },
+    body: { mode: "pull", printers: ["hall"], least: "bound", makeDefault: true },
   });
   await printJob(box.ready.ipp, buildCalibrationPdf("Secret"), "mobile", "Secret");
   const { page, picture, assertAccessible: accessible } = await openPortalAsAmelie(t, box, { size: "phone" });

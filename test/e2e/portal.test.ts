@@ -110,7 +110,7 @@ test("the account page shows usage, sets code and language, and notices a remote
   await page.getByRole("button", { name: "Lire ma carte" }).click();
   await page.getByText("Présentez votre carte au lecteur").waitFor();
   await box.client.call("POST /api/v1/terminals/{terminal}/card", {
-    params: { terminal: "hall" as never },
+    params: { terminal: "hall" },
     body: { number: "BADCAFE5" },
   });
   await page.getByText("Une carte se terminant par E5 vient d'être lue").waitFor();

@@ -216,7 +216,7 @@ test("redirecting a queue whose name is taken needs a prefix, and held jobs surv
   assert.equal((await quoin("undo", "--all"))[0]?.emptied, false);
   await box.client.call("POST /api/v1/jobs/{job}/release", {
     params: { job: waiting?.id ?? "" },
-    body: { printer: "hall" as never },
+    body: { printer: "hall" },
     once: "after-the-way-back",
   });
   assert.equal((await waitForEndedJobs(box))[0]?.impressions, 3);

@@ -58,8 +58,8 @@ test("no secret used in a terminal session appears in the data, the log or a bac
     params,
     body: { password: secrets.password },
   });
-  const safe = { mode: "pull" as const, least: "proven" as const, printers: ["hall" as never] };
-  await box.client.call("PUT /api/v1/queues/{queue}", { params: { queue: "safe" as never }, body: safe });
+  const safe = { mode: "pull" as const, least: "proven" as const, printers: ["hall"] };
+  await box.client.call("PUT /api/v1/queues/{queue}", { params: { queue: "safe" }, body: safe });
 
   const authorization = `Basic ${Buffer.from(`karim:${secrets.password}`).toString("base64")}`;
   const asking = {

@@ -14,7 +14,7 @@ test("a job accepted over IPP is immediately visible in the API", async () => {
   const { box } = await hall();
   for (let round = 0; round < rounds; round++) {
     const number = await printJob(box.ready.ipp, buildCalibrationPdf(`Essay ${round}`));
-    const job = await box.client.call("GET /api/v1/jobs/{job}", { params: { job: String(number) as never } });
+    const job = await box.client.call("GET /api/v1/jobs/{job}", { params: { job: String(number) } });
     assert.equal(job.number, number);
   }
 });

@@ -13,12 +13,12 @@ import { browserTestMs } from "./browser.ts";
 import { openConsole } from "./console.ts";
 import { startHall } from "./hall.ts";
 
-const params = { terminal: "hall" as never };
+const params = { terminal: "hall" };
 
 test("a network reader's reversed byte order is learned from a known card, whose owner then signs in", async (t) => {
   const { box } = await startHall(t, { box: { config: "version: 1\ndevices: { simulated: true }\n" } });
   const { client } = box;
-  await client.call("PUT /api/v1/terminals/{terminal}", { params, body: { printers: ["hall" as never] } });
+  await client.call("PUT /api/v1/terminals/{terminal}", { params, body: { printers: ["hall"] } });
   await addPerson(box, { login: "zoe", name: "Zoé", card: "04A1B2C3" });
 
   const reader = createServer();
@@ -77,7 +77,7 @@ test("in the console, a reader's profile is learnt from a card and put to use", 
   const { box } = await startHall(t, { box: { config: "version: 1\ndevices: { simulated: true }\n" } });
   await box.client.call("PUT /api/v1/terminals/{terminal}", {
     params,
-    body: { printers: ["hall" as never] },
+    body: { printers: ["hall"] },
   });
   await addPerson(box, { login: "zoe", name: "Zoé", card: "04A1B2C3" });
   const reader = createServer();

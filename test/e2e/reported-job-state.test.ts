@@ -52,7 +52,7 @@ test("two selected pages sent 2-up to a print server's printer also print on one
   const cups = await startCupsd(undefined, "drv:///sample.drv/generic.ppd");
   t.after(() => cups.close());
   await box.client.call("PUT /api/v1/printers/{printer}", {
-    params: { printer: "hall" as never },
+    params: { printer: "hall" },
     body: { uri: cups.uri },
   });
   await printJob(box.ready.ipp, pages(8), "amelie", "Essay", bothOnOne);
@@ -77,8 +77,8 @@ for (const tell of ["held", "completed"] as const) {
     timeout: 120_000,
   }, async (t) => {
     const { box, printer } = await startHall(t);
-    const body = { mode: "pull" as const, printers: ["hall" as never], tell };
-    await box.client.call("PUT /api/v1/queues/{queue}", { params: { queue: tell as never }, body });
+    const body = { mode: "pull" as const, printers: ["hall"], tell };
+    await box.client.call("PUT /api/v1/queues/{queue}", { params: { queue: tell }, body });
     const cups = await startCupsd(`${box.ready.ipp}/${tell}`);
     t.after(() => cups.close());
     const port = Number(new URL(cups.uri.replace(/^ipp:/, "http:")).port);

@@ -27,7 +27,7 @@ const scansIn = async (box: TestBox) => (await box.client.call("GET /api/v1/scan
 
 const tapCard = (box: TestBox, number = "C0FFEE"): Promise<unknown> =>
   box.client.call("POST /api/v1/terminals/{terminal}/card", {
-    params: { terminal: "hall" as never },
+    params: { terminal: "hall" },
     body: { number },
   });
 
@@ -41,7 +41,7 @@ test("scans by FTP and mail belong to the terminal's user, and are queued while 
   const scans = `scans: { ftp: "127.0.0.1:${ftp}", ftpDataPort: 0 }\n`;
   const mail = `mailToPrint: { address: documents@school.example, listen: "127.0.0.1:${smtp}" }\n`;
   const { box } = await startHall(t, { box: { config: hallConfig + scans + mail } });
-  const scanner = { address: "127.0.0.1", terminal: "hall" as never, password: "scan-secret" };
+  const scanner = { address: "127.0.0.1", terminal: "hall", password: "scan-secret" };
   await box.client.call("PUT /api/v1/scanning/scanners/{scanner}", {
     params: { scanner: "copier" },
     body: scanner,
@@ -242,7 +242,7 @@ test("an incomplete scan is flagged on the touch screen, in the portal and in it
   });
   const scanner = {
     address: "127.0.0.1",
-    terminal: "hall" as never,
+    terminal: "hall",
     password: "secret",
     escl: device.address,
   };

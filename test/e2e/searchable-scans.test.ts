@@ -26,7 +26,7 @@ const skip = needs("tesseract", "tessdata/fra.traineddata", "gs", "pdftoppm", "b
 /** Recognition gives way to every other process, and so to all other tests. */
 const recognitionMs = 600_000;
 const timeout = 2 * recognitionMs;
-const terminal = "hall" as never;
+const terminal = "hall";
 
 const listScans = async (box: TestBox) => (await box.client.call("GET /api/v1/scans", {})).scans;
 type ListedScan = Awaited<ReturnType<typeof listScans>>[number];

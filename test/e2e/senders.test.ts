@@ -45,8 +45,8 @@ type Queue = { readonly mode: "direct" | "pull" | "tracked"; readonly least?: "n
 
 const addQueue = (box: TestBox, name: string, { mode, least = "named" }: Queue): Promise<unknown> =>
   box.client.call("PUT /api/v1/queues/{queue}", {
-    params: { queue: name as never },
-    body: { mode, least, printers: ["hall" as never] },
+    params: { queue: name },
+    body: { mode, least, printers: ["hall"] },
   });
 
 const portOf = (uri: string | undefined): number =>
@@ -98,7 +98,7 @@ test("a personal queue URL authenticates its owner for direct printing until it 
   await addQueue(box, "desk", { mode: "direct" });
   const { uri, token } = await box.client.call("POST /api/v1/users/{login}/queue-tokens", {
     params: { login: "amelie" },
-    body: { queue: "desk" as never },
+    body: { queue: "desk" },
   });
   assert.match(uri, new RegExp(`/ipp/print/desk/${token}$`));
   const port = portOf(box.ready.ipp);
@@ -333,7 +333,7 @@ test("from any operating system, a three-page duplex job is two sheets for the p
   const params = { login: "amelie" };
   const { token } = await box.client.call("POST /api/v1/users/{login}/queue-tokens", {
     params,
-    body: { queue: "school" as never },
+    body: { queue: "school" },
   });
   const port = portOf(box.ready.ipp);
   const job = [
@@ -397,9 +397,9 @@ test("domain prefixes and capitals resolve to the same user and queue, and the p
     ],
   );
   await box.client.call("POST /api/v1/jobs/{job}/release", {
-    params: { job: jobs[0]?.id as never },
+    params: { job: jobs[0]?.id ?? assert.fail() },
     once: "to-the-hall",
-    body: { printer: "hall" as never },
+    body: { printer: "hall" },
   });
   await waitForEndedJobs(box);
   assert.equal(printer.paper[0]?.user, "amelie");

@@ -45,7 +45,7 @@ test("the directory connection check binds and reads", { skip: needs("slapd", "o
       base: baseOf("lycee"),
     } as const;
     await box.client.call("PUT /api/v1/sources/{source}", {
-      params: { source: "lycee" as never },
+      params: { source: "lycee" },
       body: { title: "Lycée", directory: { ...directory, authority: certificate }, password },
     });
   };

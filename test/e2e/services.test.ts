@@ -29,7 +29,7 @@ test("a service that is not configured is shown as off and has no check", async 
 
 test("the voucher service is shown as on once a batch exists", async () => {
   await (await call()).call("POST /api/v1/vouchers", {
-    body: { title: "Prize", amount: 20_000 as never, count: 3 },
+    body: { title: "Prize", amount: 20_000, count: 3 },
   });
   assert.deepEqual(
     (await read("vouchers"))?.facts.map(({ text }) => text),

@@ -31,8 +31,8 @@ test("commands stop, delete and refund jobs, and the ledger reflects each immedi
     const seen = printer.paper.length;
     const job = { job: String(number) };
     await box.client.call("POST /api/v1/jobs/{job}/release", {
-      params: job as never,
-      body: params as never,
+      params: job,
+      body: params,
       once: `release-${title}`,
     });
     await until("the first side", async () => printer.paper.length > seen || undefined);
@@ -57,14 +57,14 @@ test("commands stop, delete and refund jobs, and the ledger reflects each immedi
   // Refund at once, while the job's ledger rows are only milliseconds old.
   const last = (await box.client.call("GET /api/v1/jobs", { query: { ended: "true", printed: "true" } }))
     .jobs[0];
-  const refund = { params: { job: last?.id } as never, body: { reason: "smudged" } };
+  const refund = { params: { job: last?.id ?? assert.fail() }, body: { reason: "smudged" } };
   assert.ok((await box.client.call("PUT /api/v1/jobs/{job}/refund", refund)).givenBack > 0);
   for (let n = 0; n < 5; n++) {
     const once = `right-after-${n}`;
     await box.client.call("POST /api/v1/users/{login}/top-ups", {
       params: { login: "amelie" },
       once,
-      body: { amount: 5 as never, reason: once },
+      body: { amount: 5, reason: once },
     });
     assert.ok(
       (await box.rows()).some((row) => JSON.stringify(row).includes(once)),
@@ -102,7 +102,7 @@ test("the portal prints on the chosen printer despite live updates, and the owne
   await client.call("PUT /api/v1/printers/{printer}", { params: { printer: "attic" }, body: beside });
   await client.call("PUT /api/v1/queues/{queue}", {
     params: { queue: "school" },
-    body: { mode: "pull", printers: ["attic", "hall"] as never },
+    body: { mode: "pull", printers: ["attic", "hall"] },
   });
   await printJob(box.ready.ipp, buildCalibrationPdf("Exposé"), "amelie", "Exposé");
   await printJob(box.ready.ipp, buildCalibrationPdf("Devoir"), "amelie", "Devoir");
@@ -120,7 +120,7 @@ test("the portal prints on the chosen printer despite live updates, and the owne
   });
   await client.call("PUT /api/v1/printers/{printer}", {
     params: { printer: "attic" },
-    body: { ...beside, price: "cheap" as never },
+    body: { ...beside, price: "cheap" },
   });
   await page.reload();
   await essay.getByRole("button", { name: /Imprimer 3 pages à hall · 0,30/ }).waitFor();
@@ -128,7 +128,7 @@ test("the portal prints on the chosen printer despite live updates, and the owne
   // The page asks for another printer once the chosen one is removed.
   await client.call("PUT /api/v1/queues/{queue}", {
     params: { queue: "school" },
-    body: { mode: "pull", printers: ["attic"] as never },
+    body: { mode: "pull", printers: ["attic"] },
   });
   await page
     .getByRole("button", { name: /à hall/ })
@@ -143,7 +143,7 @@ test("the portal prints on the chosen printer despite live updates, and the owne
   await accessible();
   await client.call("PUT /api/v1/queues/{queue}", {
     params: { queue: "school" },
-    body: { mode: "pull", printers: ["attic", "hall"] as never },
+    body: { mode: "pull", printers: ["attic", "hall"] },
   });
 
   printer.jam(1);
@@ -165,10 +165,10 @@ test("at the console a printing job has its own button to stop it", { skip, time
   const number = await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Essay");
   await waitForPricedJobs(box, 1);
   printer.jam(1);
-  const job = { job: String(number) } as never;
+  const job = { job: String(number) };
   await box.client.call("POST /api/v1/jobs/{job}/release", {
     params: job,
-    body: { printer: "hall" } as never,
+    body: { printer: "hall" },
     once: "release-essay",
   });
   const { page, picture, assertAccessible: accessible } = await openConsole(t, box);

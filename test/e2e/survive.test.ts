@@ -215,7 +215,7 @@ test("a corrupted held document is reported to its owner and not charged, and ot
   );
   await until("nothing to be reserved", async () => (await fetchUser(box)).reserved === 0 || undefined);
   assert.equal((await fetchUser(box)).balance, 47_000);
-  const left = await box.client.call("GET /api/v1/jobs/{job}", { params: { job: String(number) as never } });
+  const left = await box.client.call("GET /api/v1/jobs/{job}", { params: { job: String(number) } });
   assert.equal(left.held, true);
   assert.match(left.sentence ?? "", /damaged/, "from now on its owner reads why");
 });
@@ -264,7 +264,7 @@ test("a backup restores balances, cards and codes into a new directory, unless a
   await copy.quoin("sim", "key", "##", "--terminal", "hall");
   const left = await until("its owner to be told", async () => {
     const job = await copy.client.call("GET /api/v1/jobs/{job}", {
-      params: { job: String(waiting) as never },
+      params: { job: String(waiting) },
     });
     return job.sentence === undefined ? undefined : job;
   });

@@ -6,7 +6,7 @@ import { money } from "../../daemon/domain/money/money.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { addPerson, type BoxProcess, removeDirectory, startBoxProcess } from "./box-process.ts";
 
-const till = "hall" as never;
+const till = "hall";
 const rounds = 4;
 const paymentsEach = 6;
 const amount = money(10_000);

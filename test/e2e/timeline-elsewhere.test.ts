@@ -38,7 +38,7 @@ test("a print refused at another box, even an offline one, appears in the user's
   const { balance } = await boxes.at(0).client.call("GET /api/v1/users/{login}", { params });
   await boxes.at(0).client.call("POST /api/v1/users/{login}/adjustments", {
     params,
-    body: { amount: -balance as never, reason: "paid out" },
+    body: { amount: -balance, reason: "paid out" },
     once: "nothing-left",
   });
   await formCluster(boxes, 1);

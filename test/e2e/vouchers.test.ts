@@ -20,7 +20,7 @@ test("ten vouchers, each redeemed at two boxes at once, are each credited once",
   const amount = 20_000;
   const { codes } = await boxes
     .at(0)
-    .client.call("POST /api/v1/vouchers", { body: { title: "Prix", amount: amount as never, count: 10 } });
+    .client.call("POST /api/v1/vouchers", { body: { title: "Prix", amount, count: 10 } });
   await until(
     async () => (await boxes.at(last).client.call("GET /api/v1/vouchers", {})).batches[0]?.count === 10,
     "the cards at the last box",

@@ -133,10 +133,10 @@ test("the terminal says why its copier stays locked, until the reason is gone", 
       "--data",
       box.data,
     ]);
-  const params = { copier: "library" as never };
+  const params = { copier: "library" };
   const body = {
     address: "127.0.0.1",
-    terminal: "hall" as never,
+    terminal: "hall",
     interface: "coin-box",
     module: module.address,
   } as const;

@@ -16,9 +16,7 @@ export async function openWebApps(
     .quoin("printer", "add", "hall", "--uri", `folder:${join(boxes.all[0]?.data ?? "", "printed")}`);
   const { address } = await until(
     () =>
-      boxes
-        .at(0)
-        .client.call("POST /api/v1/terminals/{terminal}/screens", { params: { terminal: "hall" as never } }),
+      boxes.at(0).client.call("POST /api/v1/terminals/{terminal}/screens", { params: { terminal: "hall" } }),
     "the terminal has its printer",
   );
   const { pathname, search, hash } = new URL(address);

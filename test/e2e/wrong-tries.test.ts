@@ -17,7 +17,7 @@ test("a locked-out reader requires a password with each card, until an administr
   await box.client.call("PUT /api/v1/users/{login}/password", { params, body: { password: "zebrawalk" } });
   for (let n = 0; n < 20; n++)
     await box.client.call("POST /api/v1/terminals/{terminal}/card", {
-      params: { terminal: "hall" as never },
+      params: { terminal: "hall" },
       body: { number: `DEAD${100 + n}` },
     });
   for (let tried = 0; tried < 5; tried++)

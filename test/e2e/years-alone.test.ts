@@ -18,7 +18,7 @@ const card = "C0FFEE";
 
 const showCard = (box: TestBox): Promise<unknown> =>
   box.client.call("POST /api/v1/terminals/{terminal}/card", {
-    params: { terminal: "hall" as never },
+    params: { terminal: "hall" },
     body: { number: card },
   });
 

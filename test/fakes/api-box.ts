@@ -49,7 +49,7 @@ import type { Command } from "../../daemon/state/commands.ts";
 import { JobIndex } from "../../daemon/state/job-index.ts";
 import type { Key, RecordOf } from "../../daemon/state/keys.ts";
 import { People } from "../../daemon/state/people.ts";
-import { answerQuery, type Query } from "../../daemon/state/queries.ts";
+import { answerQuery } from "../../daemon/state/queries.ts";
 import type { StateReader } from "../../daemon/state/reader.ts";
 import { box, World } from "../daemon/state/world.ts";
 import { stubBackups } from "./api-backups.ts";
@@ -188,8 +188,8 @@ export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
   const accounting: Accounting = {
     execute: async (command) =>
       (await sendGuarded(command as Command, async (guarded) => ({ outcome: await propose(guarded) })))
-        .outcome as never,
-    query: (query) => answerQuery(query as Query<"user"> as never, reader) as never,
+        .outcome,
+    query: (query) => answerQuery(query, reader),
     follow: (listener) => {
       factListeners.add(listener);
       return () => factListeners.delete(listener);

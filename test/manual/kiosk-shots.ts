@@ -4,7 +4,7 @@ import { pressKeys, waitForScreen } from "../e2e/hall.ts";
 import { cardOf, type School } from "./school.ts";
 import type { Shot } from "./shot.ts";
 
-const params = { terminal: "hall" as never };
+const params = { terminal: "hall" };
 const tapCard = ({ box }: School): Promise<unknown> =>
   box.client.call("POST /api/v1/terminals/{terminal}/card", { params, body: { number: cardOf("amelie") } });
 

@@ -117,7 +117,7 @@ async function generateHistory(data: string, paper: string): Promise<void> {
  */
 async function createTroubleControl({ client, ready }: BoxProcess): Promise<School["setPrinterTrouble"]> {
   const { token } = await client.call("POST /api/v1/terminals/{terminal}/screens", {
-    params: { terminal: "hall" as never },
+    params: { terminal: "hall" },
   });
   const json = { "content-type": "application/json" };
   const bound = await fetch(`${ready.http}/api/v1/kiosk`, {

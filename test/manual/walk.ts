@@ -89,7 +89,7 @@ async function openStartPage(
 ): Promise<void> {
   if (viewer === "kiosk") {
     const { address } = await box.client.call("POST /api/v1/terminals/{terminal}/screens", {
-      params: { terminal: "hall" as never },
+      params: { terminal: "hall" },
     });
     await page.goto(address);
   } else if (viewer === "new-box") await page.goto(`${await startNewBox(t, page)}/admin`);

@@ -1,6 +1,7 @@
 // Tests the soak audit: a correct history passes, and each kind of violation is reported.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { partial } from "../fakes/partial.ts";
 import { findViolations } from "./audit.ts";
 import type { BoxFacts, SiteFacts } from "./final-state.ts";
 import { History, type Movement, type Submission } from "./history.ts";
@@ -125,7 +126,7 @@ class SampleRun {
         };
       },
     );
-    return { boxes, paper: this.paper as never };
+    return { boxes, paper: this.paper.map((entry) => partial(entry)) };
   }
 
   audit(): string[] {

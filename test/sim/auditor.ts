@@ -8,7 +8,7 @@ import { isMoneyRow, type JobRow, type Row } from "../../daemon/domain/money/led
 import { isQuotaAccount, type QuotaOwner } from "../../daemon/domain/limits/quota.ts";
 import type { Refusal } from "../../daemon/domain/refusal.ts";
 import { findViolations } from "../../daemon/state/invariants.ts";
-import { keys } from "../../daemon/state/keys.ts";
+import { keys, type Prefix, type Records } from "../../daemon/state/keys.ts";
 import { checkSheets, colorsOf } from "./page-audit.ts";
 import { listSheets, type SimPrinter } from "./printer.ts";
 import { findQuotaMismatches, quotas } from "./quotas.ts";
@@ -353,7 +353,7 @@ const wholeOf = (durable: DurableKeys) => ({
     const found = durable.keys.get(key);
     return found && parseEntry(found);
   },
-  *scan(prefix: string): Generator<never> {
-    for (const { value } of recordsUnder(durable, prefix)) yield value as never;
+  *scan<P extends Prefix>(prefix: P): Generator<Records[P]> {
+    for (const { value } of recordsUnder(durable, prefix)) yield value as Records[P];
   },
 });

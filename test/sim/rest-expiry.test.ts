@@ -2,9 +2,11 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
+import type { Config } from "../../config/index.ts";
 import type { JobId, UserId } from "../../daemon/domain/ids.ts";
 import { HoldTimes } from "../../daemon/printing/jobs/held-time-counter.ts";
 import { startUpkeep } from "../../daemon/printing/printing-timers.ts";
+import type { Spool } from "../../daemon/printing/spool/spool.ts";
 import {
   assertAccepted,
   createTempDirectory,
@@ -13,6 +15,7 @@ import {
 import { buildDocumentFacts, byBox, hall, jobOf, operator, printedEvidence } from "../daemon/state/school.ts";
 import { ManualClock } from "../fakes/clock.ts";
 import { createMachineTime } from "../fakes/machine-time.ts";
+import { partial } from "../fakes/partial.ts";
 import { SimBox, simBox } from "./box.ts";
 import { SimTime } from "./clock.ts";
 import { furnish } from "./jam-simulation.ts";
@@ -43,16 +46,33 @@ test("a job's remainder gets a new hold time, and its document lasts exactly tha
     { clock, log, time: createMachineTime(clock, "network", "run 1") },
     join(await createTempDirectory(t), "hold-times.json"),
   );
-  const config = { spool: { holdHours: 1, keepPrintedHours: 1 } };
-  const spool = {
+  const config = partial<Config>({ spool: partial({ holdHours: 1, keepPrintedHours: 1 }) });
+  const spool = partial<Spool>({
     ids: async () => [...files],
-    isBeingWritten: idle,
-    destroy: async (id: JobId) => files.delete(id),
-  };
+    isBeingWritten: () => false,
+    destroy: async (id: JobId) => void files.delete(id),
+  });
   // The timers get a clock that stands still, so that only the test sweeps.
   const retention = startUpkeep(
-    { accounting, config, clock: new ManualClock(), log, box: simBox, shutdown: { add: idle } } as never,
-    { spool, holds, releases, intake: { fresh: idle }, monitor: { pollAll: idle }, isUnsure: idle } as never,
+    partial({
+      accounting,
+      config,
+      clock: new ManualClock(),
+      log,
+      box: simBox,
+      shutdown: partial({ add: idle }),
+    }),
+    partial({
+      spool,
+      holds,
+      releases,
+      intake: partial({ fresh: idle }),
+      monitor: partial({ pollAll: async () => undefined }),
+      isUnsure: () => false,
+      arrivals: partial({}),
+      recovery: partial({}),
+      copies: undefined,
+    }),
   );
   const leftAfter = async (minutes: number) => {
     await retention.sweep();

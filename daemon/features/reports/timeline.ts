@@ -15,6 +15,7 @@ import {
   type MoneyRow,
   stopperOf,
 } from "../../domain/money/ledger.ts";
+import type { Money } from "../../domain/money/money.ts";
 import type { User } from "../../domain/people/user.ts";
 import type { TimelineEntry } from "../../http/schemas/timeline.ts";
 import { formatMoney } from "../../words/format.ts";
@@ -141,7 +142,7 @@ function buildLiveEntry(context: ReportsContext, user: User, job: Job, language:
 }
 
 const describeShortfall = ({ currency }: Core, language: Language, amount: number): string =>
-  say(language, "timeline.missing", { missing: formatMoney(language, amount as never, currency) });
+  say(language, "timeline.missing", { missing: formatMoney(language, amount as Money, currency) });
 
 function buildLedgerEntry(
   context: ReportsContext,

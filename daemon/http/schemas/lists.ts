@@ -48,10 +48,10 @@ export function listQuery<const C extends readonly [string, ...string[]]>(
   defaultSort: Sort<C[number]>,
 ) {
   const sorts = columns.flatMap((column: C[number]): Sort<C[number]>[] => [column, `-${column}`]);
+  const order = z.enum(sorts as [Sort<C[number]>, ...Sort<C[number]>[]]);
   return {
-    sort: z
-      .enum(sorts as [Sort<C[number]>, ...Sort<C[number]>[]])
-      .default(defaultSort as never)
+    sort: order
+      .default(defaultSort as z.util.NoUndefined<z.output<typeof order>>)
       .meta(
         note(
           "the column to sort by; a leading - reverses the order",

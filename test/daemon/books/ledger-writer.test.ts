@@ -12,7 +12,7 @@ import { after, describe, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { Keeper, type Outbox } from "../../../daemon/books/index.ts";
 import type { BooksFile } from "../../../daemon/books/ledger-database.ts";
-import { userAccount } from "../../../daemon/domain/ids.ts";
+import { type CommandId, userAccount } from "../../../daemon/domain/ids.ts";
 import { Fault } from "../../../daemon/runtime/faults.ts";
 import type { Log } from "../../../daemon/runtime/log.ts";
 import { ManualClock } from "../../fakes/clock.ts";
@@ -88,7 +88,7 @@ describe("the ledger writer", () => {
     );
     assert.deepEqual(reported, [place.accounting.revision - 1], "whoever reads the books hears of it");
     assert.deepEqual(
-      place.books.findCommand("c-4" as never).map(({ kind }) => kind),
+      place.books.findCommand("c-4" as CommandId).map(({ kind }) => kind),
       ["top-up"],
     );
     await keeper.close();
@@ -98,7 +98,7 @@ describe("the ledger writer", () => {
   test("a ledger read right after a payment waits for that payment's row, but not for later ones", async () => {
     const place = await openBooksFixture(directory("reading"));
     const keeper = keeperOf(place);
-    const has = (id: string): boolean => place.books.findCommand(id as never).length > 0;
+    const has = (id: string): boolean => place.books.findCommand(id as CommandId).length > 0;
     await keeper.settled();
     for (let n = 0; n < 10; n++) {
       await place.topUp(`first-${n}`, 1);

@@ -9,6 +9,7 @@ import {
   chargeApprovalId,
   type PrinterName,
   refundCommandId,
+  type ReservationId,
   type UserId,
 } from "../../../daemon/domain/ids.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
@@ -102,7 +103,7 @@ test("usage is broken down into copies and prints", async (t) => {
 test("a job leaves the review list once it is refunded or its charge is confirmed", async (t) => {
   const { reading, keep } = openLedgerAndReader(t);
   const some = new Ledger();
-  const [{ reservation = "" as never }] = some.addPrintedJob("ann", 500, "white pages", "no-count");
+  const [{ reservation = "" as ReservationId }] = some.addPrintedJob("ann", 500, "white pages", "no-count");
   some.addPrintedJob("bob", 500, "lost", "no-count");
   const [{ job }] = some.addPrintedJob("bob", 500, "as it should be", "no-count");
   some.refund("ann", 200, refundCommandId(reservation));

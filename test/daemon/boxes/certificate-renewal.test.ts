@@ -61,7 +61,7 @@ async function setUp(t: TestContext, own: BoxId, role: "voter" | "observer") {
     });
   }
   const accounting = {
-    query: (query: Parameters<typeof answerQuery>[0]) => answerQuery(query, world as never),
+    query: (query: Parameters<typeof answerQuery>[0]) => answerQuery(query, world.reader),
     execute: async (command: Command) => world.execute(command),
   } as unknown as Pick<Accounting, "query" | "execute">;
   const parts: RenewalParts = {

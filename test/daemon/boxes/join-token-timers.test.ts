@@ -20,7 +20,7 @@ function setUp() {
   const world = new World();
   world.must({ name: "init-box", by, box, boxName: "hall", incarnation: "i", currency: "EUR" });
   const accounting = {
-    query: (query: Parameters<typeof answerQuery>[0]) => answerQuery(query, world as never),
+    query: (query: Parameters<typeof answerQuery>[0]) => answerQuery(query, world.reader),
     execute: async (command: Command) => world.execute(command),
   } as unknown as Pick<Accounting, "query" | "execute">;
   const clock = new ManualClock();

@@ -6,13 +6,16 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { followProjection, type PeerCall, type Peers } from "../../../cluster/index.ts";
+import type { Replica } from "../../../cluster/local-replica.ts";
 import { BoxAccounting } from "../../../daemon/accounting.ts";
 import { type Books, Keeper, openBooks } from "../../../daemon/books/index.ts";
 import { LedgerReplication, type LedgerReplicationParts } from "../../../daemon/boxes/ledger-replication.ts";
+import type { Row } from "../../../daemon/domain/money/ledger.ts";
 import { systemClock as clock } from "../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import { createLog } from "../../../daemon/runtime/log.ts";
 import { testStart } from "../../fakes/clock.ts";
+import { partial } from "../../fakes/partial.ts";
 import { type BooksFixture, incarnation, openBooksFixture } from "../books/books-fixture.ts";
 
 const log = createLog({ level: "error", sink: { write: () => undefined } });
@@ -67,11 +70,11 @@ async function startReplica(
   // (`daemon/boxes/role-transition.ts`).
   if (node === "voter") books.file.append([], { incarnation, revision: 0 });
   const copy = followProjection({ store, projection: store.projection });
-  const scope = node === "voter" ? "all" : "shared";
+  const scope: Replica["scope"] = node === "voter" ? "all" : "shared";
   const replica = {
     ...copy,
     scope,
-    position: { incarnation },
+    position: partial<Replica["position"]>({ incarnation }),
     get revision() {
       return copy.revision;
     },
@@ -88,7 +91,7 @@ async function startReplica(
     clock,
     log,
     peers: peersOf(routes, node),
-    replica: replica as never,
+    replica: partial(replica),
     ...(node === "voter" ? { store } : {}),
     voters: () => ["voter"],
     isExecutor: () => node === "voter",
@@ -143,7 +146,7 @@ test("a box whose ledger has rows that the cluster lost starts a new ledger with
     box: "b",
     act: "lost",
     subject: "",
-  } as never;
+  } as Row;
   observer.books.file.append([lost], { incarnation: "the life before", revision: 99 });
   await place.topUp("c-1", 100);
   await voter.keeper.settled();

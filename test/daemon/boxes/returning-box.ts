@@ -86,7 +86,7 @@ async function startVoter(
     },
   } as unknown as ClusterAccess;
   const accounting = {
-    query: (query: Parameters<typeof answerQuery>[0]) => answerQuery(query, world as never),
+    query: (query: Parameters<typeof answerQuery>[0]) => answerQuery(query, world.reader),
     execute: async (command: Command) => world.execute(command),
   } as unknown as ServingParts["accounting"];
   serveReturns({ data, box: hall, clustered, tools: later, accounting, log });

@@ -128,7 +128,7 @@ function membershipChangesAt(
     restart: () => undefined,
     ...(clustered ? { clustered } : {}),
     rename: async () => undefined,
-    accounting: { query: () => assert.fail(), execute: async () => ({ done: true }) } as never,
+    accounting: { query: () => assert.fail(), execute: async () => ({ done: true }) },
   });
 }
 

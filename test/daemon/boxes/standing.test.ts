@@ -13,6 +13,7 @@ import { readRole, writeRole } from "../../../daemon/boxes/box-role.ts";
 import { readIdentity, writeIdentity } from "../../../daemon/boxes/identity-files.ts";
 import { completeTransition } from "../../../daemon/boxes/role-transition.ts";
 import type { ShutOutReason } from "../../../daemon/domain/boxes/offline-status.ts";
+import type { BoxId } from "../../../daemon/domain/ids.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
 import { keys } from "../../../daemon/state/keys.ts";
@@ -85,7 +86,7 @@ const refusals: readonly [string, ShutOutReason, (it: Drawer) => unknown][] = [
     ({ world }) => {
       world.must({ name: "add-join-token", by, hash: "h", replaces: attic });
       const facts = { boxName: "new", fingerprint: "f", serial: "1", addresses: [], version: "1" };
-      world.must({ name: "join-box", by, hash: "h", box: "new" as never, level: ownFeatureLevel, ...facts });
+      world.must({ name: "join-box", by, hash: "h", box: "new" as BoxId, level: ownFeatureLevel, ...facts });
     },
   ],
   ["was declared dead", "dead", declareDead],

@@ -21,7 +21,7 @@ function setUp() {
   const look = createFeatureLevelCheck({
     box,
     accounting: {
-      query: (query: Query) => answerQuery(query, world as never),
+      query: (query: Query) => answerQuery(query, world.reader),
       execute: async (command: Command) => world.execute(command),
     } as unknown as Pick<Accounting, "query" | "execute">,
     decides: () => at.decides,

@@ -61,7 +61,7 @@ function setUpSite(seen: Record<string, NeighbourStatus> = {}) {
   const look = createVoterReplacement({
     box: hall,
     accounting: {
-      query: (query: Parameters<typeof answerQuery>[0]) => answerQuery(query, world as never),
+      query: (query: Parameters<typeof answerQuery>[0]) => answerQuery(query, world.reader),
       execute: async (command: Command) => world.execute(command),
     } as unknown as Pick<Accounting, "query" | "execute">,
     decides: () => it.decides,

@@ -2,7 +2,7 @@
 // currency, and jobs that ended long ago.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import type { ReservationId } from "../../../daemon/domain/ids.ts";
+import type { PrinterName, QueueName, ReservationId } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/jobs/job.ts";
 import type { Evidence } from "../../../daemon/domain/jobs/page-count-evidence.ts";
 import { jobLabel } from "../../../daemon/features/jobs/cli/labels.ts";
@@ -42,7 +42,7 @@ async function addPrintedJob(
     name: "reserve",
     by,
     job: job.id,
-    printer: "hall" as never,
+    printer: "hall" as PrinterName,
     settler: box,
   });
   const reservation = (reserved as { id: ReservationId }).id;
@@ -50,7 +50,7 @@ async function addPrintedJob(
     name: "settle",
     by,
     reservation,
-    evidence: { source: "job", final: "completed", sent: true, ...evidence } as never,
+    evidence: { source: "ipp", final: "completed", sent: true, ...evidence },
   });
   return job;
 }
@@ -193,7 +193,7 @@ test("a job shows its refunded amount, and a job on a tracking-only queue shows 
   assert.match(await runCommand("job", "show", id), /charge +€0\.10\s+refund +€0\.05/);
   await runCommand("queue", "add", "lab", "--tracked", "--printer", "hall");
   const sender = { strength: "named", named: "ann", address: "192.0.2.1" } as const;
-  await addPrintedJob("Recorded", { impressions: 2 }, { queue: "lab" as never, sender });
+  await addPrintedJob("Recorded", { impressions: 2 }, { queue: "lab" as QueueName, sender });
   assert.match(await runCommand("job", "list", "--ended"), /\(ann\).*€0\.10 +lab/);
 });
 

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { contract } from "../../../daemon/contract.ts";
-import type { JobId, ReservationId, UserId } from "../../../daemon/domain/ids.ts";
+import type { JobId, PrinterName, ReservationId, UserId } from "../../../daemon/domain/ids.ts";
 import type { Route } from "../../../daemon/http/route.ts";
 import { Fault } from "../../../daemon/runtime/faults.ts";
 import {
@@ -289,19 +289,15 @@ test("closing an account deletes all its jobs, and waits for one that is printin
   await using it = await startFurnishedApi();
   const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" });
   const jobs = Array.from({ length: 300 }, () => it.box.hold("Thesis", ann?.id));
-  const release = {
+  const job = jobs[0] ?? assert.fail();
+  const reserved = (await it.box.deps.accounting.execute({
     name: "reserve",
     by: { kind: "operator", name: "cli" },
-    printer: "hall",
-    settler: jobs[0]?.spoolBox,
-  } as never;
-  const reserved = (await it.box.deps.accounting.execute({
-    ...(release as object),
-    job: jobs[0]?.id,
-    ticket: jobs[0]?.ticket,
-  } as never)) as {
-    id: ReservationId;
-  };
+    printer: "hall" as PrinterName,
+    settler: job.spoolBox,
+    job: job.id,
+    ticket: job.ticket,
+  })) as { id: ReservationId };
   assert.equal((await requestApi(it.socket, "DELETE", "/api/v1/users/ann")).json.code, "still-in-use");
   assert.equal(it.box.deps.accounting.query({ name: "jobs", user: ann?.id as UserId }).length, 300);
   await it.box.deps.accounting.execute({

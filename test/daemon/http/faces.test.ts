@@ -4,6 +4,8 @@ import assert from "node:assert/strict";
 import { request } from "node:http";
 import { createInterface } from "node:readline";
 import { test } from "node:test";
+import type { PriceName, PrinterName } from "../../../daemon/domain/ids.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
 import { requestApi, startTestApi } from "./api-fixture.ts";
 
 test("the box's landing page shows its status and three next commands, translated and without scripts", async () => {
@@ -161,7 +163,7 @@ test("a problem is reported until it is fixed", async () => {
   const report = {
     name: "report-printer",
     by: { kind: "box", name: "test" },
-    printer: "hall" as never,
+    printer: "hall" as PrinterName,
   } as const;
   it.box.world.must({ ...report, evidence });
   assert.ok((await codes()).includes("printer-copies-unproven"));
@@ -267,7 +269,7 @@ test("the API streams the ledger line by line", async () => {
     it.box.world.must({
       name: "set-price",
       by: { kind: "operator", name: "cli" },
-      profile: { name: `p${i}` as never, mono: 1 as never, color: 1 as never, sizes: {} },
+      profile: { name: `p${i}` as PriceName, mono: money(1), color: money(1), sizes: {} },
     });
   const { text, headers } = await requestApi(it.socket, "GET", "/api/v1/ledger/rows");
   assert.equal(headers["content-type"], "application/x-ndjson");

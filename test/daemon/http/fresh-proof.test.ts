@@ -110,18 +110,22 @@ test("granting a role needs re-authentication on every route, unless its handler
         change: { roles: ["auditor"] },
       });
       await accounting.execute({ name: "change-user", by, user, change: { roles: [] } });
-      return outcome as never;
+      return outcome;
     },
   };
   const passed: string[] = [];
   for (const [name, route] of Object.entries<Route>(contract)) {
     const call = { by: { kind: "operator", name: "boss" }, session: {} } as RouteRequest["call"];
-    const answer = await handleWithSafeguards(deps, { proofs: { isRecent: () => false } } as never, {
-      name,
-      route,
-      endpoint,
-      call,
-    });
+    const answer = await handleWithSafeguards(
+      deps,
+      { proofs: { isRecent: () => false } },
+      {
+        name,
+        route,
+        endpoint,
+        call,
+      },
+    );
     if (!isRefusal(answer) || answer.refused !== "proof-needed") passed.push(name);
   }
   assert.deepEqual(passed.toSorted(), [

@@ -2,7 +2,7 @@
 // that scope appear not to exist.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { UserId } from "../../../daemon/domain/ids.ts";
+import type { QueueName, UserId } from "../../../daemon/domain/ids.ts";
 import { buildDocumentFacts, byBox, jobOf } from "../state/school.ts";
 import {
   type ApiAnswer,
@@ -40,7 +40,7 @@ async function startTwoSites(): Promise<ServedBox> {
     });
     const job = {
       ...jobOf(`j${Number(n) + 1}`, buildDocumentFacts(1), "proven", user),
-      queue: "main" as never,
+      queue: "main" as QueueName,
     };
     it.box.world.must({ name: "accept-job", by: byBox, job });
   }

@@ -57,7 +57,7 @@ test("a site's operator sees and uses the printers, terminals and orders of that
   await using served = await startTestApi();
   const { caller, ids } = await furnishSchool(served, { ...administratorOfNorth, roles: ["operator"] });
   for (const name of ["hall", "southern-laser"])
-    served.box.conditions.set(name, { name, state: "idle", reasons: [] } as never);
+    served.box.conditions.set(name, { name, state: "idle", reasons: [] });
   const status = await mustRequest(caller, "GET status");
   assert.deepEqual([namesOf(status.printers), status.jobs.orders], [["hall"], 3]);
   assert.deepEqual(namesOf((await mustRequest(caller, "GET terminals")).terminals), ["hall"]);

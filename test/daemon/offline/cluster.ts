@@ -2,7 +2,7 @@
 // executor's key-value state.
 import { createExecutor, type RevisionChanges } from "../../../cluster/index.ts";
 import { type Account, availableCredit } from "../../../daemon/domain/money/account.ts";
-import { type BoxId, type CommandId, userAccount } from "../../../daemon/domain/ids.ts";
+import { type BoxId, type CommandId, type PriceName, userAccount } from "../../../daemon/domain/ids.ts";
 import type { Row } from "../../../daemon/domain/money/ledger.ts";
 import { money } from "../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
@@ -75,7 +75,7 @@ export class Cluster {
     await this.must({
       name: "set-price",
       by,
-      profile: { name: "default" as never, mono: money(500), color: money(2000), sizes: {} },
+      profile: { name: "default" as PriceName, mono: money(500), color: money(2000), sizes: {} },
     });
     await this.must({ name: "set-printer", by, printer: hall, uri: "folder:/paper/hall" });
     const queue = {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { cpSync, existsSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import type { CommandId } from "../../../daemon/domain/ids.ts";
+import type { BoxId, CommandId } from "../../../daemon/domain/ids.ts";
 import { isMoneyRow } from "../../../daemon/domain/money/ledger.ts";
 import { money } from "../../../daemon/domain/money/money.ts";
 import { declareDead } from "../../../daemon/offline/index.ts";
@@ -200,7 +200,7 @@ test("a box declared dead while offline rejoins, its prints going to suspense an
   await place.cut();
   await place.pay("c-1", 2_000);
   await place.settle(await place.reserve("j1"), 3);
-  const propose = async (command: Command) => (await cluster.decide("elsewhere" as never, command)).outcome;
+  const propose = async (command: Command) => (await cluster.decide("elsewhere" as BoxId, command)).outcome;
   const copy = {
     get: (key: string) => cluster.durable.keys.get(key),
     scan: place.copy.scan.bind(place.copy),

@@ -2,7 +2,7 @@
 // there, and the state afterwards.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CommandId, JobId, UserId } from "../../../daemon/domain/ids.ts";
+import type { BoxId, CommandId, JobId, PriceName, UserId } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money/money.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import { keys } from "../../../daemon/state/keys.ts";
@@ -232,7 +232,7 @@ test("an offline box does not release a job stored on or handed to another box",
   await cluster.must({
     name: "accept-job",
     by: operator,
-    job: { ...jobOf("j2", buildDocumentFacts(1)), spoolBox: "elsewhere" as never },
+    job: { ...jobOf("j2", buildDocumentFacts(1)), spoolBox: "elsewhere" as BoxId },
   });
   await place.showPresence();
   await place.cut();
@@ -249,7 +249,7 @@ test("an offline box promptly refuses commands that need the cluster, with advic
   const asks = [
     { name: "add-card", by: operator, user: amelie, index: "1.aa" },
     { name: "adjust", by: operator, id: "c-9" as CommandId, user: amelie, amount: money(-1), reason: "r" },
-    { name: "set-price", by: operator, profile: { name: "default" as never, sizes: {} } },
+    { name: "set-price", by: operator, profile: { name: "default" as PriceName, sizes: {} } },
     { name: "assign-job", by: operator, job: "j1" as JobId, user: amelie, reason: "r" },
     { name: "change-user", by: operator, user: amelie, change: { name: "x" } },
     { name: "redeem-voucher", by: asAmelie, id: "c-10" as CommandId, user: amelie, voucher: "1.aa" },

@@ -118,7 +118,7 @@ test("a release reported as refused never takes effect later", async (t) => {
   assert.equal(place.job("j1")?.state, "pending-held");
   assertNoBreaches(cluster);
   const late = cluster.received.find(({ command }) => command.name === "reserve");
-  assert.deepEqual((await cluster.decide(place.box, late?.command as never)).outcome, {
+  assert.deepEqual((await cluster.decide(place.box, late?.command ?? assert.fail())).outcome, {
     refused: "job-not-possible",
   });
   await place.settle(await place.reserve("j1"), 3);

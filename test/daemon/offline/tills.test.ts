@@ -18,7 +18,10 @@ test("a till works while its box is offline, including a payment sent just befor
   const place = await OfflineBox.open(t, cluster);
   await cluster.must({ name: "set-till", by: operator, till: desk }, place.box);
   const propose = async (command: object): Promise<Record<string, unknown>> =>
-    (await place.offline.propose({ by: operator, till, ...command } as never)).outcome as never;
+    (await place.offline.propose({ by: operator, till, ...command } as Command)).outcome as Record<
+      string,
+      unknown
+    >;
   const pay = (id: string) =>
     propose({
       name: "top-up",

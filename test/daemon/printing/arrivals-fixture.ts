@@ -3,7 +3,14 @@
 import assert from "node:assert/strict";
 import type { Accounting } from "../../../daemon/accounting.ts";
 import { type DocumentFacts, plainTicket } from "../../../daemon/domain/jobs/document.ts";
-import type { CommandId, JobId, PrinterName, QueueName, UserId } from "../../../daemon/domain/ids.ts";
+import type {
+  CommandId,
+  JobId,
+  PriceName,
+  PrinterName,
+  QueueName,
+  UserId,
+} from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/jobs/job.ts";
 import { money } from "../../../daemon/domain/money/money.ts";
 import type { Evidence } from "../../../daemon/domain/jobs/page-count-evidence.ts";
@@ -53,7 +60,7 @@ export function createArrivalsFixture(
   world.must({
     name: "set-price",
     by: operator,
-    profile: { name: "default" as never, mono: money(500), color: money(500), sizes: {} },
+    profile: { name: "default" as PriceName, mono: money(500), color: money(500), sizes: {} },
   });
   world.must({ name: "set-printer", by: operator, printer: hall, uri: "folder:/paper" });
   const queue = { name: main, mode, printers: [hall], leastStrength: "named", tell: "auto" } as const;

@@ -3,7 +3,14 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { plainTicket } from "../../../daemon/domain/jobs/document.ts";
-import type { CommandId, JobId, PrinterName, QueueName, UserId } from "../../../daemon/domain/ids.ts";
+import type {
+  CommandId,
+  JobId,
+  PriceName,
+  PrinterName,
+  QueueName,
+  UserId,
+} from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { createDelivery } from "../../../daemon/printing/jobs/delivery.ts";
@@ -33,7 +40,7 @@ async function setUp(t: TestContext, options: PjlPrinterOptions) {
     trust: { accept: async () => true, forget: async () => undefined },
   });
   assert.ok(!isRefusal(device));
-  const profile = { name: "default" as never, mono: money(500), color: money(2000), sizes: {} };
+  const profile = { name: "default" as PriceName, mono: money(500), color: money(2000), sizes: {} };
   world.must({ name: "set-price", by: operator, profile });
   world.must({ name: "set-printer", by: operator, printer: hall, uri });
   const capabilities = await device.capabilities(AbortSignal.timeout(10_000));

@@ -4,17 +4,19 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Accounting } from "../../../daemon/accounting.ts";
 import { plainTicket } from "../../../daemon/domain/jobs/document.ts";
-import type { CommandId, PrinterName, QueueName, UserId } from "../../../daemon/domain/ids.ts";
+import type { CommandId, PriceName, PrinterName, QueueName, UserId } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money/money.ts";
 import type { Evidence } from "../../../daemon/domain/jobs/page-count-evidence.ts";
 import { isRefusal, refuse } from "../../../daemon/domain/refusal.ts";
 import { Recovery } from "../../../daemon/printing/jobs/crash-recovery.ts";
 import { type Deliver, Releases } from "../../../daemon/printing/jobs/release.ts";
 import type { PrintOrder } from "../../../daemon/printing/printers/drivers/driver-interface.ts";
+import type { Spool } from "../../../daemon/printing/spool/spool.ts";
 import { Fault } from "../../../daemon/runtime/faults.ts";
 import { refusalSentence } from "../../../daemon/words/refusal-sentence.ts";
 import { fakeBox } from "../../fakes/api-box.ts";
 import { ManualClock } from "../../fakes/clock.ts";
+import { partial } from "../../fakes/partial.ts";
 import { box } from "../state/world.ts";
 import { discardingLog } from "./spool-fixture.ts";
 
@@ -29,7 +31,7 @@ function setUp() {
   world.must({
     name: "set-price",
     by: operator,
-    profile: { name: "default" as never, mono: money(500), color: money(2000), sizes: {} },
+    profile: { name: "default" as PriceName, mono: money(500), color: money(2000), sizes: {} },
   });
   world.must({ name: "set-printer", by: operator, printer: hall, uri: "folder:/paper" });
   const queue = { name: main, mode: "pull", printers: [hall], leastStrength: "named", tell: "auto" } as const;
@@ -46,7 +48,10 @@ function setUp() {
   return { ...fake, job: fake.hold("letter", ann) };
 }
 
-const spool = { read: () => assert.fail("nothing is read"), clearDelivery: async () => undefined } as never;
+const spool = partial<Spool>({
+  read: () => assert.fail("nothing is read"),
+  clearDelivery: async () => undefined,
+});
 
 test("a release happens once per idempotency key, even if repeated concurrently or after a restart", async () => {
   const { deps, job } = setUp();
@@ -54,7 +59,7 @@ test("a release happens once per idempotency key, even if repeated concurrently 
   let delivered = 0;
   const deliver: Deliver = async () => {
     delivered++;
-    return { source: "job", final: "completed", impressions: 2, sent: true } as never;
+    return { source: "ipp", final: "completed", impressions: 2, sent: true };
   };
   const started = (): Releases =>
     new Releases({ accounting, spool, deliver, clock, log: discardingLog, box });
@@ -303,8 +308,7 @@ test("the idempotency key of a failed release is refused while the job exists", 
 test("concurrent releases of one job are judged separately, and only one prints", async () => {
   const { deps, job } = setUp();
   const { accounting, clock } = deps;
-  const deliver: Deliver = async () =>
-    ({ source: "job", final: "completed", impressions: 2, sent: true }) as never;
+  const deliver: Deliver = async () => ({ source: "ipp", final: "completed", impressions: 2, sent: true });
   const releases = new Releases({ accounting, spool, deliver, clock, log: discardingLog, box });
   const request = { job: job.id, printer: hall, ticket: plainTicket, by: operator };
   const answers = await Promise.all([
@@ -335,8 +339,7 @@ test("a PIN-protected job cannot be released until its PIN is entered", async ()
   };
   await accounting.execute({ name: "accept-job", by: operator, job: locked });
   let isTyped = false;
-  const deliver: Deliver = async () =>
-    ({ source: "job", final: "completed", impressions: 2, sent: true }) as never;
+  const deliver: Deliver = async () => ({ source: "ipp", final: "completed", impressions: 2, sent: true });
   const releases = new Releases({
     accounting,
     spool,

@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { getCACertificates, setDefaultCACertificates } from "node:tls";
 import { type Config, defaultConfig } from "../../../config/index.ts";
+import type { Core } from "../../../daemon/core.ts";
 import { issueCertificate, makeAuthority } from "../../../daemon/features/network/certificates/authority.ts";
 import { checkMail } from "../../../daemon/features/diagnosis/findings/mail.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
@@ -19,6 +20,7 @@ import { systemRandom } from "../../../daemon/runtime/random.ts";
 import { createSealing } from "../../../daemon/runtime/text-encryption.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { mailSettings, noTokens } from "../../fakes/mail-settings.ts";
+import { partial } from "../../fakes/partial.ts";
 import { startSmtpServer } from "../../fakes/smtp-server.ts";
 
 const letter: Mail = {
@@ -106,8 +108,14 @@ test("a full mail queue rejects mail, and a warning stays until there is room an
     writeFileSync(join(directory, `${n}.json`), JSON.stringify(waiting));
   }
   const mailer = open();
-  const core = { mailer, mailbox: { state: () => undefined }, config: defaultConfig, clock };
-  const listFindings = () => Array.from(checkMail(core as never, "en"), ({ code, facts }) => [code, facts]);
+  const core = partial<Core>({
+    mailer,
+    mailbox: partial({ state: () => undefined }),
+    config: defaultConfig,
+    zone: "UTC",
+    clock,
+  });
+  const listFindings = () => Array.from(checkMail(core, "en"), ({ code, facts }) => [code, facts]);
   assert.equal(await mailer.send(letter), false);
   assert.deepEqual(listFindings(), [
     ["mail-full", { n: maxQueuedMails }],
@@ -139,7 +147,7 @@ test("mail errors distinguish problems with the server, account, encryption and 
   assert.equal(await tried({ encryption: "starttls" }), "certificate");
   assert.equal(await tried({ port: bare.port, user: "", encryption: "starttls" }), "no-tls");
   assert.equal(await tried({ port: 1 }), "unreachable");
-  assert.equal(await tried({ server: undefined } as never), "not-set-up");
+  assert.equal(await tried({ server: undefined }), "not-set-up");
   await mailer.close();
 });
 

@@ -1,18 +1,20 @@
 // Names and helpers that the sample commands of `kept-fields.test.ts` share.
-import type {
-  BoxId,
-  ContractName,
-  CopierName,
-  JobId,
-  OrderId,
-  PriceName,
-  PrinterName,
-  ProviderName,
-  QueueName,
-  ReservationId,
-  TerminalName,
-  UserId,
+import {
+  type BoxId,
+  type ContractName,
+  type CopierName,
+  type JobId,
+  type OrderId,
+  type PriceName,
+  type PrinterName,
+  type ProviderName,
+  type QueueName,
+  type ReservationId,
+  type TerminalName,
+  userAccount,
+  type UserId,
 } from "../../../daemon/domain/ids.ts";
+import type { JobDocument } from "../../../daemon/domain/jobs/job.ts";
 import type { SourceRun } from "../../../daemon/domain/people/user-source.ts";
 import type { Command, CommandName } from "../../../daemon/state/commands.ts";
 import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
@@ -41,9 +43,9 @@ export const document = {
   bytes: 1000,
   hash: "00",
   facts: jobOf("j1", buildDocumentFacts(2)).document?.facts,
-} as never;
+} as JobDocument;
 export const nobody = { strength: "named", named: "amelie", address: "192.0.2.7" } as const;
-export const account = `user.${amelie}` as never;
+export const account = userAccount(amelie);
 export const by = operator;
 export const cas = "cas" as ProviderName;
 export const contract = "cards" as ContractName;

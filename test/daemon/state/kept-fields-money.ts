@@ -228,13 +228,13 @@ export const moneySamples: Samples<keyof MoneyCommands> = {
   adjust: (_, n) => ({ by, id: `a${n}` as CommandId, user: amelie, amount: money(-100), reason: "mistake" }),
   "move-charge": (world) => {
     const charge = world.rows.findLast((row) => row.kind === "charge");
-    const reservation = (charge?.kind === "charge" && charge.reservation) || ("r" as never);
+    const reservation = (charge?.kind === "charge" && charge.reservation) || ("r" as ReservationId);
     const purse = charge?.kind === "charge" && charge.purse ? "credit" : "department:letters";
     return { by, id: refundCommandId(reservation), user: amelie, reservation, purse, reason: "wrong payer" };
   },
   refund: (world) => {
     const charge = world.rows.findLast((row) => row.kind === "charge");
-    const reservation = (charge?.kind === "charge" && charge.reservation) || ("r" as never);
+    const reservation = (charge?.kind === "charge" && charge.reservation) || ("r" as ReservationId);
     return {
       by,
       id: refundCommandId(reservation),

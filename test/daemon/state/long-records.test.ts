@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { mailOrdersPerClaim, mailWays } from "../../../daemon/domain/reports/mail-queue.ts";
-import type { JobId, PrinterName, ScannerName } from "../../../daemon/domain/ids.ts";
+import type { JobId, PriceName, PrinterName, ScannerName } from "../../../daemon/domain/ids.ts";
 import { maxQueuePrinters } from "../../../daemon/domain/printers/printing.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { maxScanners, noScanning } from "../../../daemon/domain/jobs/scan.ts";
@@ -44,7 +44,7 @@ test("a queue can have 5,000 printers, and leaves no orphaned records when it sh
   const printer = printers.at(-1) as PrinterName;
   mustStore(world, { name: "reserve", by: asAmelie, job: "j1" as JobId, printer, settler: box });
   assert.partialDeepStrictEqual(
-    executeStored(world, { name: "remove-price", by, price: "default" as never, usedBy: printers }),
+    executeStored(world, { name: "remove-price", by, price: "default" as PriceName, usedBy: printers }),
     { refused: "still-in-use" },
   );
   mustStore(world, setQueue([hall]));

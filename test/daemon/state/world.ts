@@ -8,8 +8,10 @@ import type { Command, CommandName, Outcome } from "../../../daemon/state/comman
 import { decide } from "../../../daemon/state/decide/index.ts";
 import type { EarlierRows } from "../../../daemon/state/decide/repeated-commands.ts";
 import { findViolations } from "../../../daemon/state/invariants.ts";
-import type { Prefix, Records } from "../../../daemon/state/keys.ts";
+import type { Key, Prefix, RecordOf, Records } from "../../../daemon/state/keys.ts";
+import type { StateReader } from "../../../daemon/state/reader.ts";
 import { type Stamp, View } from "../../../daemon/state/transaction-view.ts";
+import { partial } from "../../fakes/partial.ts";
 
 export const box = "box-1" as BoxId;
 
@@ -42,6 +44,12 @@ export class World {
       .filter((key) => key.startsWith(prefix) && (options.after === undefined || key > options.after))
       .sort();
     for (const key of keys.slice(0, options.limit)) yield this.records.get(key)?.value as Records[P];
+  }
+
+  /** Serves the queries that need no index. */
+  get reader(): StateReader {
+    const get = <K extends Key>(key: K) => this.get(key) as RecordOf<K> | undefined;
+    return partial({ get, scan: this.scan.bind(this), at: this.now });
   }
 
   /** Runs a command against this in-memory state, and applies its writes unless it is refused. */

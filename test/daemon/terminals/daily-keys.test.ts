@@ -2,7 +2,7 @@
 // On an unexpected screen, such a sequence must print either what it usually prints, or nothing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { JobId } from "../../../daemon/domain/ids.ts";
+import type { JobId, PrinterName } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money/money.ts";
 import { type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
 import type { Message } from "../../../daemon/domain/reports/user-notification.ts";
@@ -78,7 +78,7 @@ class Visitor extends TerminalSimulation {
       if (request.name === "price") {
         const prices = request.asks.map((ask): PricedOffer => ({ ...ask, answer: priceOf(100) }));
         const elsewhere = new Map(
-          request.asks.map((ask) => [ask.job, { printer: "ailleurs" as never, price: money(50) }]),
+          request.asks.map((ask) => [ask.job, { printer: "ailleurs" as PrinterName, price: money(50) }]),
         );
         this.receive({ name: "priced", id, prices, ...(this.dearer ? { elsewhere } : {}) });
       }

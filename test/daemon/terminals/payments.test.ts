@@ -103,10 +103,10 @@ test("a bank card pays the missing credit, and its transaction ends when the pri
   const { service, payments, key, text, settle, acts } = await setUpTerminal({ credit: 300 });
   await key("##");
   assert.match(text(), /Hold your card to the card terminal: €0\.05/);
-  service.accounts.set(
-    "u-hugo" as UserId,
-    { ...(service.accounts.get("u-hugo" as UserId) as never as object), balance: money(800) } as never,
-  );
+  service.accounts.set("u-hugo" as UserId, {
+    ...(service.accounts.get("u-hugo" as UserId) ?? assert.fail()),
+    balance: money(800),
+  });
   payments.approve();
   await settle();
   assert.deepEqual(acts, ["open u-hugo", "card 500"]);

@@ -6,6 +6,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, describe, test } from "node:test";
+import type { BoxAccounting } from "../../../daemon/accounting.ts";
 import { Keeper } from "../../../daemon/books/index.ts";
 import { packFacts, plainTicket } from "../../../daemon/domain/jobs/document.ts";
 import {
@@ -13,6 +14,7 @@ import {
   type BoxId,
   type CommandId,
   type JobId,
+  type PriceName,
   type PrinterName,
   type QueueName,
   userAccount,
@@ -22,12 +24,14 @@ import { money } from "../../../daemon/domain/money/money.ts";
 import { openAllowance } from "../../../daemon/domain/boxes/offline-allowance.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { triesPerReader } from "../../../daemon/domain/access/sign-in-lockout.ts";
+import type { Records } from "../../../daemon/state/keys.ts";
 import { trimStore } from "../../../daemon/upkeep/expired-record-cleanup.ts";
 import { findStateContradictions } from "../../../daemon/upkeep/maintenance.ts";
 import { Releases } from "../../../daemon/printing/jobs/release.ts";
 import type { Log } from "../../../daemon/runtime/log.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
 import { ManualClock } from "../../fakes/clock.ts";
+import { partial } from "../../fakes/partial.ts";
 import { ann, type BooksFixture, incarnation, openBooksFixture } from "../books/books-fixture.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-trimming-"));
@@ -218,7 +222,7 @@ async function addHeldLetter({
     {
       name: "set-price",
       by,
-      profile: { name: "default" as never, mono: money(500), color: money(500), sizes: {} },
+      profile: { name: "default" as PriceName, mono: money(500), color: money(500), sizes: {} },
     },
     { name: "set-printer", by, printer, uri: "folder:/paper" },
     { name: "set-queue", by, makeDefault: true, queue: { name, mode: "pull", printers: [printer] } },
@@ -337,10 +341,10 @@ test("the cleanup yields to other work every thousand records", async () => {
 test("finished orders and refund requests are not cleaned up after a clock jump", async () => {
   const listTrimmed = async (isClockRight: boolean): Promise<string[]> => {
     const trimmed: string[] = [];
-    const accounting = {
+    const accounting = partial<BoxAccounting>({
       trim: async (prefix: string) => trimmed.push(prefix),
       query: () => undefined,
-    } as never;
+    });
     const clock = { now: () => 0, sleep: async () => {} };
     await trimStore({ accounting, books: { findCommand: () => [] }, clock, isClockRight });
     return trimmed.filter((prefix) => prefix === "/q/order/" || prefix === "/q/refund/");
@@ -349,15 +353,22 @@ test("finished orders and refund requests are not cleaned up after a clock jump"
 });
 
 test("a clock that is known to be years ahead resets no quota", async () => {
-  const account = { id: "quota.user.ann.pages.2029-09-01", next: "2030-09-01", reserved: 0, allowances: 0 };
+  const account: object = {
+    id: "quota.user.ann.pages.2029-09-01",
+    next: "2030-09-01",
+    reserved: 0,
+    allowances: 0,
+  };
   const isDeleted = async (isClockRight: boolean): Promise<boolean> => {
     let deleted = false;
-    const accounting = {
-      trim: async (prefix: string, isStale: (record: object) => boolean) => {
-        if (prefix === "/q/account/") deleted ||= isStale(account);
+    const accounting = partial<BoxAccounting>({
+      trim: async (prefix, isStale) => {
+        if (prefix === "/q/account/")
+          deleted ||= isStale(account as Records[typeof prefix], "quota.user.ann.pages.2029-09-01", 1);
+        return 0;
       },
       query: () => undefined,
-    } as never;
+    });
     const clock = { now: () => Date.UTC(2040, 0, 1), sleep: async () => {} };
     await trimStore({ accounting, books: { findCommand: () => [] }, clock, isClockRight });
     return deleted;

@@ -1,8 +1,10 @@
 // Tests which quota accounts and allowances the store keeps, at a box of a cluster.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { BoxAccounting } from "../../../daemon/accounting.ts";
+import type { StateStore } from "../../../cluster/index.ts";
+import { type AccountingDeps, BoxAccounting } from "../../../daemon/accounting.ts";
 import { trimStore } from "../../../daemon/upkeep/expired-record-cleanup.ts";
+import { partial } from "../../fakes/partial.ts";
 
 const now = Date.UTC(2030, 2, 1);
 const september = "quota.user.ann.pages.2029-09-01";
@@ -16,21 +18,25 @@ const allowanceOf = (account: string, returned: number) =>
 /** Returns the keys that stay. The box's own view shows nothing set aside, and has revisions of its own. */
 async function trim(t: TestContext, ...records: (readonly [string, object])[]): Promise<string[]> {
   const stored = new Map(records);
-  const viewOf = (revision: number, own: object) => ({
-    follow: () => () => undefined,
-    get: () => undefined,
-    scan: (prefix: string) =>
-      [...stored]
-        .filter(([key]) => key.startsWith(prefix))
-        .map(([key, record]) => ({ key, revision, value: JSON.stringify({ ...record, ...own }) })),
-  });
-  const commit = async ({ compares }: { compares: { key: string; revision: number }[] }) => {
+  const viewOf = (revision: number, own: object) =>
+    partial<AccountingDeps["replica"]>({
+      revision,
+      follow: () => () => undefined,
+      get: () => undefined,
+      scan: (prefix: string) =>
+        [...stored]
+          .filter(([key]) => key.startsWith(prefix))
+          .map(([key, record]) => ({ key, revision, value: JSON.stringify({ ...record, ...own }) })),
+    });
+  const commit: StateStore["commit"] = async ({ compares }) => {
     const committed = compares.every(({ revision }) => revision === 1);
     if (committed) for (const { key } of compares) stored.delete(key);
-    return { committed };
+    return partial<Awaited<ReturnType<typeof commit>>>({ committed });
   };
   const parts = { replica: viewOf(2, { allowances: 0 }), booked: viewOf(1, {}), store: { commit } };
-  const accounting = new BoxAccounting({ ...parts, now: () => now } as never);
+  const accounting = new BoxAccounting(
+    partial({ ...parts, now: () => now, box: undefined, domains: undefined, engines: undefined }),
+  );
   t.after(() => accounting.close());
   await trimStore({
     accounting,

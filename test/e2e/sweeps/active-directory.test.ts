@@ -4,6 +4,8 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { Attribute, Change, type Client } from "ldapts";
+import type { Contract } from "../../../daemon/contract.ts";
+import type { ClientInput } from "../../../daemon/http/route.ts";
 import { domainBase, domainPassword, needsSambaDomain, startSambaDomain } from "../../fakes/samba-domain.ts";
 import { needs } from "../../setup/tools.ts";
 import { type TestBox, until } from "../box-process.ts";
@@ -14,7 +16,7 @@ const people = `OU=People,${domainBase}`;
 const dnOf = (name: string): string => `CN=${name},${people}`;
 const groupDn = (name: string): string => `CN=${name},CN=Users,${domainBase}`;
 const classes = Array.from({ length: 60 }, (_, n) => `Class ${n}`);
-const params = { source: "school" as never };
+const params = { source: "school" };
 
 const change = (
   client: Client,
@@ -89,6 +91,8 @@ async function signIn({ ready }: TestBox, login: string, password = domainPasswo
   return answer.ok ? "in" : code;
 }
 
+type TrialRequest = NonNullable<ClientInput<Contract["POST /api/v1/sources/trial"]>["body"]>;
+
 test("a school's Active Directory is read whole, and its people sign in", {
   skip,
   timeout: 480_000,
@@ -122,7 +126,7 @@ test("a school's Active Directory is read whole, and its people sign in", {
 
   await t.test("the connection test shows ten users although Samba ignores the size limit", async () => {
     const trial = await box.client.call("POST /api/v1/sources/trial", {
-      body: { directory: directory as never, source: "school" },
+      body: { directory, source: "school" } as TrialRequest,
     });
     assert.deepEqual([trial.people.length, trial.failures], [10, undefined]);
   });

@@ -70,7 +70,7 @@ const fetchSetAside = async (site: Site, name: string): Promise<number> =>
 async function holdJob({ site, voter }: School, login: Login): Promise<void> {
   const { token } = await voter.client.call("POST /api/v1/users/{login}/queue-tokens", {
     params: { login },
-    body: { queue: "school" as never },
+    body: { queue: "school" },
   });
   await printJob(`${voter.ready.ipp}/school/${token}`, onePagePdf(), login, login);
   const observer = site.running(1);
@@ -112,7 +112,7 @@ async function waitUntilUnknown({ panel }: School, login: Login): Promise<void> 
 
 /** Amélie scans at the voter's terminal. Returns what its screen shows at the end. */
 async function scanAtTerminal({ voter }: School): Promise<Record<string, string>> {
-  const params = { terminal: "hall" as never };
+  const params = { terminal: "hall" };
   const { address } = await voter.client.call("POST /api/v1/terminals/{terminal}/screens", { params });
   const screen = await openSession(voter, "/kiosk", { token: address.split("#")[1] });
   await tapCard(voter, "C0FFEE");

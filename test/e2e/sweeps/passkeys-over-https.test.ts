@@ -4,7 +4,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { chromium } from "playwright-core";
-import { type Key, say } from "../../../daemon/words/index.ts";
+import { say } from "../../../daemon/words/index.ts";
 import { needs } from "../../setup/tools.ts";
 import { hallConfig, newDirectory, removeDirectory } from "../box-process.ts";
 import { openWindow, browserTestMs as timeout } from "../browser.ts";
@@ -40,7 +40,8 @@ test("over HTTPS an administrator adds a passkey, signs in with it and confirms 
   const { page } = await openWindow(t, browser);
   await addVirtualAuthenticator(page);
   const origin = `https://${name}:${new URL(box.ready.https ?? "").port}`;
-  const button = (key: Key) => page.getByRole("button", { name: say("fr", key as never) });
+  const button = (key: "factor.passkey.add" | "sign-in.passkey") =>
+    page.getByRole("button", { name: say("fr", key) });
 
   await page.goto(`${origin}/admin`);
   await submitSignIn(page, params.login);

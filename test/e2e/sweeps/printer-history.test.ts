@@ -7,7 +7,7 @@ import { furnishBox, type TestBox, until } from "../box-process.ts";
 import { formCluster, startBoxes } from "../boxes.ts";
 import { createJumpingClock } from "../jumping-clock.ts";
 
-const params = { printer: "hall" as never };
+const params = { printer: "hall" };
 const readAlerts = async ({ client }: TestBox) =>
   (await client.call("GET /api/v1/printers/{printer}/history", { params })).alerts;
 type Alerts = Awaited<ReturnType<typeof readAlerts>>;

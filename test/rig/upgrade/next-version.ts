@@ -37,7 +37,7 @@ export const nextVersionChanges: readonly Replacement[] = [
     decide: ({ printer, place }, view) => {
       const before = view.get(keys.printer(printer));
       if (!before) return notFound("printer", printer);
-      view.put(keys.printer(printer), { ...before, place } as never);
+      view.put(keys.printer(printer), { ...before, place });
       return { done: true };
     },
     level: ${next.level},
@@ -58,9 +58,9 @@ export const nextVersionChanges: readonly Replacement[] = [
     "daemon/features/cluster/handlers.ts",
     '  "GET /api/v1/cluster": ',
     `  "PUT /api/v1/places/{printer}": ({ accounting }, { params, body, by }) =>
-    accounting.execute({ name: "place-printer", by, printer: params.printer as never, place: body.place }),
+    accounting.execute({ name: "place-printer", by, printer: params.printer, place: body.place }),
   "GET /api/v1/places/{printer}": ({ accounting }, { params }) =>
-    ({ place: (accounting.query({ name: "printer", printer: params.printer as never }) as { place?: string } | undefined)?.place ?? "" }),
+    ({ place: (accounting.query({ name: "printer", printer: params.printer }) as { place?: string } | undefined)?.place ?? "" }),
   "GET /api/v1/cluster": `,
   ],
   // Shorten the ten minutes in which a downgrade is still possible.

@@ -1,6 +1,6 @@
 // Planted bugs, each of which disables one safeguard of the product. The simulation must find every one.
 
-import type { AccountId } from "../../../daemon/domain/ids.ts";
+import type { AccountId, ReservationId } from "../../../daemon/domain/ids.ts";
 import { type Money, money } from "../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Allowance } from "../../../daemon/domain/boxes/offline-allowance.ts";
@@ -75,7 +75,7 @@ export const bugs = {
       if (command.name !== "drain") return decide(command, read, stamp, past);
       const entries = command.entries.map((entry) =>
         entry.fact.kind === "reserved"
-          ? { ...entry, fact: { ...entry.fact, instead: "none" as never } }
+          ? { ...entry, fact: { ...entry.fact, instead: "none" as ReservationId } }
           : entry,
       );
       return decide({ ...command, entries }, hidingReservations(read), stamp, past);

@@ -13,7 +13,7 @@ import {
 import { isMoneyRow, type Row } from "../../../daemon/domain/money/ledger.ts";
 import type { QuotaOwner } from "../../../daemon/domain/limits/quota.ts";
 import { findViolations } from "../../../daemon/state/invariants.ts";
-import { keys } from "../../../daemon/state/keys.ts";
+import { keys, type Prefix, type Records } from "../../../daemon/state/keys.ts";
 import { recordsUnder } from "../auditor.ts";
 import { findQuotaMismatches, quotas } from "../quotas.ts";
 import type { DurableKeys } from "../store.ts";
@@ -178,7 +178,7 @@ const wholeOf = (durable: DurableKeys) => ({
     const found = durable.keys.get(key);
     return found && JSON.parse(found.value);
   },
-  *scan(prefix: string): Generator<never> {
-    for (const { value } of recordsUnder(durable, prefix)) yield value as never;
+  *scan<P extends Prefix>(prefix: P): Generator<Records[P]> {
+    for (const { value } of recordsUnder(durable, prefix)) yield value as Records[P];
   },
 });

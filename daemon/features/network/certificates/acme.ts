@@ -71,7 +71,7 @@ export async function orderCertificate(
   Object.assign(axios.defaults, transport);
   // By default the library retries an unreachable server for a minute, too long for an administrator waiting
   // on the page.
-  Object.assign(axios.defaults["acmeSettings" as never] as object, {
+  Object.assign((axios.defaults as typeof axios.defaults & { acmeSettings: object }).acmeSettings, {
     retryMaxAttempts: 1,
     retryDefaultDelay: 1,
   });

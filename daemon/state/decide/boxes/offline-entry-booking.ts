@@ -9,6 +9,7 @@ import {
   type BoxId,
   type CommandId,
   type JobId,
+  nobody,
   type ReservationId,
   reservationId,
   revenueAccount,
@@ -83,8 +84,10 @@ export function bookFact(drain: Drain, view: View, context: BookingContext): voi
     listAmounts(fact).every((amount) => Number.isSafeInteger(amount) && amount >= 0),
     "an amount below nothing, which would make money",
   );
-  factHandlers[fact.kind](drain, view, fact as never, context);
+  handlerOf(fact.kind)(drain, view, fact, context);
 }
+
+const handlerOf = <K extends JournalFact["kind"]>(kind: K): FactHandler<K> => factHandlers[kind];
 
 function listAmounts(fact: JournalFact): readonly number[] {
   if (fact.kind === "paid-in") return [fact.command.amount];
@@ -309,7 +312,7 @@ function bookSettled(
   const row = {
     kind: "charge",
     by,
-    user: of.user ?? ("" as never),
+    user: of.user ?? nobody,
     login: of.login ?? "",
     reservation: id,
     job: of.job,

@@ -46,7 +46,8 @@ test("a clock jump of a day is detected and measured, and a time server restores
 test("a hardware clock that was right before is trusted unless it jumps back or years ahead", () => {
   const dark = { ...facts, chip: true, last: noon - 3 * day };
   assert.equal(judgeClock(dark).trusted, true);
-  assert.deepEqual(judgeClock({ ...dark, last: undefined } as never), { trusted: false, why: "unset" });
+  const { last: _, ...withoutLast } = dark;
+  assert.deepEqual(judgeClock(withoutLast), { trusted: false, why: "unset" });
   assert.deepEqual(judgeClock({ ...dark, chip: false }), { trusted: false, why: "unset" });
   assert.deepEqual(judgeClock({ ...dark, last: noon + day }), { trusted: false, why: "back", byMs: -day });
   assert.equal(judgeClock({ ...dark, last: noon - 500 * day }).trusted, false);

@@ -10,7 +10,7 @@ import { after, describe, test } from "node:test";
 import { dumpStore, restoreEngine, type StateStore } from "../../../../cluster/index.ts";
 import { Keeper } from "../../../../daemon/books/index.ts";
 import type { RestoreInput } from "../../../../daemon/domain/boxes/backup.ts";
-import type { BoxId } from "../../../../daemon/domain/ids.ts";
+import type { AccountId, BoxId } from "../../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { fingerprintOf, loadBackupAuthority } from "../../../../daemon/features/backup/authority.ts";
 import { unsealBackup } from "../../../../daemon/features/backup/backup-encryption.ts";
@@ -140,7 +140,7 @@ describe("a backup of a running box", () => {
     assert.equal(restored.accounting.rows(10).length, 0, "the keeper took them all");
     assert.equal(restored.books.verify().ok, true);
     const ids = restored.books
-      .statement(`user.${ann}` as never, { limit: 1000 })
+      .statement(`user.${ann}` as AccountId, { limit: 1000 })
       .map(({ id }) => id as string);
     for (let i = 0; i < 30; i++) assert.ok(ids.includes(`before-${i}/0`));
     assert.ok(ids.includes("in-the-outbox/0"));
@@ -191,7 +191,9 @@ describe("a backup of a running box", () => {
     await restored.topUp("later", 100);
     await keeper.settled();
     assert.deepEqual(restored.books.verify(), { ok: true, rows: restored.books.rows });
-    const ids = restored.books.statement(`user.${ann}` as never, { limit: 10 }).map(({ id }) => id as string);
+    const ids = restored.books
+      .statement(`user.${ann}` as AccountId, { limit: 10 })
+      .map(({ id }) => id as string);
     assert.deepEqual(ids, ["later/0", "a-third/0", "m-second/0", "z-first/0"]);
     await keeper.close();
     await restored.close();

@@ -55,11 +55,7 @@ async function setUp(t: TestContext, more: Partial<RestoreParts> = {}) {
     box,
     config: { box: { name: "Corridor" } },
     accounting: {
-      query: (() => [
-        heldJob("j-1"),
-        heldJob("j-new"),
-        { id: "j-out", state: "processing", reservation: "r" },
-      ]) as never,
+      query: () => [heldJob("j-1"), heldJob("j-new"), { id: "j-out", state: "processing", reservation: "r" }],
     },
     books: {
       rows: 6,

@@ -2,7 +2,7 @@
 // file.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { BoxId, PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
+import type { BoxId, CopierName, PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
 import { assignCopierCodes, copierCodeOf } from "../../../../daemon/printing/printers/copier-codes.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
@@ -118,7 +118,7 @@ test("a box that takes over a copier does not charge pages that the previous box
   ]);
   assert.equal(moved.json.box, annex, moved.stdout);
   assert.match((await upload(40)).text, /The box annex counts/);
-  const copier = { name: "library" as never, box: it.box.deps.box };
+  const copier = { name: "library" as CopierName, box: it.box.deps.box };
   await it.box.deps.accounting.execute({
     name: "set-copier",
     by: { kind: "operator", name: "cli" },

@@ -3,7 +3,12 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { type Copier, controlOf } from "../../../../daemon/domain/printers/copier.ts";
 import { type PanelTrialPart, panelPlaceOf } from "../../../../daemon/domain/printers/copier-panel.ts";
-import { type CopierName, type TerminalName, userAccount } from "../../../../daemon/domain/ids.ts";
+import {
+  type CopierName,
+  type PrinterName,
+  type TerminalName,
+  userAccount,
+} from "../../../../daemon/domain/ids.ts";
 import { budgetAccount } from "../../../../daemon/domain/limits/purse.ts";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
 import type { User } from "../../../../daemon/domain/people/user.ts";
@@ -13,6 +18,7 @@ import {
   runPanelTrial,
 } from "../../../../daemon/features/copiers/panel/panel-trial.ts";
 import { TerminalSessionLog } from "../../../../daemon/terminals/terminal-session-log.ts";
+import { partial } from "../../../fakes/partial.ts";
 import { needs } from "../../../setup/tools.ts";
 import { library, startSnmpCopierBox } from "./copier-fixture.ts";
 
@@ -21,7 +27,7 @@ const skip = needs("snmpd");
 const lateMs = 5_000;
 
 async function startPanelBox(t: TestContext, { printer = "", hasStatus = false } = {}) {
-  const place = await startSnmpCopierBox(t, "kyocera", { printer: printer as never }, { hasStatus });
+  const place = await startSnmpCopierBox(t, "kyocera", { printer: printer as PrinterName }, { hasStatus });
   const { it, clock, copiers, call, world, passUntil } = place;
   const { deps } = it.box;
   const terminalSessions = new TerminalSessionLog(clock);
@@ -29,8 +35,8 @@ async function startPanelBox(t: TestContext, { printer = "", hasStatus = false }
     ...deps,
     copiers,
     terminalSessions,
-    terminalService: {} as never,
-    releases: {} as never,
+    terminalService: partial({}),
+    releases: partial({}),
   });
   const copier = (): Copier => deps.accounting.query({ name: "copiers" })[0] as Copier;
   const applySetup = async (): Promise<void> => {
@@ -49,12 +55,14 @@ async function startPanelBox(t: TestContext, { printer = "", hasStatus = false }
     }
   };
   // The sessions are told of no printer, so nothing is released.
-  const admit = (login: string) =>
-    sessions.admit(
-      { ...copier(), printer: undefined as never },
+  const admit = (login: string) => {
+    const { printer: _, ...withoutPrinter } = copier();
+    return sessions.admit(
+      withoutPrinter,
       deps.accounting.query({ name: "user-by-login", login }) as User,
       "card",
     );
+  };
   /** Runs a part of the trial by the API, with `act` as the operator at the copier. */
   const tryPanel = async (part: PanelTrialPart, act: () => Promise<unknown>) => {
     const started = Promise.withResolvers<void>();

@@ -128,7 +128,7 @@ function startBoxRun(parts: {
     random: systemRandom,
     log: quietLog,
     by: { kind: "box", name: "box" },
-    accounting: { query: () => terms, execute: propose } as never,
+    accounting: { query: () => terms, execute: (command) => propose(command as Command<"book-copies">) },
     titleOf: () => "Copies",
     nextNumber: async () => ++number,
     isPrinting: () => false,

@@ -16,6 +16,7 @@ import { createLog } from "../../../../daemon/runtime/log.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import type { Command } from "../../../../daemon/state/commands.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
+import { partial } from "../../../fakes/partial.ts";
 
 const log = createLog({ level: "error" });
 const free = money(0);
@@ -47,17 +48,17 @@ test("a copier left unlocked by a crash is locked at the next start, and at ever
       read: async () => ({ copy: 1 }),
       open: async (functions) => void (isOpen = functions.size > 0),
     },
-    file: {
+    file: partial({
       get record() {
         return record;
       },
       change: async (change: (before: CopierRecord) => CopierRecord) => void (record = change(record)),
-    } as never,
+    }),
     clock,
     random: systemRandom,
     log,
     by: { kind: "box", name: box },
-    accounting: { query: () => terms } as never,
+    accounting: partial({ query: () => terms }),
     titleOf: () => "Copies",
     nextNumber: async () => 1,
     isPrinting: () => false,

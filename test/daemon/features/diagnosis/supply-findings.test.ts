@@ -2,6 +2,7 @@
 // printer reports them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { PrinterName } from "../../../../daemon/domain/ids.ts";
 import type { PrinterCondition } from "../../../../daemon/printing/printers/printer-monitor.ts";
 import type { FakeCondition } from "../../../fakes/api-printers.ts";
 import { requestApi, startTestApi } from "../../http/api-fixture.ts";
@@ -13,7 +14,7 @@ async function fetchFindings(condition: FakeCondition, language = "en") {
     box.world.must({
       name: "set-printer",
       by: { kind: "operator", name: "cli" },
-      printer: "hall" as never,
+      printer: "hall" as PrinterName,
       uri: "folder:/paper",
     });
     box.status = { printers: [condition as PrinterCondition] };

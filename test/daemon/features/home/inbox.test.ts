@@ -1,7 +1,7 @@
 // Tests the tasks of the console's home page: who sees which, in what order, and when each leaves.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { UserId } from "../../../../daemon/domain/ids.ts";
+import type { PrinterName, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import type { InboxView, TaskView } from "../../../../daemon/features/home/routes.ts";
 import {
@@ -106,7 +106,7 @@ test("a jam's home page task counts the waiting jobs, and disappears when the ja
   const technician = await signInBrowser(it, "nina", ["technician"]);
   const user = addPerson(it, "lea", "maths");
   const before = it.box.deps.accounting.query({ name: "jobs" }).length;
-  const job = { ...jobOf("j7", buildDocumentFacts(1), "proven", user), queue: "main" as never };
+  const job = { ...jobOf("j7", buildDocumentFacts(1), "proven", user), queue: "main" as QueueName };
   await it.box.deps.accounting.execute({ name: "accept-job", by: byBox, job });
   it.box.conditions.set("hall", { name: "hall", state: "stopped", reasons: ["media-jam-error"] });
   const [jam] = await listTasks(technician, "printer");
@@ -153,7 +153,7 @@ test("with 500 printers down, the home page's lists stay short and its live upda
     it.box.world.must({
       name: "set-printer",
       by: operator,
-      printer: name as never,
+      printer: name as PrinterName,
       uri: `folder:/srv/${name}`,
     });
     it.box.conditions.set(name, { name, state: n === 499 ? "stopped" : "unreachable", reasons: [] });

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
 import { defined } from "../../../../daemon/domain/defined.ts";
-import type { PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
+import type { CommandId, PriceName, PrinterName, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
 import { handlers } from "../../../../daemon/features/jobs/handlers.ts";
@@ -14,6 +14,7 @@ import {
 } from "../../../../daemon/features/terminals/rotating-qr-code.ts";
 import { isOnSite } from "../../../../daemon/http/on-site.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
+import { partial } from "../../../fakes/partial.ts";
 
 const own = [
   { address: "::1", family: "IPv6", internal: true },
@@ -46,14 +47,14 @@ test("releasing a job from outside the site's network requires the code on the p
   world.must({
     name: "set-price",
     by,
-    profile: { name: "default" as never, mono: money(500), color: money(500), sizes: {} },
+    profile: { name: "default" as PriceName, mono: money(500), color: money(500), sizes: {} },
   });
   world.must({ name: "set-printer", by, printer: hall, uri: "folder:/paper", title: "Hall, ground floor" });
   world.must({
     name: "set-queue",
     by,
     makeDefault: true,
-    queue: { name: "main" as never, mode: "pull", printers: [hall] },
+    queue: { name: "main" as QueueName, mode: "pull", printers: [hall] },
   });
   const me = world.must({
     name: "add-user",
@@ -65,16 +66,18 @@ test("releasing a job from outside the site's network requires the code on the p
   });
   const release = async (address: string, code?: string): Promise<unknown> => {
     const { id } = hold("letter", ann);
-    const body = { printer: hall, shown: 1000, ...defined({ code }) };
+    const body = { printer: hall, shown: money(1000), ...defined({ code }) };
     const call = {
       me,
       params: { job: { id } },
       body,
       by: { kind: "user", name: "ann" },
-      id: `c-${id}`,
-      browser: { address },
-    };
-    const answer = await handlers["POST /api/v1/me/jobs/{job}/release"](deps, call as never);
+      id: `c-${id}` as CommandId,
+    } as const;
+    const answer = await handlers["POST /api/v1/me/jobs/{job}/release"](
+      deps,
+      partial({ ...call, browser: partial({ address }) }),
+    );
     return isRefusal(answer) ? answer : "printed";
   };
   const refused = refuse("not-at-printer", { name: "Hall, ground floor" });

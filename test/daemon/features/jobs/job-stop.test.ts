@@ -1,7 +1,7 @@
 // Tests undoable job deletions: the result reported to the administrator is accurate and stays so.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CommandId, PrinterName, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
+import type { CommandId, PriceName, PrinterName, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
 import { deleteSoon, keepJob } from "../../../../daemon/features/jobs/job-stop.ts";
@@ -26,7 +26,7 @@ function setUpHeldJob() {
   world.must({
     name: "set-price",
     by,
-    profile: { name: "default" as never, mono: money(500), color: money(500), sizes: {} },
+    profile: { name: "default" as PriceName, mono: money(500), color: money(500), sizes: {} },
   });
   world.must({ name: "set-printer", by, printer: hall, uri: "folder:/paper" });
   world.must({
@@ -110,7 +110,7 @@ test("deleting a job stored on an unreachable box is decided at once, or refused
   const silent: BoxParts = { ...deps, unreachableBox: () => ({ box: "south" }) };
   const cutOff: BoxParts = {
     ...silent,
-    accounting: { ...deps.accounting, execute: async () => refuse("box-cut-off") as never },
+    accounting: { ...deps.accounting, execute: async () => refuse("box-cut-off") },
   };
   assert.deepEqual(await deleteSoon(cutOff, deletion, 10, "en"), refuse("box-cut-off"));
   assert.deepEqual([isThere(), deps.deletions.has(job)], [true, false]);

@@ -7,7 +7,7 @@ import { simpleParser } from "mailparser";
 import { createTransport } from "nodemailer";
 import type Mail from "nodemailer/lib/mailer/index.js";
 import type { Options as SMTPOptions } from "nodemailer/lib/smtp-transport/index.js";
-import type { ScannerName, UserId } from "../../../../daemon/domain/ids.ts";
+import type { ScanId, ScannerName, UserId } from "../../../../daemon/domain/ids.ts";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
 import { noScanning } from "../../../../daemon/domain/jobs/scan.ts";
 import type { Upload } from "../../../../daemon/features/jobs/listeners/uploads.ts";
@@ -16,6 +16,7 @@ import {
   issueCertificate,
   makeAuthority,
 } from "../../../../daemon/features/network/certificates/authority.ts";
+import type { Scan } from "../../../../daemon/features/scans/scan-store.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
 import type { MailResolver } from "../../../../daemon/runtime/mail/received/dmarc-check.ts";
@@ -31,6 +32,7 @@ import { noScans } from "../../../fakes/api-scans.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { startDovecot } from "../../../fakes/dovecot.ts";
 import { mailboxAt, mailSettings } from "../../../fakes/mail-settings.ts";
+import { partial } from "../../../fakes/partial.ts";
 import { type SmtpServer, startSmtpServer } from "../../../fakes/smtp-server.ts";
 import { attachedPart, mailWith, multipart, textPart } from "../../../fixtures/mails.ts";
 import { needs } from "../../../setup/tools.ts";
@@ -260,7 +262,7 @@ test("a scanner's mails are imported once as scans, and mails that spoof its add
     const text = await readBodyText(document);
     if (isFull) return refuse("spool-full");
     scans.push(`${from} ${name} ${text}`);
-    return { id: "s1" } as never;
+    return partial<Scan>({ id: "s1" as ScanId });
   };
   const deps = { ...fake.deps, scans: { ...noScans, take } };
   const scan = {

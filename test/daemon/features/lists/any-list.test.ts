@@ -7,14 +7,21 @@ import { identifyRows } from "../../../../daemon/features/lists/row-identities.t
 import { planImport } from "../../../../daemon/features/lists/user-import-plan.ts";
 import { tokenHash } from "../../../../daemon/runtime/secrets.ts";
 import { say } from "../../../../daemon/words/index.ts";
+import { answerQueries } from "../../../fakes/partial.ts";
 import { schoolExports, siecleXml, zipped } from "../../../fixtures/school-exports.ts";
 import { readSheetRows } from "../../../fixtures/sheet-rows.ts";
 import { workbook } from "../../../fixtures/workbook.ts";
 
 const nobody = { byLogin: () => undefined, byCard: () => undefined, byCode: () => undefined };
-const emptyState: Readonly<Record<string, unknown>> = { level: 3, "users-after": [] };
 const deps = {
-  accounting: { query: (({ name }: { name: string }) => emptyState[name]) as never },
+  accounting: {
+    query: answerQueries({
+      level: () => 3,
+      "users-after": () => [],
+      "user-by-email": () => undefined,
+      "user-by-login": () => undefined,
+    }),
+  },
   mac: tokenHash,
   zone: "UTC",
   now: Date.UTC(2026, 8, 1),

@@ -133,7 +133,7 @@ test("an import interrupted by a crash is listed after the restart and can be un
     let left = steps;
     const propose = (command: never): Promise<never> =>
       left-- > 0 ? (accounting.execute(command) as Promise<never>) : new Promise(() => undefined);
-    void importer({ execute: propose as never }).run(list(people), by, choices);
+    void importer({ execute: propose }).run(list(people), by, choices);
     const next = importer();
     const started = async (): Promise<string> => {
       for (;;) {

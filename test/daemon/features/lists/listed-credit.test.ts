@@ -5,6 +5,7 @@ import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
 import { choiceToStore, chooseCreditTerms } from "../../../../daemon/features/lists/credit-choice.ts";
 import { toWebhookEvent } from "../../../../daemon/features/integrations/webhooks/events.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import { answerQueries } from "../../../fakes/partial.ts";
 import { type ServedBox, startTestApi } from "../../http/api-fixture.ts";
 import { ask, must } from "../../http/safeguards-fixture.ts";
 
@@ -55,7 +56,7 @@ test("debts can only be imported as carried over, and only free credit takes a f
 });
 
 test("at feature level 2 imports carry balances over, and refuse options that older boxes lack", () => {
-  const deps = { accounting: { query: () => 2 as never }, clock: systemClock, zone: "UTC" };
+  const deps = { accounting: { query: answerQueries({ level: () => 2 }) }, clock: systemClock, zone: "UTC" };
   const refused = { refused: "upgrade-under-way" };
   assert.deepEqual(chooseCreditTerms(deps, { creditAs: "carried-over" }), {});
   assert.partialDeepStrictEqual(chooseCreditTerms(deps, { creditAs: "offered" }), { origin: "offered" });

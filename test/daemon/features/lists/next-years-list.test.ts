@@ -125,7 +125,7 @@ test("an erased person is treated as new by the next import", async () => {
     name: "erase-user",
     by,
     user: id,
-    marks: {} as never,
+    marks: { salt: "", hashes: [] },
     tokens: [],
     sessions: [],
   });

@@ -44,11 +44,11 @@ test("external network interfaces are listed with their addresses", () => {
     cidr: `${address}/24`,
     internal,
     mac: "02:00:00:00:00:01",
-    family: "IPv4",
+    family: "IPv4" as const,
     netmask: "",
   });
   const all = { lo: [one("127.0.0.1", true)], eth0: [one("192.0.2.7"), one("fe80::1")], eth1: [] };
-  assert.deepEqual(listExternalInterfaces(all as never), [
+  assert.deepEqual(listExternalInterfaces(all), [
     { name: "eth0", mac: "02:00:00:00:00:01", addresses: ["192.0.2.7/24"] },
   ]);
 });

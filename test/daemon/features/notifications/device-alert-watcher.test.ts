@@ -6,9 +6,11 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { listAlerts, sumDeviceAlerts } from "../../../../daemon/books/alerts.ts";
 import { BooksFile } from "../../../../daemon/books/ledger-database.ts";
+import type { LedgerReader } from "../../../../daemon/books/ledger-reader.ts";
+import type { Actor } from "../../../../daemon/domain/access/actor.ts";
 import { defined } from "../../../../daemon/domain/defined.ts";
 import type { BoxId, CommandId } from "../../../../daemon/domain/ids.ts";
-import type { AlertRow } from "../../../../daemon/domain/money/ledger.ts";
+import type { AlertRow, Row } from "../../../../daemon/domain/money/ledger.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { AlertWatch, watchAlerts } from "../../../../daemon/features/notifications/device-alert-watcher.ts";
 import { handlers } from "../../../../daemon/features/reports/handlers.ts";
@@ -21,6 +23,7 @@ import {
 import type { BoxParts } from "../../../fakes/api-parts.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { newDirectory, removeDirectory, until } from "../../../e2e/box-process.ts";
+import { partial } from "../../../fakes/partial.ts";
 import { discardingLog } from "../../printing/spool-fixture.ts";
 import { byBox, hall, operator } from "../../state/school.ts";
 import { box } from "../../state/world.ts";
@@ -150,8 +153,8 @@ test("the alert report's totals per printer match the underlying alert lists", a
       params: { report },
       query: { from: "2026-03-09", to: "2026-03-09", ...query },
       language: "en",
-    };
-    const table = await handlers["GET /api/v1/reports/{report}"](deps, call as never);
+    } as const;
+    const table = await handlers["GET /api/v1/reports/{report}"](deps, partial(call));
     assert.ok(!isRefusal(table));
     return table;
   };
@@ -200,12 +203,12 @@ test("the report shows what a box charged while offline beside its hours offline
       id: `job.${n}/0`,
       at,
       box: of,
-      by: byBox,
+      by: byBox as Actor,
       charged: 100 * n,
       impressions: 1,
       impressionsColor: 0,
       sheets: 1,
-    }) as never;
+    }) as Row;
   const books = ledgerOf(fake);
   const inside = start - 1.5 * hourMs;
   books.append([job(1, inside, "box-2"), job(2, inside, box), job(4, start, "box-2")], {
@@ -265,9 +268,9 @@ test("a box keeps monitoring its printers even if checking its own downtime fail
   let looks = 0;
   const deviceAlerts = async () => {
     if (++looks === 1) throw new Error("the ledger is busy");
-    return { devices: [] };
+    return { devices: [], upTo: 0, at: 0 };
   };
-  const books = { deviceAlerts } as never;
+  const books = partial<LedgerReader>({ deviceAlerts });
   const watching = watchAlerts({ ...fake.deps, data, books, log: discardingLog });
   t.after(() => watching.stop().then(() => removeDirectory(data)));
   stands("stopped", "media-jam-error");

@@ -1,7 +1,7 @@
 // Tests that each incident and each message is mailed once, however many boxes see it or could send it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BoxId, UserId } from "../../../../daemon/domain/ids.ts";
+import type { BoxId, JobId, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { sendQueuedMessages } from "../../../../daemon/features/notifications/mail-queue-sender.ts";
@@ -33,7 +33,7 @@ test("an out-of-paper alert is mailed once when it starts and ends, and not agai
   const fake = fakeBox(clock);
   const { world, config, conditions } = fake;
   config.mail = mailSettings(server.port, { anomalies });
-  const deps = { ...fake.deps, settings: { config } as never };
+  const deps = { ...fake.deps, settings: { ...fake.deps.settings, config } };
   const technician = {
     name: "add-user",
     by: operator,
@@ -119,7 +119,7 @@ test("a user who opted in gets a low-credit mail in their language, saying how t
   const reserved = world.must({
     name: "reserve",
     by: asAmelie,
-    job: "j1" as never,
+    job: "j1" as JobId,
     printer: hall,
     settler: box,
   });

@@ -6,6 +6,7 @@ import { once } from "node:events";
 import { createServer, type IncomingHttpHeaders } from "node:http";
 import type { AddressInfo } from "node:net";
 import { type TestContext, test } from "node:test";
+import type { JobId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import { isPushService } from "../../../../daemon/domain/reports/push-address.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
@@ -140,7 +141,7 @@ async function printWithNotices(t: TestContext, notices: NoticeDefaults) {
   const reserved = world.must({
     name: "reserve",
     by: asAmelie,
-    job: "j1" as never,
+    job: "j1" as JobId,
     printer: hall,
     settler: box,
   });
@@ -218,15 +219,10 @@ for (const [sender, names, subjects] of [
     };
     const tried: string[] = [];
     const core = { ...deps, settings: { ...deps.settings, config } };
-    const outcome = await sendPush(
-      core as never,
-      to as never,
-      { title: "", text: "", page: "/" },
-      async (_, headers) => {
-        const { sub } = JSON.parse(bytes(headers["authorization"]?.split(".")[1] ?? "").toString());
-        tried.push(sub);
-        return /local|@ad\./.test(sub) ? 403 : 201;
-      },
-    );
+    const outcome = await sendPush(core, to, { title: "", text: "", page: "/" }, async (_, headers) => {
+      const { sub } = JSON.parse(bytes(headers["authorization"]?.split(".")[1] ?? "").toString());
+      tried.push(sub);
+      return /local|@ad\./.test(sub) ? 403 : 201;
+    });
     assert.deepEqual([outcome, tried], ["sent", subjects]);
   });

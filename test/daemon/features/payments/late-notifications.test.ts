@@ -16,6 +16,7 @@ import { NotificationInbox } from "../../../../daemon/features/payments/notifica
 import type { OnlinePayments } from "../../../../daemon/features/payments/online-payments.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { until } from "../../../cluster/until.ts";
+import { answerQueries, partial } from "../../../fakes/partial.ts";
 import {
   amelie,
   by,
@@ -113,7 +114,7 @@ test("a payment notification is kept when only a stale replica shows it as booke
   await shop.notify(payment, "charge.dispute.funds_withdrawn");
   let old = accounting.query({ name: "payment", id: payment.order as PaymentId, user: amelie });
   const query: Accounting["query"] = (query) =>
-    query.name === "payment" && old ? (old as never) : accounting.query(query);
+    query.name === "payment" && old ? old : accounting.query(query);
   const answers: unknown[] = [];
   const execute: Accounting["execute"] = async (command) => {
     const outcome = await accounting.execute(command);
@@ -271,12 +272,14 @@ test("after a restore, payments and a refund that the backup lacks are booked ag
  */
 function openObserver(shop: Shop, skewMs = 0): { readonly observer: OnlinePayments; link(): Promise<void> } {
   const { accounting } = shop.box.deps;
-  const answers: Readonly<Record<string, unknown>> = {
-    box: { role: "observer" },
-    "payment-contract": accounting.query({ name: "payment-contract", contract }),
-  };
-  const ask = ((query: { name: string }) =>
-    answers[query.name] ?? accounting.query(query as never)) as Accounting["query"];
+  const known = accounting.query({ name: "payment-contract", contract });
+  const ask = answerQueries(
+    {
+      box: () => partial({ role: "observer" }),
+      "payment-contract": (query) => known ?? accounting.query(query),
+    },
+    accounting,
+  );
   const parts = { accounting: { query: ask, execute: () => assert.fail("only voters decide") }, skewMs };
   return {
     observer: shop.open("observer", parts),

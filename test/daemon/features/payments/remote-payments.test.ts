@@ -24,6 +24,7 @@ import { until } from "../../../cluster/until.ts";
 import { fakePaymentBooks } from "../../../fakes/api-books.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { testHttpClient } from "../../../fakes/http-client.ts";
+import { answerQueries, partial } from "../../../fakes/partial.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 const amelie = "u-amelie" as UserId;
@@ -78,12 +79,13 @@ test("a non-voting box holds no payment secrets, and has a voter start and credi
     http: testHttpClient(),
     accounting: {
       execute: () => assert.fail("only the voter decides"),
-      query: ((query: { name: string }) =>
-        query.name === "box"
-          ? { role: "observer" }
-          : query.name === "payment-secrets"
-            ? assert.fail("an observer has no secrets")
-            : accounting.query(query as never)) as typeof accounting.query,
+      query: answerQueries(
+        {
+          box: () => partial({ role: "observer" }),
+          "payment-secrets": () => assert.fail("an observer has no secrets"),
+        },
+        accounting,
+      ),
     },
     secrets,
     books: fakePaymentBooks(voter.world),

@@ -1,11 +1,13 @@
 // Tests that an unknown card is bound to the user who signs in after tapping it, and to no other user.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Accounting } from "../../../../daemon/accounting.ts";
 import type { TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
 import { CardClaims } from "../../../../daemon/features/people/card-conflicts.ts";
 import { CardBinding } from "../../../../daemon/features/people/card-enrolment-at-terminal.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
+import { partial } from "../../../fakes/partial.ts";
 
 const [hall, attic] = ["hall", "attic"] as unknown as [TerminalName, TerminalName];
 const [ann, bob] = ["u-ann", "u-bob"] as unknown as [UserId, UserId];
@@ -19,7 +21,7 @@ function setUp(outcome: object = { id: ann }) {
     proposed.push(command);
     return outcome;
   };
-  const accounting = { execute: propose } as never;
+  const accounting = partial<Accounting>({ execute: propose });
   const binding = new CardBinding({
     accounting,
     secrets: { cardIndex: (number) => `1.${number}` },

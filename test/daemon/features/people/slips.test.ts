@@ -1,6 +1,7 @@
 // Tests first passwords on paper slips and mailed links through the API, with the real sign-in code.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { SourceName, UserId } from "../../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { dayMs, hourMs } from "../../../../daemon/domain/time-units.ts";
 import { describeNamesakes } from "../../../../daemon/features/people/slips/namesakes.ts";
@@ -160,10 +161,10 @@ test("operators and directory users get no password slip, and a password is repl
   for (const login of ["eve", "dora"]) await signInBrowser(site.it, login);
   for (const login of ["bob", "eve"])
     await must(site.boss, `PATCH /users/${login}`, { email: `${login}@school.example` });
-  const dora = world.records.get(keys.user("u-dora" as never))?.value ?? assert.fail();
+  const dora = world.records.get(keys.user("u-dora" as UserId))?.value ?? assert.fail();
   Object.assign(dora, { sources: [{ name: "ldap", id: "1", fields: [], digest: "" }] });
   for (const kind of ["list", "cloud", "scim", "directory"]) {
-    world.records.set(keys.source("ldap" as never), { value: { name: "ldap", kind }, revision: 1 });
+    world.records.set(keys.source("ldap" as SourceName), { value: { name: "ldap", kind }, revision: 1 });
     const preview = await must(site.boss, "POST /slips/preview", { logins: ["dora"], reset: ["dora"] });
     assert.deepEqual(listReasons(preview), kind === "list" ? [] : ["dora has-directory"], kind);
   }

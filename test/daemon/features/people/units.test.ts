@@ -2,6 +2,7 @@
 // a user's record names it, and members can be added and removed in bulk.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { SourceName } from "../../../../daemon/domain/ids.ts";
 import { requestApi, type ServedBox, startFurnishedApi } from "../../http/api-fixture.ts";
 
 const get = async (it: ServedBox, path: string) =>
@@ -78,7 +79,7 @@ test("people join and leave a group in bulk, and an empty one can be deleted", a
 
 test("a group or department that an administrator closes or renames is no longer managed by its directory", async () => {
   await using it = await startFurnishedApi();
-  const unit = { kind: "activity", name: "P-2026", source: "lycee" as never } as const;
+  const unit = { kind: "activity", name: "P-2026", source: "lycee" as SourceName } as const;
   it.box.world.must({ name: "set-unit", by: { kind: "box", name: "test" }, unit });
   const sourceAfter = async (body: object): Promise<unknown> =>
     (await requestApi(it.socket, "PUT", "/api/v1/activities/P-2026", { body })).json.source;

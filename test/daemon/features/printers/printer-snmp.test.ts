@@ -2,6 +2,7 @@
 // passwords.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { PrinterName } from "../../../../daemon/domain/ids.ts";
 import { runQuoinInProcess } from "../../cli/quoin.ts";
 import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 
@@ -74,11 +75,11 @@ test("restoring a removed printer at the same address brings back its SNMP user 
   const evidence = { perCopy: true, countsBlankBacks: false, calibratedAt: 7 };
   it.box.world.must({
     name: "report-printer",
-    by: { kind: "box", name: "b" as never },
-    printer: "annex" as never,
+    by: { kind: "box", name: "b" },
+    printer: "annex" as PrinterName,
     evidence,
-  } as never);
-  const known = () => it.box.deps.accounting.query({ name: "printer", printer: "annex" as never });
+  });
+  const known = () => it.box.deps.accounting.query({ name: "printer", printer: "annex" as PrinterName });
   const before = known();
   const { json } = await requestApi(it.socket, "DELETE", annex);
   assert.doesNotMatch(JSON.stringify(json), /quoin/);

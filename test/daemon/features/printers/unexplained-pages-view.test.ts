@@ -2,6 +2,8 @@
 // pages of known jobs are not.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { CopierName, PriceName, PrinterName } from "../../../../daemon/domain/ids.ts";
+import type { Row } from "../../../../daemon/domain/money/ledger.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
@@ -11,10 +13,20 @@ const dayMs = 24 * 60 * 60_000;
 test("twenty pages that bypassed the box are reported, separately from a known job", async () => {
   await using it = await startTestApi((box) => {
     const { world, deps } = box;
-    const profile = { name: "default" as never, mono: money(500), color: money(2_000), sizes: {} };
+    const profile = { name: "default" as PriceName, mono: money(500), color: money(2_000), sizes: {} };
     world.must({ name: "set-price", by, profile });
-    world.must({ name: "set-printer", by, printer: "hall" as never, uri: "ipp://Hall.example/ipp/print" });
-    world.must({ name: "set-printer", by, printer: "mute" as never, uri: "ipp://mute.example/ipp/print" });
+    world.must({
+      name: "set-printer",
+      by,
+      printer: "hall" as PrinterName,
+      uri: "ipp://Hall.example/ipp/print",
+    });
+    world.must({
+      name: "set-printer",
+      by,
+      printer: "mute" as PrinterName,
+      uri: "ipp://mute.example/ipp/print",
+    });
     const now = deps.clock.now();
     const row = {
       kind: "job",
@@ -24,7 +36,7 @@ test("twenty pages that bypassed the box are reported, separately from a known j
       impressionsColor: 1,
       sheets: 3,
     };
-    world.rows.push(row as never);
+    world.rows.push(row as Row);
     const stretches = [{ since: now - dayMs, until: now - dayMs + 60_000, pages: 23, color: 5 }];
     box.counted.set("hall.example", { stretches });
   });
@@ -51,7 +63,12 @@ test("twenty pages that bypassed the box are reported, separately from a known j
 test("repeated requests for unexplained pages read the ledger only once", async () => {
   let read = 0;
   await using it = await startTestApi(({ world, deps, counted }) => {
-    world.must({ name: "set-printer", by, printer: "hall" as never, uri: "ipp://hall.example/ipp/print" });
+    world.must({
+      name: "set-printer",
+      by,
+      printer: "hall" as PrinterName,
+      uri: "ipp://hall.example/ipp/print",
+    });
     const now = deps.clock.now();
     counted.set("hall.example", {
       stretches: [{ since: now - dayMs, until: now - dayMs + 60_000, pages: 20, color: 0 }],
@@ -74,11 +91,16 @@ test("repeated requests for unexplained pages read the ledger only once", async 
 
 test("copies on a copier at a printer's address are not reported as that printer's unexplained pages", async () => {
   await using it = await startTestApi(({ world, deps, counted }) => {
-    world.must({ name: "set-printer", by, printer: "hall" as never, uri: "ipp://hall.example/ipp/print" });
+    world.must({
+      name: "set-printer",
+      by,
+      printer: "hall" as PrinterName,
+      uri: "ipp://hall.example/ipp/print",
+    });
     world.must({
       name: "set-copier",
       by,
-      copier: { name: "glass" as never, address: "Hall.example", interface: "counters" },
+      copier: { name: "glass" as CopierName, address: "Hall.example", interface: "counters" },
     });
     const at = deps.clock.now() - dayMs;
     world.rows.push({
@@ -89,7 +111,7 @@ test("copies on a copier at a printer's address are not reported as that printer
       impressions: 7,
       impressionsColor: 0,
       sheets: 7,
-    } as never);
+    } as Row);
     counted.set("hall.example", { stretches: [{ since: at, until: at + 60_000, pages: 27, color: 0 }] });
   });
   assert.equal(

@@ -186,7 +186,7 @@ test("a box with a stale replica erases nobody, since it could miss an open paym
   const user = accounting.query({ name: "user", id: zoe });
   assert.ok(user);
   const lagging: Pick<typeof accounting, "query" | "execute"> = {
-    query: (query) => (query.name === "user" ? (user as never) : accounting.query(query)),
+    query: (query) => (query.name === "user" ? user : accounting.query(query)),
     execute: (command) => accounting.execute(command),
   };
   const refused = await eraseUser(lagging, { user, by, formerLogins: [], salt: "box", now: 0 });

@@ -1,7 +1,7 @@
 // Tests that a user's data export includes their copies, scans, budgets and approvals.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { JobRow } from "../../../../daemon/domain/money/ledger.ts";
+import type { JobRow, Row } from "../../../../daemon/domain/money/ledger.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import { maxExportedRows } from "../../../../daemon/domain/people/personal-data-retention.ts";
 import type { User } from "../../../../daemon/domain/people/user.ts";
@@ -74,7 +74,7 @@ test("a personal data export includes copies, scans, budgets and approvals, but 
   assert.deepEqual(JSON.parse(json).scans[0].name, "Contract <1>.pdf");
 
   assert.doesNotMatch(file, /is left out/);
-  const rows = Array<JobRow>(maxExportedRows).fill({ kind: "alert", at } as never);
+  const rows = Array<Row>(maxExportedRows).fill({ kind: "alert", at } as Row);
   const long = render({ ...data, rows });
   assert.match(long, /What happened before .* is left out/);
 });

@@ -1,9 +1,12 @@
 // Tests which batches of vouchers leave the state.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { BoxAccounting } from "../../../../daemon/accounting.ts";
 import { dayMs } from "../../../../daemon/domain/time-units.ts";
 import type { Voucher, VoucherBatch } from "../../../../daemon/domain/money/voucher.ts";
 import { removeSpentVouchers } from "../../../../daemon/features/privacy/spent-vouchers.ts";
+import type { Prefix, Records } from "../../../../daemon/state/keys.ts";
+import { partial } from "../../../fakes/partial.ts";
 
 const now = 1_000 * dayMs;
 const longAgo = now - 366 * dayMs;
@@ -27,12 +30,17 @@ test("a voucher batch is deleted a year after its last voucher was usable, unles
     "/q/voucher-batch/": all.map(([id, [batch]]) => ({ id, madeAt: 0, ...batch })),
     "/q/voucher/": all.flatMap(([batch, [, ...cards]]) => cards.map((card) => ({ batch, ...card }))),
   };
-  const accounting = {
-    walk: (prefix: string) => records[prefix],
-    trim: async (prefix: string, isStale: (record: object) => boolean) => {
-      records[prefix] = records[prefix]?.filter((record) => !isStale(record)) ?? [];
+  const recordsOf = <P extends Prefix>(prefix: P) => (records[prefix] ?? []) as Records[P][];
+  const accounting = partial<BoxAccounting>({
+    async *walk(prefix) {
+      yield* recordsOf(prefix);
     },
-  } as never;
+    trim: async (prefix, isStale) => {
+      const stale = new Set<unknown>(recordsOf(prefix).filter((record) => isStale(record, "", 1)));
+      records[prefix] = records[prefix]?.filter((record) => !stale.has(record)) ?? [];
+      return stale.size;
+    },
+  });
   await removeSpentVouchers({ accounting, clock: { now: () => now, sleep: async () => {} } });
   const kept = Object.keys(batches).slice(4);
   assert.deepEqual(

@@ -3,24 +3,27 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { movements } from "../../../../daemon/domain/money/movement.ts";
+import { noSums } from "../../../../daemon/domain/reports/report.ts";
 import { transactionsTable } from "../../../../daemon/features/reports/money-tables.ts";
 
 test("each source of credit has its own label in reports, in both languages", () => {
   const ways = Object.values(movements).map(
     ({ kind, account }) => `${kind} ${account === "till" ? "till.hall" : account}`,
   );
-  const lines = ways.map((key) => ({ key, jobs: 1, charged: 100 }));
+  const lines = ways.map((key) => ({ ...noSums, key, jobs: 1, charged: 100 }));
   for (const language of ["fr", "en"] as const) {
     const parts = {
       name: "transactions",
       language,
       currency: "EUR",
       period: { from: "2026-01-01", to: "2026-01-31" },
-    };
-    const { rows } = transactionsTable(
-      parts as never,
-      { lines, total: { jobs: 8, charged: 800 }, upTo: 1 } as never,
-    );
+    } as const;
+    const { rows } = transactionsTable(parts, {
+      lines,
+      total: { ...noSums, jobs: 8, charged: 800 },
+      unknown: noSums,
+      upTo: 1,
+    });
     const names = rows.map(({ name }) => name);
     assert.equal(new Set(names).size, ways.length, names.join(", "));
     for (const name of names) assert.doesNotMatch(name, /till\.|payouts|adjustment/);

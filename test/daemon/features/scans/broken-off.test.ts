@@ -6,7 +6,7 @@ import { BlockList } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { ScannerName, UserId } from "../../../../daemon/domain/ids.ts";
+import type { BoxId, ScannerName, UserId } from "../../../../daemon/domain/ids.ts";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
 import { noScanning } from "../../../../daemon/domain/jobs/scan.ts";
 import { EsclScanner } from "../../../../daemon/features/scans/escl-client.ts";
@@ -54,7 +54,7 @@ test("a scan whose final disk write fails frees its reserved space", async () =>
     abort: async () => void dropped++,
   };
   const scans = new Scans({
-    box: "here" as never,
+    box: "here" as BoxId,
     log,
     clock: new ManualClock(),
     zone: "UTC",

@@ -1,20 +1,27 @@
 // Tests that a folder in Nextcloud stays with the account in which its owner chose it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { defaultScanPreferences } from "../../../../daemon/domain/jobs/scan-preferences.ts";
 import { buildTrialFile, CloudFolders } from "../../../../daemon/features/scans/cloud-folders.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import { answerQueries } from "../../../fakes/partial.ts";
 import { amelie } from "./scan-fixture.ts";
 
 test("a sign-in to another Nextcloud account does not redirect a person's scans", async () => {
   const address = "https://cloud.example";
   const requested: string[] = [];
   for (const account of ["amelie", "hugo"]) {
-    const answers = {
-      clouds: { nextcloud: { address, account, login: account, secret: "sealed" } },
-      "scan-preferences": { cloud: { kind: "nextcloud", account: "amelie", path: "Scans" } },
-    };
+    const query = answerQueries({
+      clouds: () => ({
+        nextcloud: { kind: "nextcloud", address, account, login: account, secret: "sealed", since: 0 },
+      }),
+      "scan-preferences": () => ({
+        ...defaultScanPreferences,
+        cloud: { kind: "nextcloud", account: "amelie", path: "Scans" },
+      }),
+    });
     await new CloudFolders({
-      accounting: { query: ({ name }: { name: keyof typeof answers }) => answers[name] } as never,
+      accounting: { query },
       secrets: { unseal: (text) => text },
       http: {
         open: async (url) => {

@@ -8,7 +8,7 @@ import type { TestContext } from "node:test";
 import type { Rights } from "../../../../daemon/domain/limits/access-right.ts";
 import type { Copier } from "../../../../daemon/domain/printers/copier.ts";
 import type { Membership } from "../../../../daemon/domain/people/group-nesting.ts";
-import type { ScannerName, TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
+import type { BoxId, ScannerName, TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
 import { noScanning, type Scanning } from "../../../../daemon/domain/jobs/scan.ts";
 import { ScanStore } from "../../../../daemon/features/scans/scan-store.ts";
@@ -22,6 +22,7 @@ import type { Mail } from "../../../../daemon/runtime/mail/smtp.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { TerminalSessionLog } from "../../../../daemon/terminals/terminal-session-log.ts";
 import { DeadlineError } from "../../../runner/deadline.ts";
+import { buildDocumentFacts } from "../../state/school.ts";
 
 export const amelie = "u-amelie" as UserId;
 export const hugo = "u-hugo" as UserId;
@@ -103,7 +104,7 @@ export async function createScanFixture(
                 ? { ...people.get(id), homeFolder: made.homeFolders.get(id) }
                 : undefined;
     const scans = new Scans({
-      box: "here" as never,
+      box: "here" as BoxId,
       store,
       visits,
       clock,
@@ -119,7 +120,7 @@ export async function createScanFixture(
         if (made.isCountStuck) await once(signal, "abort");
         signal.throwIfAborted();
         if (format === "image/tiff" && made.isTiffDamaged) return refuse("document-damaged");
-        return { pages: [{ color: false, size: "A4" }], copies: 1 } as never;
+        return buildDocumentFacts(1);
       },
       recognizer: undefined,
       printingIdle: async () => undefined,

@@ -4,8 +4,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
 import type { Scanner } from "../../../../daemon/domain/jobs/scan.ts";
+import type { ReceivedMail } from "../../../../daemon/runtime/mail/received/received-mail.ts";
 import { takeMailedScans } from "../../../../daemon/features/scans/mail-scans.ts";
 import type { BoxParts } from "../../../fakes/api-parts.ts";
+import { partial } from "../../../fakes/partial.ts";
 import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 
 test("a stored password is never sent to a different file server", async () => {
@@ -30,7 +32,10 @@ test("if one scan in a mail does not fit, none is kept, so that the mail can be 
     remove: async (id: string) => void there.delete(id),
   };
   const deps = { scans, log: { warn: () => undefined } } as unknown as BoxParts;
-  const mail = { documents: ["a", "b"].map((title) => ({ title, content: Buffer.from(title) })) } as never;
+  const mail = partial<ReceivedMail>({
+    unread: [],
+    documents: ["a", "b"].map((title) => partial({ title, content: Buffer.from(title) })),
+  });
   assert.equal(await takeMailedScans(deps, mail, { name: "copier" } as Scanner), "later");
   assert.deepEqual([...there], []);
   isFull = false;

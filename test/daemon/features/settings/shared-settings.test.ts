@@ -5,6 +5,7 @@ import { money } from "../../../../daemon/domain/money/money.ts";
 import { handlers } from "../../../../daemon/features/settings/handlers.ts";
 import type { SettingsView } from "../../../../daemon/features/settings/routes/settings.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
+import { partial } from "../../../fakes/partial.ts";
 import { box } from "../../state/world.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
@@ -12,9 +13,12 @@ const by = { kind: "operator", name: "cli" } as const;
 test("a non-voting box shows the cluster's notification settings but refuses to change them", async () => {
   const { deps, world } = fakeBox();
   const shown = async () => {
-    const { settings } = (await handlers["GET /api/v1/settings"](deps, {
-      language: "en",
-    } as never)) as SettingsView;
+    const { settings } = (await handlers["GET /api/v1/settings"](
+      deps,
+      partial({
+        language: "en",
+      }),
+    )) as SettingsView;
     const of = (name: string) => settings.find((setting) => setting.name === name);
     return [of("messages.printed"), of("messages.lowCreditHundredths")].map((setting) => [
       setting?.value,
@@ -35,8 +39,8 @@ test("a non-voting box shows the cluster's notification settings but refuses to 
     ["confirm", "cluster"],
     ["200", "cluster"],
   ]);
-  const call = { body: { values: { "messages.printed": "none" } }, by, language: "en" };
-  const refused = await handlers["PATCH /api/v1/settings"].handle(deps, call as never);
+  const call = { body: { values: { "messages.printed": "none" } }, by, language: "en" } as const;
+  const refused = await handlers["PATCH /api/v1/settings"].handle(deps, partial(call));
   assert.deepEqual("errors" in refused && refused.errors, [
     { field: "messages.printed", detail: "Change this on a main box." },
   ]);

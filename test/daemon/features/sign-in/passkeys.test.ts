@@ -128,7 +128,7 @@ test("a passkey challenge works on any box of the cluster, but only once", async
   const first = answer();
   assert.equal(await new SecondFactors(deps).check(user, first, from), undefined);
   assert.equal((await new SecondFactors(deps).check(user, first, from))?.refused, "passkey-refused");
-  const accounting = { ...deps.accounting, execute: async () => refuse("box-observes") as never };
+  const accounting = { ...deps.accounting, execute: async () => refuse("box-observes") };
   const observer = new SecondFactors({ ...deps, accounting });
   const second = answer();
   assert.equal(await observer.check(user, second, from), undefined);

@@ -9,7 +9,9 @@ import type { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
 import { openBooks } from "../../../../daemon/books/index.ts";
+import type { CommandId, TillName, UserId } from "../../../../daemon/domain/ids.ts";
 import type { Row } from "../../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
 import { buildYearArchive } from "../../../../daemon/features/credit/yearly-ledger-archive.ts";
 import { closeEndedTillPeriods } from "../../../../daemon/features/tills/period-closing.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
@@ -170,7 +172,7 @@ test("a year's archive can be verified without Quoin, and fails if a row was cha
   world.must({
     name: "claim-box",
     by,
-    user: "u-marie" as never,
+    user: "u-marie" as UserId,
     login: "marie",
     displayName: "Marie",
     password: "-",
@@ -178,7 +180,7 @@ test("a year's archive can be verified without Quoin, and fails if a row was cha
   const ann = world.must({
     name: "add-user",
     by,
-    user: "u-ann" as never,
+    user: "u-ann" as UserId,
     login: "ann",
     displayName: "Ann",
     limited: true,
@@ -186,18 +188,18 @@ test("a year's archive can be verified without Quoin, and fails if a row was cha
   world.must({
     name: "set-till",
     by,
-    till: { name: "desk" as never, box: deps.box, mostADay: 10_000_000 as never, zone: "Europe/Paris" },
+    till: { name: "desk" as TillName, box: deps.box, mostADay: money(10_000_000), zone: "Europe/Paris" },
   });
-  world.must({ name: "open-till", by, id: "o" as never, till: "desk" as never, float: 0 as never });
+  world.must({ name: "open-till", by, id: "o" as CommandId, till: "desk" as TillName, float: money(0) });
   for (let day = 0; day < 40; day++) {
     world.now = clock.now();
-    const till = { name: "desk", form: day % 3 ? "cash" : "cheque" } as never;
+    const till = { name: "desk" as TillName, form: day % 3 ? "cash" : "cheque" } as const;
     world.must({
       name: "top-up",
       by,
-      id: `p${day}` as never,
+      id: `p${day}` as CommandId,
       user: ann.id,
-      amount: 50_000 as never,
+      amount: money(50_000),
       reason: "Desk",
       till,
     });

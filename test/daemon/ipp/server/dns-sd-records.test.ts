@@ -29,8 +29,8 @@ const offer = (
 ) =>
   getQueueOffer({ name, printers: ["hall"], mode: "pull", leastStrength, tell: "auto" } as unknown as Queue, {
     reads,
-    query: ((query: { name: string }) =>
-      query.name === "printer" ? ({ name: "hall", capabilities } as unknown as Printer) : undefined) as never,
+    query: (query: { name: string }) =>
+      query.name === "printer" ? ({ name: "hall", capabilities } as unknown as Printer) : undefined,
   });
 
 test("DNS-SD records have the keys for AirPrint and Mopria, and ask for a password over TLS", () => {

@@ -2,7 +2,7 @@
 // the document.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
+import type { PrinterName, ReservationId, UserId } from "../../../../daemon/domain/ids.ts";
 import type { Job } from "../../../../daemon/domain/jobs/job.ts";
 import { createCoverSheets } from "../../../../daemon/printing/jobs/cover-sheet.ts";
 import { createDelivery } from "../../../../daemon/printing/jobs/delivery.ts";
@@ -85,7 +85,7 @@ function setUp() {
       .deliver(
         buildPrintOrder(1, { reference: "r" }),
         job,
-        { id: "r" as never, printer },
+        { id: "r" as ReservationId, printer },
         createRecordingWatcher(),
       )
       .catch(() => undefined);

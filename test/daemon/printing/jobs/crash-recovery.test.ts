@@ -5,7 +5,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
-import type { CommandId, PrinterName, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
+import type { CommandId, PriceName, PrinterName, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { Recovery } from "../../../../daemon/printing/jobs/crash-recovery.ts";
@@ -24,7 +24,7 @@ test("a job with a damaged delivery record is neither charged nor resent, and is
   const clock = new ManualClock();
   const { deps, world, hold } = fakeBox(clock);
   const { accounting } = deps;
-  const price = { name: "default" as never, mono: money(500), color: money(2000), sizes: {} };
+  const price = { name: "default" as PriceName, mono: money(500), color: money(2000), sizes: {} };
   world.must({ name: "set-price", by: operator, profile: price });
   world.must({ name: "set-printer", by: operator, printer: hall, uri: "folder:/paper" });
   const queue = { name: main, mode: "pull", printers: [hall], leastStrength: "named", tell: "auto" } as const;

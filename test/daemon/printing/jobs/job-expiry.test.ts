@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import type { JobId } from "../../../../daemon/domain/ids.ts";
+import type { JobId, ReservationId } from "../../../../daemon/domain/ids.ts";
 import type { Job } from "../../../../daemon/domain/jobs/job.ts";
 import { HoldTimes } from "../../../../daemon/printing/jobs/held-time-counter.ts";
 import {
@@ -54,8 +54,8 @@ test("only held jobs expire, oldest first", () => {
   const young = aged(23);
   const old = aged(25);
   const older = aged(30);
-  const printing = aged(40, { state: "processing", reservation: "r" as never });
-  const waitingForRecovery = aged(40, { reservation: "r" as never });
+  const printing = aged(40, { state: "processing", reservation: "r" as ReservationId });
+  const waitingForRecovery = aged(40, { reservation: "r" as ReservationId });
   assert.deepEqual(findOverdueJobs([young, old, printing, older, waitingForRecovery], 24 * hour, waited), [
     older,
     old,

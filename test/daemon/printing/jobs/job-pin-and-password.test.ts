@@ -1,6 +1,6 @@
 // Tests locked jobs. A password-protected document is replaced by an unlocked copy, and the password is not
 // kept. A job that is locked with a PIN stays unlocked only for the session in which the PIN was entered.
-import type { BoxId, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
+import type { BoxId, PrinterName, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
@@ -41,11 +41,11 @@ async function lockedJob(t: TestContext) {
   const { accounting } = deps;
   const accept = (job: Job) =>
     accounting.execute({ name: "accept-job", by: ann, job }).then(() => intake.markRecorded(job.id));
-  world.must({ name: "set-printer", by: ann, printer: "hall" as never, uri: "ipp://192.0.2.9" });
+  world.must({ name: "set-printer", by: ann, printer: "hall" as PrinterName, uri: "ipp://192.0.2.9" });
   world.must({
     name: "set-queue",
     by: ann,
-    queue: { name: "hall" as QueueName, mode: "pull", printers: ["hall" as never] },
+    queue: { name: "hall" as QueueName, mode: "pull", printers: ["hall" as PrinterName] },
     makeDefault: true,
   });
   const job = (await intake.submit(

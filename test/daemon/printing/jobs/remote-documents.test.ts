@@ -54,7 +54,7 @@ async function setUp(
     box: "box-2" as BoxId,
     peers,
     spool,
-    accounting: { query: () => undefined } as never,
+    accounting: { query: () => undefined },
     seen: () => undefined,
     clock: { ...systemClock, sleep: async () => undefined },
     log: createLog({ level: "info", sink: { write: (line) => void log.push(line) } }),

@@ -6,8 +6,10 @@ import { createIntake, type LeftoverState } from "../../../../daemon/printing/jo
 import type { RemoteDocuments } from "../../../../daemon/printing/jobs/remote-documents.ts";
 import { findHighestJobNumber, recoverSpool } from "../../../../daemon/printing/jobs/spool-recovery.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
+import type { OutboxRow } from "../../../../daemon/state/keys.ts";
 import { until } from "../../../cluster/until.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
+import { answerQueries, partial } from "../../../fakes/partial.ts";
 import {
   buildSpoolJob,
   createTempDirectory,
@@ -16,6 +18,8 @@ import {
   putDocument,
   randomDocument,
 } from "../spool-fixture.ts";
+
+type SpoolRecoveryDeps = Parameters<typeof recoverSpool>[0];
 
 test("a spool file of unknown status is kept until the cluster is reachable, and then recovered", async (t) => {
   const data = await createTempDirectory(t);
@@ -34,18 +38,18 @@ test("a spool file of unknown status is kept until the cluster is reachable, and
     accepted: ({ id }) => void accepted.push(id),
   });
   let leftoverState: LeftoverState = "unsure";
-  const parts = {
+  const parts: SpoolRecoveryDeps = {
     data,
     box,
     clock,
     log: discardingLog,
     voters: () => ["box-2"],
-    accounting: {
-      query: ({ name }: { name: string }) => (name === "reservations" ? [] : undefined),
+    accounting: partial({
+      query: answerQueries({ reservations: () => [], job: () => undefined }),
       rows: () => [],
-    } as never,
+    }),
     books: { findJob: () => undefined, highestNumber: () => 0 },
-    shutdown: { add: (_: string, stop: () => void) => t.after(stop) } as never,
+    shutdown: partial({ add: (_: string, stop: () => void) => t.after(stop) }),
   };
   const documents = { fetchJobState: async () => leftoverState } as unknown as RemoteDocuments;
   const isUnsure = await recoverSpool(parts, { spool, intake, documents });
@@ -58,13 +62,13 @@ test("a spool file of unknown status is kept until the cluster is reachable, and
 
 test("a job number in a pending ledger row counts for the box that issued it, not the one that ended the job", () => {
   const rows = [
-    { row: { kind: "job", number: 7, spoolBox: "box-1", box: "box-2" } },
-    { row: { kind: "job", number: 90, spoolBox: "box-2", box: "box-1" } },
-  ];
-  const parts = {
-    box: "box-1",
-    accounting: { query: () => [], rows: () => rows },
-    books: { highestNumber: () => 3 },
-  };
-  assert.equal(findHighestJobNumber(parts as never), 7);
+    { kind: "job", number: 7, spoolBox: "box-1", box: "box-2" },
+    { kind: "job", number: 90, spoolBox: "box-2", box: "box-1" },
+  ] as OutboxRow[];
+  const parts = partial<SpoolRecoveryDeps>({
+    box: "box-1" as BoxId,
+    accounting: partial({ query: () => [], rows: () => rows.map((row) => partial({ row })) }),
+    books: partial({ highestNumber: () => 3 }),
+  });
+  assert.equal(findHighestJobNumber(parts), 7);
 });

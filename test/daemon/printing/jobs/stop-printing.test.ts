@@ -2,7 +2,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
-import type { BoxId, CommandId, PrinterName, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
+import type {
+  BoxId,
+  CommandId,
+  PriceName,
+  PrinterName,
+  QueueName,
+  UserId,
+} from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
 import type { DocumentPeers } from "../../../../daemon/printing/jobs/remote-documents.ts";
@@ -31,7 +38,7 @@ async function startStuckJob({ out = 0 } = {}) {
   world.must({
     name: "set-price",
     by,
-    profile: { name: "default" as never, mono: money(500), color: money(2000), sizes: {} },
+    profile: { name: "default" as PriceName, mono: money(500), color: money(2000), sizes: {} },
   });
   world.must({ name: "set-printer", by, printer: hall, uri: "folder:/paper" });
   world.must({
@@ -93,10 +100,9 @@ test("stopping a print charges the printed pages, refunds the rest and reports b
 
 test("if nothing was printed, a stopped job is held again and a deleted one is removed", async () => {
   const stopped = await startStuckJob();
-  assert.match(
-    stoppedSentence("en", (await new Stops(stopped.parts).stop({ job: stopped.job.id, by })) as never, "EUR"),
-    /still waiting/,
-  );
+  const result = await new Stops(stopped.parts).stop({ job: stopped.job.id, by });
+  assert.ok(!isRefusal(result));
+  assert.match(stoppedSentence("en", result, "EUR"), /still waiting/);
   assert.equal(stopped.accounting.query({ name: "job", id: stopped.job.id })?.state, "pending-held");
   assert.deepEqual(
     await new Stops(stopped.parts).stop({ job: stopped.job.id, by }),

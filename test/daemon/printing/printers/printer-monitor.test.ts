@@ -4,7 +4,14 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
-import type { JobId, PrinterName, QueueName, ReservationId, UserId } from "../../../../daemon/domain/ids.ts";
+import type {
+  JobId,
+  PriceName,
+  PrinterName,
+  QueueName,
+  ReservationId,
+  UserId,
+} from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import type { Quote } from "../../../../daemon/domain/jobs/price.ts";
 import { countingOf, type Printer } from "../../../../daemon/domain/printers/printing.ts";
@@ -57,7 +64,7 @@ async function setUp(
   world.must({
     name: "set-price",
     by: operator,
-    profile: { name: "default" as never, mono: money(500), color: money(500), sizes: {} },
+    profile: { name: "default" as PriceName, mono: money(500), color: money(500), sizes: {} },
   });
   world.must({ name: "set-printer", by: operator, printer: hall, uri });
   const queue = { name: main, mode: "pull", printers: [hall], leastStrength: "named", tell: "auto" } as const;

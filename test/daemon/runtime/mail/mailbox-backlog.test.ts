@@ -13,22 +13,27 @@ function mailboxWith(mails: string[], handle: FetchedMailHandler) {
   const clock = new ManualClock();
   const backlog = new MailboxBacklog(clock);
   const flags = new Map<string, readonly string[]>();
-  const client = {
+  const client: Parameters<typeof backlog.readRound>[0] = {
     mailbox: false,
     usable: true,
     search: async () => [...mails.keys()].filter((uid) => !flags.has(String(uid))),
-    fetchOne: async (uid: string) => {
+    fetchOne: async (uid) => {
       const mail = mails[Number(uid)] ?? "";
       client.usable = mail !== "breaking";
       if (mail === "refused" || mail === "breaking") throw new Error(mail);
-      return { size: mail === "huge" ? 60_000_000 : mail.length, source: Buffer.from(mail) };
+      return {
+        seq: Number(uid),
+        uid: Number(uid),
+        size: mail === "huge" ? 60_000_000 : mail.length,
+        source: Buffer.from(mail),
+      };
     },
-    messageFlagsAdd: async (uid: string, added: string[]) => flags.set(uid, added),
+    messageFlagsAdd: async (uid, added) => Boolean(flags.set(String(uid), added)),
   };
   /** Runs one round, and lets the time pass for which it waits. */
   const readRound = async (): Promise<number> => {
     let hasEnded = false;
-    const round = backlog.readRound(client as never, "documents", handle).finally(() => (hasEnded = true));
+    const round = backlog.readRound(client, "documents", handle).finally(() => (hasEnded = true));
     round.catch(() => undefined);
     for (await yieldToEventLoop(); !hasEnded; await yieldToEventLoop()) clock.advance(250);
     return round;

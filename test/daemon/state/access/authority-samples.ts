@@ -2,6 +2,7 @@
 // send it. This is written down separately from the command definitions, so that tests can compare the two.
 import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
 import type {
+  AccountId,
   BoxId,
   CommandId,
   ContractName,
@@ -9,10 +10,15 @@ import type {
   JobId,
   OrderId,
   PaymentId,
+  PriceName,
+  PrinterName,
   ProviderName,
+  ReservationId,
+  RowId,
   TerminalName,
   UserId,
 } from "../../../../daemon/domain/ids.ts";
+import type { JobDocument } from "../../../../daemon/domain/jobs/job.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import { noAmounts } from "../../../../daemon/domain/money/till.ts";
 import type { CommandName } from "../../../../daemon/state/commands.ts";
@@ -39,7 +45,7 @@ const letters = { kind: "department", name: "letters" } as const;
 
 export const otherBox = "box-2" as BoxId;
 export const ann = "u-ann" as UserId;
-const reservation = "j1.box-2.1.1" as never;
+const reservation = "j1.box-2.1.1" as ReservationId;
 const person = { user: amelie };
 const contract = "cards" as ContractName;
 const payment = "QN1" as PaymentId;
@@ -259,12 +265,12 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   "begin-nightly-backup": ["nobody there", { box: otherBox }],
   "end-nightly-backup": ["nobody there", { box: otherBox, folder: "/mnt/nas" }],
   "record-backup": ["nobody there", { boxes: [{ box: otherBox, held: 3, safe: 2 }] }],
-  "set-notices": ["nobody there", { notices: {} as never }],
-  "choose-notice": ["the person", { ...person, event: "credit-low" as never }],
+  "set-notices": ["nobody there", { notices: { events: {}, lowCredit: money(0) } }],
+  "choose-notice": ["the person", { ...person, event: "credit-low" }],
   "tell-refusal": ["the box", { ...person, title: "t", refusal: { refused: "spool-full" } }],
   "record-refusal": [
     "the box",
-    { job: "j1" as never, printer: "hall" as never, refusal: { refused: "account-closed" } },
+    { job: "j1" as JobId, printer: "hall" as PrinterName, refusal: { refused: "account-closed" } },
   ],
   "request-print-approval": ["the box", { job: "j1" as JobId, printer: hall, candidates: [] }],
   "answer-print-approval": ["the person", { ...person, job: "j1" as JobId, number: 1, approves: true }],
@@ -277,8 +283,8 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   "explain-till-shortage": ["an administrator", { till: desk.name, line: 1, reason: "Wrong change" }],
   "close-till-periods": ["the box", { till: desk.name }],
   "report-unclaimed": ["the box", { till: desk.name, unclaimed: { at: 1, coins: 1 } }],
-  "hand-out-receipt": ["the box", { till: desk.name, payment: "c-first/0" as never }],
-  "take-back": ["an administrator", { till: desk.name, payment: "c-first/0" as never }],
+  "hand-out-receipt": ["the box", { till: desk.name, payment: "c-first/0" as RowId }],
+  "take-back": ["an administrator", { till: desk.name, payment: "c-first/0" as RowId }],
   "pay-out-cash": ["an administrator", { till: desk.name, ...person, amount: money(100), reason: "left" }],
   "set-vat": ["an administrator", { vat: { due: "payment", permille: 200 } }],
   "correct-books": ["an administrator", { corrections: [] }],
@@ -305,11 +311,11 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   adjust: ["an administrator", { ...person, amount: money(100), reason: "error" }],
   "move-charge": [
     "an administrator",
-    { ...person, reservation: "r" as never, purse: "credit", reason: "private" },
+    { ...person, reservation: "r" as ReservationId, purse: "credit", reason: "private" },
   ],
   refund: [
     "an administrator",
-    { ...person, reservation: "r" as never, amount: money(100), reason: "a stain" },
+    { ...person, reservation: "r" as ReservationId, amount: money(100), reason: "a stain" },
   ],
   "set-payment-contract": ["an administrator", { contract: { name: contract, provider: "stripe" } }],
   "remove-payment-contract": ["an administrator", { contract }],
@@ -346,7 +352,7 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   ],
   "decide-refund": [
     "an administrator",
-    { ...person, reservation: "r" as never, amount: money(100), reason: "yes" },
+    { ...person, reservation: "r" as ReservationId, amount: money(100), reason: "yes" },
   ],
   "pay-out": ["an administrator", { ...paid, reason: "transfer 12" }],
   "book-held-payment": ["an administrator", { payment: "attic.1", reason: "paid at attic" }],
@@ -362,7 +368,7 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
     { queue: { name: pages, mode: "pull", printers: [hall] }, makeDefault: true },
   ],
   "remove-queue": ["an administrator", { queue: pages }],
-  "set-price": ["an administrator", { profile: { name: "default" as never, mono: money(1), sizes: {} } }],
+  "set-price": ["an administrator", { profile: { name: "default" as PriceName, mono: money(1), sizes: {} } }],
   "set-lease": ["an administrator", { device: hall, terms: { starts: "2026-01-01", ends: "2030-12-31" } }],
   "remove-lease": ["an administrator", { device: hall }],
   "set-lease-invoice": [
@@ -370,7 +376,7 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
     { device: hall, invoice: { from: "2026-01-01", to: "2026-03-31" } },
   ],
   "remove-lease-invoice": ["an administrator", { device: hall, invoice: "2026-01-01_2026-03-31" }],
-  "remove-price": ["an administrator", { price: "default" as never, usedBy: [] }],
+  "remove-price": ["an administrator", { price: "default" as PriceName, usedBy: [] }],
   "set-terminal": ["the box", { terminal: { name: "t" as TerminalName, printers: [hall] } }],
   "clear-overrun": ["an administrator", { job: "j1" as JobId }],
   "set-reader-profile": ["an administrator", { profile: "office", form: {} }],
@@ -380,7 +386,7 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   "accept-job": ["the box", { job: { ...jobOf("j2", buildDocumentFacts(1)), spoolBox: otherBox } }],
   "describe-document": [
     "the box",
-    { job: "j1" as JobId, document: jobOf("j1", buildDocumentFacts(1)).document as never },
+    { job: "j1" as JobId, document: jobOf("j1", buildDocumentFacts(1)).document as JobDocument },
   ],
   "change-job": ["the box", { job: "j1" as JobId, ticket: plainTicket }],
   "claim-job": ["the box", { job: "j1" as JobId, sender: jobOf("j1", buildDocumentFacts(1)).sender }],
@@ -412,8 +418,8 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   settle: ["the box", { reservation, evidence: printedEvidence(1) }],
   "settle-late-pages": ["the box", { reservation: unknownReservation, evidence: printedEvidence(1) }],
   void: ["the box", { reservation, job: "j1" as JobId, reason: "none" }],
-  "grant-allowance": ["the box", { box: otherBox, account: `user.${amelie}` as never, wanted: money(1) }],
-  "recall-allowance": ["the box", { box, account: `user.${amelie}` as never }],
+  "grant-allowance": ["the box", { box: otherBox, account: `user.${amelie}` as AccountId, wanted: money(1) }],
+  "recall-allowance": ["the box", { box, account: `user.${amelie}` as AccountId }],
   drain: ["the box", { box: otherBox, entries: [] }],
   "declare-dead": ["the box", { box: otherBox, epoch: 1, reason: "copied", reservations: [], accounts: [] }],
 };

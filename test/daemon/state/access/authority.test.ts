@@ -3,7 +3,14 @@
 // with a user's browser session, or never.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type BoxId, type CommandId, type UserId, userAccount } from "../../../../daemon/domain/ids.ts";
+import {
+  type BoxId,
+  type CommandId,
+  type ReservationId,
+  userAccount,
+  type UserId,
+} from "../../../../daemon/domain/ids.ts";
+import type { Settlement } from "../../../../daemon/domain/jobs/final-charge.ts";
 import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import { dailyTakingsLimit } from "../../../../daemon/domain/boxes/observer-takings-limit.ts";
@@ -219,25 +226,30 @@ test("a negative amount in a forged offline journal creates no money and is repo
   const less = money(-1_000_000);
   chain.pay("c-1", less);
   chain.giveBack(less);
-  const forged = {
+  const forged: Partial<Settlement> = {
     evidence: printedEvidence(3),
     lines: [],
     charges: [{ account: userAccount(amelie), amount: less }],
-  } as never;
+  };
   const command = {
     name: "settle",
     by: byBox,
     reservation: reservation.id,
     evidence: printedEvidence(3),
   } as const;
-  chain.write({ kind: "settled", command, settlement: forged, of: { job: reservation.job, by: byBox } });
-  const [hold] = reservation.holds;
-  const holds = [{ ...hold, amount: less }] as never;
+  chain.write({
+    kind: "settled",
+    command,
+    settlement: forged as Settlement,
+    of: { job: reservation.job, by: byBox },
+  });
+  const [hold = assert.fail()] = reservation.holds;
+  const holds = [{ ...hold, amount: less }];
   chain.write({
     kind: "reserved",
-    command: {} as never,
-    reservation: { ...reservation, id: "other" as never, holds },
-    instead: "none" as never,
+    command: {} as Command<"reserve">,
+    reservation: { ...reservation, id: "other" as ReservationId, holds },
+    instead: "none" as ReservationId,
   });
   assert.equal((chain.drain() as DrainPosition).drained, 5, "none holds up what is behind it");
   assert.deepEqual(account(), before);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { defined } from "../../../../daemon/domain/defined.ts";
-import type { CommandId, JobId, PriceName, UserId } from "../../../../daemon/domain/ids.ts";
+import type { CommandId, JobId, PriceName, TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import type { Refusal } from "../../../../daemon/domain/refusal.ts";
 import { type Role, type RoleScope, roles, type User } from "../../../../daemon/domain/people/user.ts";
@@ -234,7 +234,7 @@ test("a site's operators can change only that site's printers", () => {
     }),
     "no-such-thing",
   );
-  const terminal = { name: "desk" as never, printers: [hall] };
+  const terminal = { name: "desk" as TerminalName, printers: [hall] };
   assert.equal(
     refusal(world, { name: "set-terminal", by: asOperator("theo"), terminal }),
     "account-authorization-failed",

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Account, availableCredit } from "../../../../daemon/domain/money/account.ts";
-import { type BoxId, type JobId, userAccount } from "../../../../daemon/domain/ids.ts";
+import { type BoxId, type CommandId, type JobId, userAccount } from "../../../../daemon/domain/ids.ts";
 import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import {
@@ -122,7 +122,7 @@ test("credit set aside for a box cannot be spent elsewhere or taken by a correct
   const less = world.execute({
     name: "adjust",
     by: operator,
-    id: "c-9" as never,
+    id: "c-9" as CommandId,
     user: amelie,
     amount: money(-1),
     reason: "r",

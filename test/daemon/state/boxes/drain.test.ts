@@ -9,16 +9,19 @@ import {
   type BoxId,
   type CommandId,
   type JobId,
+  type PriceName,
   reservationId,
   userAccount,
+  type UserId,
 } from "../../../../daemon/domain/ids.ts";
 import { isMoneyRow, type JobRow, type MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
+import { money, type Money } from "../../../../daemon/domain/money/money.ts";
 import { type Allowance, outstandingAllowance } from "../../../../daemon/domain/boxes/offline-allowance.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import type { ReservationAnswer } from "../../../../daemon/domain/jobs/reservation.ts";
+import type { Reservation, ReservationAnswer } from "../../../../daemon/domain/jobs/reservation.ts";
 import type { Lock } from "../../../../daemon/domain/access/sign-in-lockout.ts";
-import type { JournalFact } from "../../../../daemon/state/journal.ts";
+import type { PlainAct } from "../../../../daemon/state/decide/command-table.ts";
+import type { JournaledCommand, JournalFact } from "../../../../daemon/state/journal.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { JournalBuilder } from "./journal-builder.ts";
 import {
@@ -85,7 +88,7 @@ test("an offline print is charged as the box decided, from the credit set aside 
   world.must({
     name: "set-price",
     by: operator,
-    profile: { name: "default" as never, mono: money(9999), sizes: {} },
+    profile: { name: "default" as PriceName, mono: money(9999), sizes: {} },
   });
   assert.deepEqual(chain.drain(), { epoch: 1, drained: 2, head: "box-2-2" });
   assert.equal(account(world).balance, 48_500);
@@ -119,7 +122,7 @@ test("an offline print uses the group, VAT rate and month of the time when it wa
     world.must({
       name: "set-price",
       by: operator,
-      profile: { name: "default" as never, groups: { staff: permille }, vat },
+      profile: { name: "default" as PriceName, groups: { staff: permille }, vat },
     });
   price(500, 200);
   world.must({ name: "change-user", by: operator, user: amelie, change: { groups: ["staff"] } });
@@ -141,15 +144,16 @@ test("offline journal entries that arrive twice, late or with gaps are booked on
   chain.pay("c-1", 2_000);
   chain.giveBack(500);
   const [first, second, third, fourth] = chain.entries;
+  assert.ok(first && second && third && fourth);
   assert.deepEqual(
-    chain.drain([first, third] as never),
+    chain.drain([first, third]),
     { epoch: 1, drained: 1, head: "box-2-1" },
     "one between was lost",
   );
-  chain.drain([first, second] as never);
-  chain.drain([second, third] as never);
-  chain.drain([first, second] as never);
-  chain.drain([third, fourth] as never);
+  chain.drain([first, second]);
+  chain.drain([second, third]);
+  chain.drain([first, second]);
+  chain.drain([third, fourth]);
   chain.drain();
   assert.deepEqual(
     moneyRows(world).map(({ kind, legs }) => [kind, legs[0]?.amount]),
@@ -282,7 +286,7 @@ test("a journaled charge that the cluster had already booked is not booked again
     printer: hall,
     settler: cutOffBox,
   }) as ReservationAnswer;
-  const reservation = world.get(keys.reservation(made.id)) as never;
+  const reservation = world.get(keys.reservation(made.id)) as Reservation;
   chain.settle(reservation);
   const fact = chain.entries[0]?.fact as Extract<JournalFact, { kind: "settled" }>;
   world.must(fact.command);
@@ -307,7 +311,7 @@ test("a job printed offline is charged even if it was deleted elsewhere meanwhil
 
 test("an offline top-up for a removed user goes to the suspense account", () => {
   const { world, chain } = setUpCutOffBox();
-  chain.pay("c-1", 2_000, { user: "u-nobody" as never });
+  chain.pay("c-1", 2_000, { user: "u-nobody" as UserId });
   chain.drain();
   assert.deepEqual(
     moneyRows(world)[0]?.legs.map((leg) => [leg.account, leg.amount]),
@@ -389,7 +393,8 @@ test("offline credit lost in a restore is covered from the user's current balanc
 
 test("offline actions that involve no money are replayed as far as still possible", () => {
   const { world, chain } = setUpCutOffBox();
-  const act = (command: unknown): void => void chain.write({ kind: "act", command: command as never });
+  const act = (command: unknown): void =>
+    void chain.write({ kind: "act", command: command as JournaledCommand<PlainAct> });
   act({ name: "accept-job", by: byBox, job: { ...jobOf("j2", buildDocumentFacts(1)), spoolBox: cutOffBox } });
   act({ name: "change-job", by: asAmelie, job: "j2", title: "changed" });
   act({ name: "change-job", by: asAmelie, job: "gone", title: "changed" });
@@ -435,14 +440,14 @@ test("sign-in attempts replayed from an offline box do not clear newer failed at
 test("a journal entry from a newer version blocks the replay until this box is upgraded", () => {
   const { chain } = setUpCutOffBox();
   chain.pay("c-1", 2_000);
-  chain.write({ kind: "of-the-future" } as never);
+  chain.write({ kind: "of-the-future" as string } as JournalFact);
   chain.pay("c-2", 2_000);
   assert.deepEqual(chain.drain(), { epoch: 1, drained: 1, head: "box-2-1" });
 });
 
 test("a journal entry that cannot be booked is reported and does not block later ones", () => {
   const { world, chain } = setUpCutOffBox();
-  chain.write({ kind: "returned", account: creditAccount, amount: 0.5 } as never);
+  chain.write({ kind: "returned", account: creditAccount, amount: 0.5 as Money });
   chain.pay("c-2", 2_000);
   assert.deepEqual(chain.drain(), { epoch: 1, drained: 2, head: "box-2-2" });
   assert.equal(account(world).balance, 52_000);

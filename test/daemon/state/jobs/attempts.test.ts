@@ -1,6 +1,7 @@
 // Tests that each refused or stopped print writes one ledger row, which includes how much credit was missing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { JobId, PrinterName } from "../../../../daemon/domain/ids.ts";
 import type { AttemptRow } from "../../../../daemon/domain/money/ledger.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
@@ -25,7 +26,7 @@ const jobBound = jobOf("j1", buildDocumentFacts(2), "bound");
 const refused = {
   name: "record-refusal",
   by: asAmelie,
-  job: "j1" as never,
+  job: "j1" as JobId,
   printer: hall,
   refusal: lacksCredit,
 } as const;
@@ -41,7 +42,7 @@ test("a refused release is logged once with the missing amount, even if retried 
   world.now += 60 * 60_000;
   world.must(refused);
   assert.equal(attempts(world).length, 2);
-  world.must({ name: "cancel-job", by: operator, job: "j1" as never, reason: "a double" });
+  world.must({ name: "cancel-job", by: operator, job: "j1" as JobId, reason: "a double" });
   // A box that was cut off reports a refusal late, after the job has ended.
   world.now += 60 * 60_000;
   world.must(refused);
@@ -51,7 +52,7 @@ test("a refused release is logged once with the missing amount, even if retried 
 
 test("the row for a refused print names no user, and none is written for an unknown printer", () => {
   const world = acceptTestJob(createSchool(money(0)));
-  world.must({ ...refused, printer: "hal" as never });
+  world.must({ ...refused, printer: "hal" as PrinterName });
   assert.equal(attempts(world).length, 0);
   world.must(refused);
   assert.deepEqual(attempts(world)[0]?.by, { kind: "user", name: "" });
@@ -98,7 +99,7 @@ test("a jam before the first page is logged with who stopped it, and the job is 
   const reserved = world.must({
     name: "reserve",
     by: asAmelie,
-    job: "j1" as never,
+    job: "j1" as JobId,
     printer: hall,
     settler: box,
   });
@@ -151,14 +152,14 @@ test("failed attempts are not logged while a box is at feature level 1", () => {
     title: "Essay",
     refusal: refuse("queue-closed", { name: pages }),
   });
-  world.must({ name: "cancel-job", by: operator, job: "j1" as never, reason: "a double" });
+  world.must({ name: "cancel-job", by: operator, job: "j1" as JobId, reason: "a double" });
   assert.deepEqual([attempts(world), world.get(`/q/message/${amelie}`)], [[], undefined]);
 });
 
 test("a user whose job an administrator deletes is told why, regardless of their preferences", () => {
   const world = acceptTestJob(createSchool());
   world.must({ name: "choose-notice", by: asAmelie, user: amelie, event: "expired", notice: "none" });
-  world.must({ name: "cancel-job", by: operator, job: "j1" as never, reason: "sent twice" });
+  world.must({ name: "cancel-job", by: operator, job: "j1" as JobId, reason: "sent twice" });
   const [message] = world.get(`/q/message/${amelie}`) as { title: string; facts: object }[];
   assert.deepEqual([message?.title, message?.facts], ["title of j1", { reason: "sent twice" }]);
 });

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type CountedPrint, maxCountedPerCommand } from "../../../../daemon/domain/jobs/counted-print.ts";
-import { userAccount } from "../../../../daemon/domain/ids.ts";
+import { type JobId, type PrinterName, userAccount } from "../../../../daemon/domain/ids.ts";
 import type { JobRow } from "../../../../daemon/domain/money/ledger.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
@@ -15,7 +15,7 @@ test("a print imported from a log is recorded once on its own date, priced but n
   const world = createSchool();
   const before = JSON.stringify(world.get(keys.account(userAccount(amelie))));
   const print: CountedPrint = {
-    job: "log-1" as never,
+    job: "log-1" as JobId,
     number: 12,
     at: world.now - 7 * day,
     named: "amelie",
@@ -27,7 +27,7 @@ test("a print imported from a log is recorded once on its own date, priced but n
     name: "count-prints",
     by: operator,
     printer: hall,
-    prints: [print, { ...print, job: "log-2" as never, twoSided: true }],
+    prints: [print, { ...print, job: "log-2" as JobId, twoSided: true }],
   } as const;
   assert.deepEqual(world.must(command), { counted: 2, impressions: 6 });
   assert.deepEqual(world.must(command), { counted: 0, impressions: 0 });
@@ -55,7 +55,7 @@ test("a print imported from a log is recorded once on its own date, priced but n
 test("importing too many logged prints at once, or for an unknown printer, is refused", () => {
   const world = createSchool();
   const print: CountedPrint = {
-    job: "log-1" as never,
+    job: "log-1" as JobId,
     number: 1,
     at: world.now,
     named: "",
@@ -66,7 +66,12 @@ test("importing too many logged prints at once, or for an unknown printer, is re
   assert.ok(isRefusal(world.execute({ name: "count-prints", by: operator, printer: hall, prints })));
   assert.ok(
     isRefusal(
-      world.execute({ name: "count-prints", by: operator, printer: "nowhere" as never, prints: [print] }),
+      world.execute({
+        name: "count-prints",
+        by: operator,
+        printer: "nowhere" as PrinterName,
+        prints: [print],
+      }),
     ),
   );
 });

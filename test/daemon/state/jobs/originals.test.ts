@@ -3,9 +3,11 @@
 // print options are lost if it is converted, and files that print more pages than the box counted.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Quote } from "../../../../daemon/domain/jobs/price.ts";
 import { recordOverrun } from "../../../../daemon/state/decide/jobs/driver-passthrough.ts";
 import { answerQuery } from "../../../../daemon/state/queries.ts";
 import { View } from "../../../../daemon/state/transaction-view.ts";
+import { partial } from "../../../fakes/partial.ts";
 import { readerOf } from "../stored-world.ts";
 import {
   type DocumentFacts,
@@ -14,7 +16,7 @@ import {
   plainTicket,
   type Ticket,
 } from "../../../../daemon/domain/jobs/document.ts";
-import type { JobId, PrinterName } from "../../../../daemon/domain/ids.ts";
+import type { JobId, PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
 import type { Job } from "../../../../daemon/domain/jobs/job.ts";
 import type { Evidence } from "../../../../daemon/domain/jobs/page-count-evidence.ts";
 import type { Capabilities } from "../../../../daemon/domain/printers/printer-capabilities.ts";
@@ -209,8 +211,12 @@ test("a user's loss of driver pass-through persists however many other users los
   const stamp = { at: world.now + 1, box, order: 0 };
   const view = new View((key) => world.records.get(key) ?? { value: undefined, revision: 0 }, stamp);
   for (let n = 0; n < 1_000; n++) {
-    const reservation = { job: `job-${n}`, printer: hall, quote: { impressions: 1 } };
-    recordOverrun(view, reservation as never, `user-${n}` as never, 9);
+    const reservation = {
+      job: `job-${n}` as JobId,
+      printer: hall,
+      quote: partial<Quote>({ impressions: 1 }),
+    };
+    recordOverrun(view, partial(reservation), `user-${n}` as UserId, 9);
   }
   world.apply(view.writes);
   assert.deepEqual([listOverruns(world).length, listOverruns(world).at(-1)?.user], [1_001, amelie]);

@@ -6,6 +6,7 @@ import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
 import {
   type CommandId,
   type JobId,
+  type PriceName,
   type ReservationId,
   userAccount,
 } from "../../../../daemon/domain/ids.ts";
@@ -204,7 +205,7 @@ test("a price that changes before the user confirms is shown again with the new 
   world.must({
     name: "set-price",
     by: operator,
-    profile: { name: "default" as never, mono: money(700), color: money(2000), sizes: {} },
+    profile: { name: "default" as PriceName, mono: money(700), color: money(2000), sizes: {} },
   });
   assert.deepEqual(reserve(world, "j1", 1500), { refused: "price-changed", with: { total: 2100 } });
 });
@@ -215,7 +216,7 @@ test("what was reserved is charged at the price it was reserved at", () => {
   world.must({
     name: "set-price",
     by: operator,
-    profile: { name: "default" as never, mono: money(9000), color: money(9000), sizes: {} },
+    profile: { name: "default" as PriceName, mono: money(9000), color: money(9000), sizes: {} },
   });
   assert.equal(
     world.must({ name: "settle", by: byBox, reservation: id, evidence: printedEvidence(3) }).charged,

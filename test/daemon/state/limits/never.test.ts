@@ -34,7 +34,7 @@ type Change = Omit<Command<"set-right">, "name" | "by" | "group">;
 const codeOf = (outcome: object): string => (isRefusal(outcome) ? outcome.refused : "done");
 const setRight = (world: World, group: string, change: Change): string =>
   codeOf(world.execute({ name: "set-right", by, group, ...change }));
-const rightsOf = (world: World): Rights => readAllRights(world as never);
+const rightsOf = (world: World): Rights => readAllRights(world.reader);
 
 /** Amélie is in 6A, which is in Sixièmes, and in the art club, which may do everything. */
 function createClass(): World {

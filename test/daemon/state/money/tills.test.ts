@@ -1,12 +1,14 @@
 // Tests the cash desk: money moving through a till, its receipts, counts and closings.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Actor } from "../../../../daemon/domain/access/actor.ts";
 import {
   type BoxId,
   type CommandId,
+  type RowId,
   takeBackCommandId,
-  type UserId,
   userAccount,
+  type UserId,
 } from "../../../../daemon/domain/ids.ts";
 import { isPosted, type MoneyRow, type TillRow } from "../../../../daemon/domain/money/ledger.ts";
 import { currencyUnit, type Money, money } from "../../../../daemon/domain/money/money.ts";
@@ -46,7 +48,7 @@ function createWithOpenTill(): World {
   return world;
 }
 
-const pay = (world: World, amount: number, form: "cash" | "cheque" | "card" = "cash", by = marie) =>
+const pay = (world: World, amount: number, form: "cash" | "cheque" | "card" = "cash", by: Actor = marie) =>
   world.execute({
     name: "top-up",
     by,
@@ -73,7 +75,7 @@ test("a till books a whole day: float, payments, a reversal, a deposit and a cou
   assert.deepEqual(pay(world, 10), { balance: euros(10), receipt: "desk-1" });
   assert.deepEqual(pay(world, 20, "cheque"), { balance: euros(30), receipt: "desk-2" });
   assert.deepEqual(pay(world, 5, "card"), { balance: euros(35), receipt: "desk-3" });
-  const payment = lines(world).at(-3)?.id ?? ("" as never);
+  const payment = lines(world).at(-3)?.id ?? ("" as RowId);
   const back = { name: "take-back", by: marie, id: takeBackCommandId(payment), till, payment } as const;
   assert.deepEqual(world.execute(back), { balance: euros(25), receipt: "desk-4" });
   assert.deepEqual(world.execute(back), { balance: euros(25), receipt: "desk-4" }, "once");
@@ -100,7 +102,7 @@ test("a till books a whole day: float, payments, a reversal, a deposit and a cou
 test("an API key with cashier scope can do no more at a colleague's till than a cashier", () => {
   const world = createWithOpenTill();
   world.must({ name: "add-api-key", by: operator, key: { name: "desk", hash: "h", scopes: ["cashier"] } });
-  assert.partialDeepStrictEqual(pay(world, 10, "cash", { kind: "operator", name: "key:desk" } as never), {
+  assert.partialDeepStrictEqual(pay(world, 10, "cash", { kind: "operator", name: "key:desk" }), {
     refused: "till-open",
   });
 });
@@ -108,14 +110,14 @@ test("an API key with cashier scope can do no more at a colleague's till than a 
 test("only the cashier who opened a till can use it, and later reversals need an administrator's reason", () => {
   const world = createWithOpenTill();
   pay(world, 10);
-  assert.deepEqual(pay(world, 10, "cash", { kind: "operator", name: "paul" } as never), {
+  assert.deepEqual(pay(world, 10, "cash", { kind: "operator", name: "paul" }), {
     refused: "till-open",
     with: { name: till, by: "marie" },
   });
   world.must({ name: "close-till", by: marie, id: id(), till, counted: cash(60), left: euros(50) });
   assert.deepEqual(pay(world, 10), { refused: "till-closed", with: { name: till } });
   world.must({ name: "open-till", by: marie, id: id(), till, float: euros(50) });
-  const payment = lines(world).find(({ till: line }) => line?.act === "paid")?.id ?? ("" as never);
+  const payment = lines(world).find(({ till: line }) => line?.act === "paid")?.id ?? ("" as RowId);
   const back = { name: "take-back", id: takeBackCommandId(payment), till, payment } as const;
   assert.deepEqual(world.execute({ ...back, by: marie }), { refused: "receipt-counted" });
   assert.equal((world.execute({ ...back, by: operator }) as { refused: string }).refused, "bad-input");
@@ -129,7 +131,7 @@ test("a till cannot reverse or pay out spent credit, or pay out more than it hol
   const world = createWithOpenTill();
   pay(world, 10);
   world.must({ name: "adjust", by: operator, id: id(), user: amelie, amount: euros(-8), reason: "prints" });
-  const payment = lines(world).at(-1)?.id ?? ("" as never);
+  const payment = lines(world).at(-1)?.id ?? ("" as RowId);
   const refused = world.execute({
     name: "take-back",
     by: marie,

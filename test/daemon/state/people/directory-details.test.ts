@@ -1,6 +1,7 @@
 // Tests what the state keeps of a directory: ends that are lifted, unusual logins, long runs, and where its secrets go.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Accounting } from "../../../../daemon/accounting.ts";
 import type { SourceName, UserId } from "../../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { minuteMs } from "../../../../daemon/domain/time-units.ts";
@@ -10,6 +11,7 @@ import { createLog } from "../../../../daemon/runtime/log.ts";
 import type { Command } from "../../../../daemon/state/commands.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
+import { partial } from "../../../fakes/partial.ts";
 import { createSchool, operator as by } from "../school.ts";
 import { box, type World } from "../world.ts";
 
@@ -61,7 +63,7 @@ test("a long directory sync is taken over only when its heartbeat stops", async 
   const run = world.must({ name: "begin-run", by, source, run: 1, box, full: true });
   const clock = new ManualClock();
   const log = createLog({ level: "error", sink: { write: () => undefined } });
-  const accounting = { execute: async (command: Command) => world.execute(command) } as never;
+  const accounting = partial<Accounting>({ execute: async (command) => world.execute(command) });
   const work = Promise.withResolvers<void>();
   const kept = keepRunAlive({ accounting, clock, log }, run, work.promise);
   const beginAfter = (minutes: number): string => {

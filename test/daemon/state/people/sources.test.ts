@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Account } from "../../../../daemon/domain/money/account.ts";
-import type { SourceName, UserId } from "../../../../daemon/domain/ids.ts";
+import type { AccountId, SourceName, UserId } from "../../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import {
   type BrowserSession,
@@ -120,7 +120,7 @@ test("an account closes only when it leaves all its directories, and returns wit
   world.must({ name: "close-user", by, user: user.id, jobs: [], reason: "left" });
   const back = sync(world, sciences, "1", "amelie");
   assert.deepEqual([back.user.id, back.user.closed, back.user.leavingSince], [user.id, false, undefined]);
-  assert.equal((world.get(keys.account(`user.${user.id}` as never)) as Account).balance, 50_000);
+  assert.equal((world.get(keys.account(`user.${user.id}` as AccountId)) as Account).balance, 50_000);
   assertNoBreaches(world);
 });
 

@@ -7,6 +7,7 @@ import { money } from "../../../../daemon/domain/money/money.ts";
 import type { Rule } from "../../../../daemon/domain/limits/print-rule.ts";
 import type { Printer, Queue } from "../../../../daemon/domain/printers/printing.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import type { Command } from "../../../../daemon/state/commands.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { answerQuery } from "../../../../daemon/state/queries.ts";
 import type { StateReader } from "../../../../daemon/state/reader.ts";
@@ -35,7 +36,7 @@ function addPrinters(world: World, job: JobId, changes: readonly Partial<Printer
       ...change,
       printer: nameOf(n),
       uri: `folder:/paper/${n}`,
-    } as never);
+    } as Command<"set-printer">);
   for (const [n, { capabilities = colorCapabilities }] of changes.entries())
     world.must({
       name: "report-printer",

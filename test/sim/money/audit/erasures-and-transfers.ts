@@ -2,7 +2,7 @@
 // of credit between users respects the credit that is set aside for boxes to spend offline. The transfer
 // first takes that credit back from connected boxes, and never gives away credit that a cut-off box still
 // holds.
-import type { UserId } from "../../../../daemon/domain/ids.ts";
+import type { JobId, UserId } from "../../../../daemon/domain/ids.ts";
 import type { MoneyRow } from "../../../../daemon/domain/money/ledger.ts";
 import {
   type Answer,
@@ -85,7 +85,7 @@ export class ErasureAndTransferCheck implements Check {
    * Checks a charge that exceeded the user's credit. That must not happen for a print paid from credit that
    * was set aside for a box. The exception is when a reversed payment took that money away from the user.
    */
-  #checkUncovered({ id, user, job = "" as never }: MoneyRow): void {
+  #checkUncovered({ id, user, job = "" as JobId }: MoneyRow): void {
     const lentAt = this.#records.lastRestBefore(this.#records.windows.get(job)?.start ?? 0);
     if ((this.#reversedAt.get(user) ?? -1) >= lentAt) return;
     const rule = (this.#transferredAt.get(user) ?? -1) >= lentAt ? "erasures-and-transfers" : "books";

@@ -185,11 +185,10 @@ test("adding one user by SCIM reads no more records in a large source than in a 
   const path = `/Groups/${await site.addGroup("All")}`;
   const scan = world.scan.bind(world);
   let reads = 0;
-  world.scan = ((...range: Parameters<typeof scan>) => {
-    const found = [...scan(...range)];
-    reads += found.length;
-    return found;
-  }) as never;
+  world.scan = (prefix, options) => {
+    reads += [...scan(prefix, options)].length;
+    return scan(prefix, options);
+  };
   const pushOne = async (n: number): Promise<number> => {
     reads = 0;
     for (const name of ["userName", "externalId", 'emails[type eq "work"].value'])

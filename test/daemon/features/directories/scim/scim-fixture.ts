@@ -57,7 +57,7 @@ export async function startScim(scim: object = {}) {
     person: (typed: string) => deps.accounting.query({ name: "user-by-name", typed }),
     storedKeys: () =>
       [...it.box.world.records.keys()].filter(
-        (key) => key.startsWith("/q/scim-") && it.box.world.get(key as never) !== undefined,
+        (key) => key.startsWith("/q/scim-") && it.box.world.get(key) !== undefined,
       ),
   };
 }

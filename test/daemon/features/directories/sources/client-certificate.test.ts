@@ -2,9 +2,13 @@
 import assert from "node:assert/strict";
 import { X509Certificate } from "node:crypto";
 import { test } from "node:test";
+import type { Core } from "../../../../../daemon/core.ts";
+import type { SourceName } from "../../../../../daemon/domain/ids.ts";
 import { dayMs } from "../../../../../daemon/domain/time-units.ts";
 import { checkUserSources } from "../../../../../daemon/features/diagnosis/findings/people.ts";
+import type { Answer } from "../../../../../daemon/state/queries.ts";
 import { createSelfSigned } from "../../../../fakes/clouds/self-signed.ts";
+import { answerQueries, partial } from "../../../../fakes/partial.ts";
 import { needs } from "../../../../setup/tools.ts";
 
 test("an LDAP client certificate gives a notice 30 days before expiry, and an urgent one from 7 days", {
@@ -13,12 +17,21 @@ test("an LDAP client certificate gives a notice 30 days before expiry, and an ur
   const { cert } = createSelfSigned("ec", ["reader"]);
   const end = new X509Certificate(cert).validToDate.getTime();
   const findAt = (daysLeft: number, paused = false): string[] => {
-    const sources = [{ name: "school", kind: "directory", paused, options: { clientCertificate: cert } }];
-    const accounting = { query: ({ name }: { name: string }) => (name === "sources" ? sources : undefined) };
-    const core = { accounting, clock: { now: () => end - daysLeft * dayMs }, zone: "UTC" };
-    return [...checkUserSources(core as never, "en")].map(
-      ({ level, code, subject }) => `${level} ${code} ${subject}`,
-    );
+    const sources = [
+      {
+        name: "school" as SourceName,
+        order: 0,
+        kind: "directory",
+        paused,
+        options: { clientCertificate: cert },
+      } as Answer<"sources">[number],
+    ];
+    const core = partial<Core>({
+      accounting: partial({ query: answerQueries({ sources: () => sources, run: () => undefined }) }),
+      clock: partial({ now: () => end - daysLeft * dayMs }),
+      zone: "UTC",
+    });
+    return [...checkUserSources(core, "en")].map(({ level, code, subject }) => `${level} ${code} ${subject}`);
   };
   const [advice, urgent] = ["advice", "needs"].map((level) => [`${level} source-certificate-ends school`]);
   assert.deepEqual(

@@ -53,7 +53,7 @@ async function setUp(t: TestContext) {
     const named: string[] = [];
     await syncPerson(
       deps,
-      { by, source, run: 1, terms: {} as never, report: ({ why, what }) => named.push(`${why} ${what}`) },
+      { by, source, run: 1, terms: {}, report: ({ why, what }) => named.push(`${why} ${what}`) },
       { person: buildPerson(login, more), digest: "1", isNew: true },
     );
     return named;

@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { ErasedPeople, hashUserIdentifiers } from "../../../../../daemon/books/index.ts";
+import type { LedgerReader } from "../../../../../daemon/books/index.ts";
 import type { Actor } from "../../../../../daemon/domain/access/actor.ts";
 import type { BoxId, SourceName, UserId } from "../../../../../daemon/domain/ids.ts";
 import type { User } from "../../../../../daemon/domain/people/user.ts";
@@ -147,7 +148,7 @@ test("an API key for managing people cannot export an administrator's data or an
     data,
     clock,
     box: "box",
-    reading: { query: async () => [row] } as never,
+    reading: { query: (async () => [row]) as LedgerReader["query"] },
     upkeep: { runNow: async () => undefined },
     scansOf: async () => [],
     pushedAbout: () => [],

@@ -6,8 +6,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { defined } from "../../../../../daemon/domain/defined.ts";
-import type { BoxId, SourceName } from "../../../../../daemon/domain/ids.ts";
+import type { BoxId, CommandId, SourceName, UserId } from "../../../../../daemon/domain/ids.ts";
 import type { Actor } from "../../../../../daemon/domain/money/ledger.ts";
+import { money } from "../../../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import type { SourceRun } from "../../../../../daemon/domain/people/user-source.ts";
 import { isSourceProblem } from "../../../../../daemon/features/directories/sources/source-problem.ts";
@@ -115,7 +116,7 @@ test("a synced list sets credit and PIN only once, whatever later versions say",
   const { read, named, accounting, given } = await setUp(t);
   const listed = (credit: string): string => `login;solde;pin\namelie;${credit};0420\npaul;-3,00;12`;
   const balance = (): number | undefined =>
-    accounting.query({ name: "user-credit", user: named("amelie")?.id ?? ("" as never) })?.balance;
+    accounting.query({ name: "user-credit", user: named("amelie")?.id ?? ("" as UserId) })?.balance;
   const first = await read(listed("12,50 €"));
   assert.deepEqual([first.counts?.added, first.counts?.refused, balance(), given], [2, 2, 125_000, ["0420"]]);
   await read(listed("99,00"));
@@ -169,9 +170,9 @@ test("if half the users vanish from a source, closing them needs confirmation an
   await accounting.execute({
     name: "top-up",
     by,
-    id: "t-1" as never,
+    id: "t-1" as CommandId,
     user: gone.id,
-    amount: 50_000 as never,
+    amount: money(50_000),
     reason: "cash",
   });
   const half = await read(rows(0, 100));

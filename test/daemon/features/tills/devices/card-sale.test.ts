@@ -2,7 +2,8 @@
 // comes out.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CommandId, UserId } from "../../../../../daemon/domain/ids.ts";
+import type { Accounting } from "../../../../../daemon/accounting.ts";
+import type { BoxId, CommandId, UserId } from "../../../../../daemon/domain/ids.ts";
 import { type Money, money } from "../../../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import type { User } from "../../../../../daemon/domain/people/user.ts";
@@ -12,10 +13,11 @@ import type { CashRecord } from "../../../../../daemon/features/tills/devices/de
 import { systemRandom } from "../../../../../daemon/runtime/random.ts";
 import { fakeBox } from "../../../../fakes/api-box.ts";
 import { ManualClock } from "../../../../fakes/clock.ts";
+import { partial } from "../../../../fakes/partial.ts";
 
 const paid = money(20_000);
 const price = money(15_000);
-const by = { kind: "box", name: "box-1" } as never;
+const by = { kind: "box", name: "box-1" } as const;
 
 const flushPromises = async (): Promise<void> => {
   for (let turn = 0; turn < 20; turn++) await new Promise((resolve) => setImmediate(resolve));
@@ -53,10 +55,10 @@ class DispenserTerminal {
     const { config } = this.box;
     const secrets = { ...seals, codeIndexes: (code: string) => [seals.codeIndex(code)] };
     const shared = {
-      accounting: {
+      accounting: partial<Accounting>({
         query: accounting.query.bind(accounting),
-        execute: (command: never) => around(() => accounting.execute(command)),
-      } as never,
+        execute: (command) => around(() => accounting.execute(command)),
+      }),
       secrets,
       clock: this.clock,
       random: systemRandom,
@@ -64,7 +66,7 @@ class DispenserTerminal {
     const visits = new Visits({
       ...shared,
       config,
-      box: "box-1" as never,
+      box: "box-1" as BoxId,
       recordSecurityEvent: () => undefined,
     });
     const terminal = this;
@@ -80,7 +82,7 @@ class DispenserTerminal {
       title: "Card",
       nameOf: (number) => `Card ${number}`,
       beginVisit: () => visits.beginAtTerminal("en"),
-      log: log as never,
+      log,
       changed: () => undefined,
     });
     sales.reports.ready({

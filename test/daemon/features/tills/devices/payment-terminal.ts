@@ -1,6 +1,7 @@
 // Fixture: a terminal with a payment device, on a manual clock. The box's disk, its stored state and the
 // payment adapter survive simulated restarts of the box.
 
+import type { Accounting } from "../../../../../daemon/accounting.ts";
 import type { CommandId, TillName, UserId } from "../../../../../daemon/domain/ids.ts";
 import { money } from "../../../../../daemon/domain/money/money.ts";
 import type { CashRecord } from "../../../../../daemon/features/tills/devices/device-state-file.ts";
@@ -10,6 +11,7 @@ import type { DeviceFault } from "../../../../../devices/faults.ts";
 import { fakeBox } from "../../../../fakes/api-box.ts";
 import { ManualClock } from "../../../../fakes/clock.ts";
 import type { MdbAdapter } from "../../../../fakes/mdb-adapter.ts";
+import { partial } from "../../../../fakes/partial.ts";
 
 export const user = "u-amelie" as UserId;
 const by = { kind: "operator", name: "cli" } as const;
@@ -57,16 +59,16 @@ export class PaymentTerminal {
       change: (change: (record: CashRecord) => CashRecord) =>
         step(() => void (hall.disk = structuredClone(change(hall.disk)))),
     };
-    const propose = (command: never) =>
+    const propose: Accounting["execute"] = (command) =>
       step(() => (this.isCutOff ? Promise.reject(new Error("cut off")) : accounting.execute(command)));
     return {
-      file: file as never,
-      accounting: { query: accounting.query.bind(accounting), execute: propose } as never,
+      file: partial(file),
+      accounting: { query: accounting.query.bind(accounting), execute: propose },
       by: { kind: "box", name: "box-1" },
       till,
       title: "Hall",
       clock: this.clock,
-      log: log as never,
+      log,
       hasTill: async () => true,
       mayTakeMoney: async () => true,
     };
@@ -107,7 +109,7 @@ export class PaymentTerminal {
     const prepared = driver.prepare({});
     if (!("open" in prepared)) throw new Error(String(prepared.problems));
     prepared
-      .open({ serial: async () => port } as never, { [driver.kind]: { ...reports, lost } } as never, timers)
+      .open(partial({ serial: async () => port }), partial({ [driver.kind]: { ...reports, lost } }), timers)
       .then((device) => (this.device = device), lost);
     await this.pass(ms);
   }

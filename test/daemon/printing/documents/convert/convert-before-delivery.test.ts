@@ -5,7 +5,14 @@ import { createReadStream, statSync } from "node:fs";
 import { test } from "node:test";
 import type { ConversionEngine } from "../../../../../daemon/domain/jobs/conversion-plan.ts";
 import { packFacts, plainTicket } from "../../../../../daemon/domain/jobs/document.ts";
-import type { PrinterName, QueueName, UserId } from "../../../../../daemon/domain/ids.ts";
+import type {
+  CommandId,
+  JobId,
+  PriceName,
+  PrinterName,
+  QueueName,
+  UserId,
+} from "../../../../../daemon/domain/ids.ts";
 import { money } from "../../../../../daemon/domain/money/money.ts";
 import type { Evidence } from "../../../../../daemon/domain/jobs/page-count-evidence.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
@@ -14,11 +21,13 @@ import { withConversion } from "../../../../../daemon/printing/documents/convert
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { Releases } from "../../../../../daemon/printing/jobs/release.ts";
 import type { PrintOrder } from "../../../../../daemon/printing/printers/drivers/driver-interface.ts";
+import type { Spool } from "../../../../../daemon/printing/spool/spool.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { Fault } from "../../../../../daemon/runtime/faults.ts";
 import { reasonSentence } from "../../../../../daemon/words/reasons.ts";
 import { fakeBox } from "../../../../fakes/api-box.ts";
 import { ManualClock } from "../../../../fakes/clock.ts";
+import { answerQueries, partial } from "../../../../fakes/partial.ts";
 import { fixture } from "../../../../fixtures/make.ts";
 import { needs } from "../../../../setup/tools.ts";
 import { box } from "../../../state/world.ts";
@@ -44,10 +53,12 @@ test("an iPhone's raster prints on a PCL printer, and on a PDF printer without G
     engines: readonly ConversionEngine[],
     color: "auto" | "monochrome",
   ) => {
-    const ask = ({ name }: { name: string }) =>
-      name === "engines" ? engines : { capabilities: { ...able, formats } };
+    const ask = answerQueries({
+      engines: () => engines,
+      printer: () => partial({ evidence: undefined, capabilities: { ...able, formats } }),
+    });
     const deliver = withConversion(
-      { accounting: { query: ask as never }, conversion, toPdf: inspection.toPdf, log: quietLog },
+      { accounting: { query: ask }, conversion, toPdf: inspection.toPdf, log: quietLog },
       async (order) => {
         for await (const piece of order.document()) {
           received.push({ order, start: Buffer.from(piece).toString("latin1", 0, 8) });
@@ -62,8 +73,12 @@ test("an iPhone's raster prints on a PCL printer, and on a PDF printer without G
       bytes: statSync(path).size,
       document: () => createReadStream(path),
     };
-    const reservation = { ticket: { ...plainTicket, color }, facts: packFacts(facts), printer: "hall" };
-    return deliver(order, { id: "j" } as never, reservation as never, {
+    const reservation = {
+      ticket: { ...plainTicket, color },
+      facts: packFacts(facts),
+      printer: "hall" as PrinterName,
+    };
+    return deliver(order, partial({ id: "j" as JobId }), partial(reservation), {
       ...createRecordingWatcher(),
       left: new AbortController().signal,
     });
@@ -83,7 +98,7 @@ test("a failed conversion leaves the job held and uncharged, with a translated r
   world.must({
     name: "set-price",
     by: operator,
-    profile: { name: "default" as never, mono: money(500), color: money(2000), sizes: {} },
+    profile: { name: "default" as PriceName, mono: money(500), color: money(2000), sizes: {} },
   });
   world.must({ name: "set-printer", by: operator, printer: hall, uri: "ipp://hall/ipp/print" });
   const capabilities = { ...able, formats: ["image/pwg-raster"] };
@@ -100,7 +115,7 @@ test("a failed conversion leaves the job held and uncharged, with a translated r
   world.must({
     name: "top-up",
     by: operator,
-    id: "c-1" as never,
+    id: "c-1" as CommandId,
     user: ann,
     amount: money(50_000),
     reason: "cash",
@@ -109,8 +124,7 @@ test("a failed conversion leaves the job held and uncharged, with a translated r
 
   const accounting: typeof deps.accounting = {
     ...deps.accounting,
-    query: ((query: { name: string }) =>
-      query.name === "engines" ? ["ghostscript"] : deps.accounting.query(query as never)) as never,
+    query: answerQueries({ engines: () => ["ghostscript"] }, deps.accounting),
     execute: deps.accounting.execute,
   };
   const conversion: Conversion = {
@@ -123,7 +137,10 @@ test("a failed conversion leaves the job held and uncharged, with a translated r
     { accounting, conversion, toPdf: () => assert.fail(), log: discardingLog },
     () => assert.fail("nothing is sent"),
   );
-  const spool = { read: () => assert.fail("nothing is read"), clearDelivery: async () => undefined } as never;
+  const spool = partial<Spool>({
+    read: () => assert.fail("nothing is read"),
+    clearDelivery: async () => undefined,
+  });
   const releases = new Releases({ accounting, spool, deliver, clock: deps.clock, log: discardingLog, box });
   const running = await releases.release({ job: job.id, printer: hall, ticket: plainTicket, by: operator });
   assert.ok(!isRefusal(running), JSON.stringify(running));

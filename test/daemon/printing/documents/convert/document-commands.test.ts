@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { Readable } from "node:stream";
 import { test } from "node:test";
+import type { JobId, PrinterName } from "../../../../../daemon/domain/ids.ts";
 import { planPrint } from "../../../../../daemon/domain/jobs/conversion-plan.ts";
 import {
   type DocumentFormat,
@@ -21,6 +22,7 @@ import { readCommentSettings } from "../../../../../daemon/printing/documents/dr
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { createPclDecoder } from "../../../../../daemon/printing/documents/inspect/pcl.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
+import { answerQueries, partial } from "../../../../fakes/partial.ts";
 import { fixture } from "../../../../fixtures/make.ts";
 import { needs } from "../../../../setup/tools.ts";
 import { buildPrintOrder, createRecordingWatcher } from "../../printers/drivers/driver-fixture.ts";
@@ -189,11 +191,14 @@ async function atPrinter(
   };
   const requested = mergeDocumentSettings(plainTicket, format, packFacts(look(document)));
   const conversion = await createTestConversion(t);
-  const ask = ({ name }: { name: string }) => (name === "engines" ? [] : { capabilities: has });
+  const ask = answerQueries({
+    engines: () => [],
+    printer: () => partial({ evidence: undefined, capabilities: has }),
+  });
   let delivered: unknown[] = [];
   let papers = "";
   const deliver = withConversion(
-    { accounting: { query: ask as never }, conversion, toPdf: () => assert.fail(), log: quietLog },
+    { accounting: { query: ask }, conversion, toPdf: () => assert.fail(), log: quietLog },
     async (order) => {
       const parts: Uint8Array[] = [];
       for await (const part of order.document()) parts.push(part);
@@ -211,8 +216,12 @@ async function atPrinter(
     bytes: document.length,
     document: () => Readable.from([document.subarray(0, 700), document.subarray(700)]),
   };
-  const reservation = { ticket: { ...requested.ticket, ...wanted }, facts: requested.facts, printer: "hall" };
-  await deliver(order as never, { id: "j" } as never, reservation as never, {
+  const reservation = {
+    ticket: { ...requested.ticket, ...wanted },
+    facts: requested.facts,
+    printer: "hall" as PrinterName,
+  };
+  await deliver(order, partial({ id: "j" as JobId }), partial(reservation), {
     ...createRecordingWatcher(),
     left: new AbortController().signal,
   });

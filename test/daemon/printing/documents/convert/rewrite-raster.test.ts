@@ -5,6 +5,7 @@ import { Readable } from "node:stream";
 import { type TestContext, test } from "node:test";
 import type { ConversionSpec } from "../../../../../daemon/domain/jobs/conversion-plan.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
+import { partial } from "../../../../fakes/partial.ts";
 import { pwgFile, type RasterPageToWrite, urfFile } from "../../../../fixtures/raster-bytes.ts";
 import { fc } from "../../../../runner/properties.ts";
 import { needs } from "../../../../setup/tools.ts";
@@ -46,7 +47,7 @@ function rowsOf(bytes: Buffer, page = 0): string[] {
 async function rewriter(
   t: TestContext,
 ): Promise<(file: Buffer, more: Partial<ConversionSpec>) => Promise<Buffer>> {
-  const conversion = await createTestConversion(t, { machine: { gs: undefined } as never });
+  const conversion = await createTestConversion(t, { machine: partial({ gs: undefined }) });
   return async (file, more) => {
     const source = { format: file[0] === 0x52 ? pwg : "image/urf", document: () => Readable.from([file]) };
     const made = await conversion.make({ ...order, ...more }, source, new AbortController().signal);

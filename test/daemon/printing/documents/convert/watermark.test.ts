@@ -14,7 +14,8 @@ import {
   plainTicket,
   type Ticket,
 } from "../../../../../daemon/domain/jobs/document.ts";
-import type { JobId } from "../../../../../daemon/domain/ids.ts";
+import type { JobId, PrinterName, UserId } from "../../../../../daemon/domain/ids.ts";
+import type { Reservation } from "../../../../../daemon/domain/jobs/reservation.ts";
 import {
   type Capabilities,
   defaultCapabilities,
@@ -30,6 +31,7 @@ import { sniffFormat } from "../../../../../daemon/printing/documents/format-det
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { readAnnouncedCapabilities } from "../../../../../daemon/printing/printers/drivers/ipp-messages.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
+import { answerQueries, partial } from "../../../../fakes/partial.ts";
 import type { Pixels } from "../../../../fixtures/blocks.ts";
 import { fixture } from "../../../../fixtures/make.ts";
 import { urfFile } from "../../../../fixtures/raster-bytes.ts";
@@ -71,15 +73,21 @@ let printCount = 0;
 /** Returns what the printer receives. A sweep also leaves it in `quoin-pictures`. */
 async function print(t: TestContext, bytes: Uint8Array, options: Print = {}): Promise<Buffer> {
   const { name = "Amélie Roux", watermark = {} } = options;
-  const answers: Record<string, unknown> = {
-    engines: ["rasters", "ghostscript", "watermarks"],
-    user: { name },
-    printer: { title: "Hall", capabilities: { ...defaultCapabilities, media: [a4], ...options.printer } },
-  };
+  const query = answerQueries({
+    engines: () => ["rasters", "ghostscript", "watermarks"],
+    user: () => partial({ name }),
+    printer: () =>
+      partial({
+        name: "hall" as PrinterName,
+        title: "Hall",
+        evidence: undefined,
+        capabilities: { ...defaultCapabilities, media: [a4], ...options.printer },
+      }),
+  });
   let received: Buffer = Buffer.alloc(0);
   const deliver = withWatermarks(
     {
-      accounting: { query: ((query: { name: string }) => answers[query.name]) as never },
+      accounting: { query },
       conversion: await createTestConversion(t),
       inspection,
       site: { language: "en", timeZone: "UTC" },
@@ -90,13 +98,14 @@ async function print(t: TestContext, bytes: Uint8Array, options: Print = {}): Pr
     },
     () => assert.fail("the job was delivered without its watermark"),
   );
-  const reservation = {
+  const reservation = partial<Reservation>({
+    printer: "hall" as PrinterName,
     ticket: { ...plainTicket, ...options.ticket },
     facts: { ...(await inspect(bytes)), ...options.facts },
-    quote: { ruled: { watermark } },
-    by: { kind: "user" },
+    quote: partial({ ruled: partial({ watermark }) }),
+    by: partial({ kind: "user" }),
     at: Date.UTC(2025, 2, 4, 10, 30),
-  };
+  });
   const { signal } = new AbortController();
   await deliverAsPdf(deliver, inspection.toPdf)(
     {
@@ -105,8 +114,8 @@ async function print(t: TestContext, bytes: Uint8Array, options: Print = {}): Pr
       bytes: bytes.length,
       document: () => asSingleChunk(bytes),
     },
-    { id, sender: { user: "u" } } as never,
-    reservation as never,
+    partial({ id, sender: partial({ user: "u" as UserId }) }),
+    reservation,
     { progress: () => undefined, signal, left: signal },
   );
   if (isSweep) {

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { after, test } from "node:test";
 import { PDFDocument, PDFHexString } from "@cantoo/pdf-lib";
+import type { JobId, PrinterName } from "../../../../../daemon/domain/ids.ts";
 import {
   type DocumentFacts,
   type DocumentFormat,
@@ -19,6 +20,7 @@ import {
 import { inspectDefaults } from "../../../../../daemon/printing/documents/inspect/inspection-limits.ts";
 import { createPpmReader } from "../../../../../daemon/printing/documents/inspect/ppm.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
+import { answerQueries, partial } from "../../../../fakes/partial.ts";
 import { markupDocuments, markupPdf } from "../../../../fixtures/pdf-markup.ts";
 import { needs } from "../../../../setup/tools.ts";
 import { buildPrintOrder, createRecordingWatcher } from "../../printers/drivers/driver-fixture.ts";
@@ -159,10 +161,13 @@ test("a hidden PDF layer is not printed on a raster printer", { skip }, async (t
     askedAt: 1,
     formats: ["image/pwg-raster"],
   };
-  const ask = ({ name }: { name: string }) => (name === "engines" ? ["ghostscript"] : { capabilities });
+  const ask = answerQueries({
+    engines: () => ["ghostscript"],
+    printer: () => partial({ evidence: undefined, capabilities }),
+  });
   const raster: Uint8Array[] = [];
   const parts = {
-    accounting: { query: ask as never },
+    accounting: { query: ask },
     conversion: await createTestConversion(t),
     toPdf: pdfium.toPdf,
     log: quietLog,
@@ -177,8 +182,8 @@ test("a hidden PDF layer is not printed on a raster printer", { skip }, async (t
     bytes: bytes.length,
     document: streamOf(bytes),
   };
-  const reservation = { ticket: plainTicket, facts, printer: "hall" };
-  await deliver(order, { id: "j" } as never, reservation as never, {
+  const reservation = { ticket: plainTicket, facts, printer: "hall" as PrinterName };
+  await deliver(order, partial({ id: "j" as JobId }), partial(reservation), {
     ...createRecordingWatcher(),
     left: new AbortController().signal,
   });

@@ -109,7 +109,10 @@ test("no supply level is invented from mismatched attribute lists", () => {
   // A value of the wrong type keeps its position, so that later values stay with the right supply.
   const mixed: Attribute = {
     name: "marker-levels",
-    values: [{ tag: tags.name, value: "full" } as never, { tag: tags.integer, value: 50 }],
+    values: [
+      { tag: tags.name, value: "full" },
+      { tag: tags.integer, value: 50 },
+    ],
   };
   assert.deepEqual(
     read(names("Black", "Cyan"), mixed).map(({ level }) => level),
