@@ -234,11 +234,20 @@ const noRealClockInUnitTests = createNodeRule(
   },
 );
 
+const noCastToNever = createNodeRule(
+  "no-cast-to-never",
+  "Such a cast turns off every check. Give the value its real type; in a test, use test/fakes/partial.ts.",
+  () => true,
+  (node) =>
+    ts.isAsExpression(node) && node.type.kind === ts.SyntaxKind.NeverKeyword ? "casts to never" : undefined,
+);
+
 export const codeRules: readonly TidyRule[] = [
   headerLine,
   fileLength,
   noUnfinishedWork,
   functionLength,
+  noCastToNever,
   randomnessFromRuntime,
   keysFromRuntime,
   timersFromRuntime,

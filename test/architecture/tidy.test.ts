@@ -98,6 +98,10 @@ const planted: Readonly<Record<string, { breaks: Files; keeps: Files; at?: strin
       "daemon/factory.ts": `${header}export const make = () => {\n  const inner = () => {\n${lines(50, "    console;\n")}  };\n${lines(40, "  console;\n")}  return inner;\n};\n`,
     },
   },
+  "no-cast-to-never": {
+    breaks: { "test/a.test.ts": `${header}export const id = "j1" as ${"never"};\n` },
+    keeps: { "test/a.test.ts": `${header}export const id = "j1" as JobId;\nexport let none: never;\n` },
+  },
   "chance-from-runtime": {
     breaks: { "test/a.test.ts": `${header}export const roll = () => Math.random();\n` },
     keeps: { "test/a.test.ts": `${header}// Math.random is not used.\nexport const low = Math.min(1, 2);\n` },
