@@ -58,7 +58,7 @@ test("the linter reports each forbidden global in product code", (t) => {
   );
 });
 
-test("the linter forbids the clock in leaf modules, timers in helper processes and sleeping in tests", (t) => {
+test("the linter forbids reading the clock in low-level modules, timers in helper processes and sleeping in tests", (t) => {
   const found = findDeniedGlobals(t, {
     "cluster/feed.ts": fileUsing("Date"),
     "devices/readers/serial-line/driver.ts": fileUsing("setTimeout"),

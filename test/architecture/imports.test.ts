@@ -353,7 +353,7 @@ const planted: Readonly<Record<string, PlantedImports>> = {
   },
 };
 
-test("every import rule has a planted violation, and every planted violation a rule", () => {
+test("each rule on which modules may import which has a sample that breaks it, and each sample has a rule", () => {
   const names = [...importRules, folderCircleRule].map((rule) => rule.name ?? "");
   assert.deepEqual(Object.keys(planted).sort(), names.sort());
 });

@@ -46,7 +46,7 @@ test("each documented limit appears once and matches its constant in the code", 
   assert.equal(new Set(rows.map(({ name, file }) => `${name} ${file}`)).size, rows.length);
 });
 
-test("every limit behind a too-many refusal is documented", () => {
+test("every limit that can cause a `too-many` error is listed in the documentation", () => {
   const used = globSync("daemon/state/**/*.ts", { cwd: root }).flatMap((path) =>
     Array.from(read(path).matchAll(/"too-many",[\s{]+n: (\w+)/g), ([, name]) => name as string),
   );

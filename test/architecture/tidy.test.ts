@@ -137,7 +137,7 @@ const planted: Readonly<Record<string, { breaks: Files; keeps: Files; at?: strin
   },
 };
 
-test("every tidy rule has a planted violation, and every planted violation a rule", () => {
+test("each rule of the source tidiness check has a sample that breaks it, and each sample has a rule", () => {
   assert.deepEqual(Object.keys(planted).sort(), tidyRules.map((rule) => rule.name).sort());
 });
 

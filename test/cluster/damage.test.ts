@@ -108,7 +108,7 @@ describe("a damaged data file", () => {
     writeFileSync(file, bytes);
   };
 
-  test("an undamaged data file opens", async () => {
+  test("an undamaged database file passes the integrity check and opens", async () => {
     assert.equal(await survives("untouched", () => undefined), "right");
   });
 

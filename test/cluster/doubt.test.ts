@@ -8,7 +8,7 @@ import { addCommand, setUpCounterStore } from "./counter-executor.ts";
 const world = setUpCounterStore();
 
 describe("commits with an unknown outcome", () => {
-  test("a commit whose acknowledgement was lost is detected and applied only once", async () => {
+  test("a database commit whose acknowledgement was lost is detected and applied only once", async () => {
     const on = world.intercepted(async (commit, _, nth) => {
       const answer = await commit();
       if (nth === 1) throw new AmbiguousOutcome("the line dropped");
@@ -19,7 +19,7 @@ describe("commits with an unknown outcome", () => {
     assert.equal(on.commits.length, 2);
   });
 
-  test("a commit that was lost is retried with the same conditions and applied once", async () => {
+  test("a database commit that was lost is retried with the same conditions and applied once", async () => {
     const on = world.intercepted((commit, _, nth) =>
       nth === 1 ? Promise.reject(new AmbiguousOutcome("the line dropped")) : commit(),
     );
@@ -28,7 +28,7 @@ describe("commits with an unknown outcome", () => {
     assert.deepEqual(on.commits[1]?.compares, on.commits[0]?.compares);
   });
 
-  test("a lost commit followed by another writer's is reported as unknown, not run again", async () => {
+  test("if a database commit gets no reply and another writer then changes the key, it fails as uncertain and is not retried", async () => {
     const on = world.intercepted(async (commit, _, nth) => {
       if (nth > 1) return commit();
       await world.store.commit({ compares: [], writes: [{ key: "a", value: "3" }] });
@@ -38,7 +38,7 @@ describe("commits with an unknown outcome", () => {
     assert.equal(await world.value("a"), 3);
   });
 
-  test("a commit whose outcome stays unknown is reported, and the next command succeeds", async () => {
+  test("a database commit whose outcome stays unknown is reported, and the next command succeeds", async () => {
     const on = world.intercepted((commit, _, nth) =>
       nth <= 3 ? Promise.reject(new AmbiguousOutcome("the line dropped")) : commit(),
     );
@@ -76,7 +76,7 @@ describe("commits with an unknown outcome", () => {
     assert.equal(await world.value("a"), 0);
   });
 
-  test("an unavailable store fails the whole batch, and the next batch succeeds", async () => {
+  test("a database outage fails every command of the current batch, and the next batch succeeds", async () => {
     const on = world.intercepted((commit, _, nth) =>
       nth === 1 ? Promise.reject(new StoreUnavailable("away")) : commit(),
     );

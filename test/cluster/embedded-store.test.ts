@@ -24,7 +24,7 @@ testStoreConformance("embedded store", async () => {
   };
 });
 
-test("the embedded store reports its engine and status", async () => {
+test("the embedded database reports which storage engine it uses, and its status", async () => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-store-"));
   const store = await openEmbeddedStore({ directory });
   await store.commit({ compares: [], writes: [{ key: "/q/a", value: "1" }] });

@@ -44,7 +44,7 @@ async function startWriter(directory: string): Promise<{
 }
 
 describe("a store killed with SIGKILL while it writes", () => {
-  test("every acknowledged commit is there after reopening, whole, and the lock is free", {
+  test("after the database is reopened, every acknowledged commit is intact and its lock is free", {
     timeout: 60_000,
   }, async () => {
     const directory = join(root, "killed");
@@ -214,7 +214,7 @@ describe("a full disk", {
 });
 
 describe("the store's revision history", () => {
-  test("old revisions are dropped, so the data file stops growing", async () => {
+  test("old versions of database records are dropped, so the data file stops growing", async () => {
     const directory = join(root, "bounded");
     const store = await openEmbeddedStore({ directory, keepRevisions: 50 });
     const round = () =>
@@ -239,7 +239,7 @@ describe("the store's revision history", () => {
 });
 
 describe("the scan of LMDB's raw pages", () => {
-  test("scanning the raw pages finds the same records as LMDB, after splits, merges and page reuse", async () => {
+  test("scanning the database file's raw pages finds the same records as LMDB, after splits, merges and page reuse", async () => {
     const directory = join(root, "pages");
     const store = await openEmbeddedStore({ directory, keepRevisions: 30 });
     for (let round = 0; round < 30; round++) {
@@ -266,7 +266,7 @@ describe("the scan of LMDB's raw pages", () => {
 });
 
 describe("the store's read view", () => {
-  test("the read view shows committed data immediately, even during a long scan", async () => {
+  test("a database read shows committed data immediately, even during a long scan", async () => {
     const store = await openEmbeddedStore({ directory: join(root, "projection") });
     const before = store.commit({
       compares: [],

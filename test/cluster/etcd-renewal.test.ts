@@ -16,7 +16,7 @@ import { until } from "./until.ts";
 
 const log = createLog({ level: "error", sink: { write: () => undefined } });
 
-test("a voter whose certificate and CA have expired can write again once both are renewed", {
+test("a voting cluster member whose certificate and CA have expired can write again once both are renewed", {
   skip: needs("etcd"),
   timeout: 120_000,
 }, async (t) => {

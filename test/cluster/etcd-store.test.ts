@@ -65,7 +65,7 @@ test(
 );
 
 test(
-  "a watch fails when its server stops, and resumes without gaps or duplicates",
+  "a subscription to etcd's changes fails when its server stops, and resumes without gaps or duplicates",
   { skip },
   withEtcd(async (etcd) => {
     const store = await etcd.open();
@@ -91,7 +91,7 @@ test(
 );
 
 test(
-  "a watch starting at the compacted revision must reload, so that it misses no deletion",
+  "an etcd watch that starts at the compacted revision is told to reload all data, so that it misses no deletion",
   { skip },
   withEtcd(async (etcd) => {
     const store = await etcd.open();
@@ -110,7 +110,7 @@ test(
 );
 
 test(
-  "a range fetched in several requests is consistent despite concurrent writes",
+  "a range of etcd keys fetched in several requests is consistent despite concurrent writes",
   { skip },
   withEtcd(async (etcd) => {
     const store = await etcd.open();

@@ -15,7 +15,7 @@ import { type Add, addCommand, setUpCounterStore } from "./counter-executor.ts";
 const world = setUpCounterStore();
 
 describe("a batch of commands", () => {
-  test("commands in a batch run in order, see earlier writes and commit together", async () => {
+  test("database commands in a batch run in order, see earlier writes and commit together", async () => {
     const on = world.intercepted();
     const executor = world.executorOn(on);
     const answers = await Promise.all([
@@ -43,7 +43,7 @@ describe("a batch of commands", () => {
     );
   });
 
-  test("commands that arrive during a commit form the next batch", async () => {
+  test("database commands that arrive during a commit are grouped into the next transaction", async () => {
     const on = world.intercepted();
     const executor = world.executorOn(on);
     const first = executor.propose(addCommand("a"));
@@ -54,7 +54,7 @@ describe("a batch of commands", () => {
     assert.equal(await world.value("a"), 51);
   });
 
-  test("no command is answered before its batch commits, not even a refused one", async () => {
+  test("no database command is answered before its batch commits, not even a refused one", async () => {
     let release: () => void = () => undefined;
     const held = new Promise<void>((resolve) => {
       release = resolve;
@@ -96,7 +96,7 @@ describe("a batch of commands", () => {
     assert.equal(await world.store.get("b"), undefined);
   });
 
-  test("the executor notifies its listener of writes before it answers any command", async () => {
+  test("the database's command executor notifies its listener of writes before it answers any command", async () => {
     const notifications: [number, string[]][] = [];
     const executor = world.executorOn(world.intercepted(), world.store.projection, {
       committed: (revision: number, writes: ReadonlyMap<string, string>) =>
@@ -107,7 +107,7 @@ describe("a batch of commands", () => {
     assert.deepEqual(notifications, [[world.store.projection.revision, ["a"]]], "a refusal writes nothing");
   });
 
-  test("an oversized batch is split between commands, and an oversized command fails alone", async () => {
+  test("a batch of database commands too large for one transaction is split, and a single oversized command fails alone", async () => {
     const on = world.intercepted();
     const executor = world.executorOn(on);
     const wide = (from: number, count: number): Add => ({
@@ -133,7 +133,7 @@ describe("a batch of commands", () => {
 });
 
 describe("the executor with concurrent writers", () => {
-  test("a command is run again if another writer changed what it read", async () => {
+  test("a database command is run again if another writer changed what it read", async () => {
     const on = world.intercepted(async (commit, _, nth) => {
       if (nth === 1) await world.store.commit({ compares: [], writes: [{ key: "a", value: "100" }] });
       return commit();
@@ -147,7 +147,7 @@ describe("the executor with concurrent writers", () => {
     assert.equal(on.commits.length, 2);
   });
 
-  test("commands fail without writing after too many conflicts", async () => {
+  test("a database command gives up without writing after too many conflicts with other writers", async () => {
     const on = world.intercepted(async (commit) => {
       await world.store.commit({ compares: [], writes: [{ key: "a", value: "7" }] });
       return commit();
@@ -157,7 +157,7 @@ describe("the executor with concurrent writers", () => {
     assert.equal(await world.value("a"), 7);
   });
 
-  test("two executors on one store lose no update", async () => {
+  test("two command executors writing to the same database lose no update", async () => {
     const executors = [
       world.executorOn(world.intercepted()),
       world.executorOn(world.intercepted()),
@@ -186,7 +186,7 @@ describe("the executor's limits", () => {
     assert.equal(await world.value("a"), maxQueuedCommands);
   });
 
-  test("a read replica that lags behind the executor's commits does not block it", async () => {
+  test("database commands still run while the local read replica lags behind the latest commits", async () => {
     const frozen: Projection = { get: () => undefined, scan: () => [], revision: 0 };
     const on = world.intercepted();
     const executor = world.executorOn(on, frozen);

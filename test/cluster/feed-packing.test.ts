@@ -14,7 +14,7 @@ import { startNodes } from "../fakes/nodes.ts";
 const text = (n: number): string =>
   `{"r":${n},"c":[["/q/job/01a28faa-a776-7827-aa7b-${n}","a job whose record says much, and the same of every job"]]}\n`;
 
-test("the change feed delivers each message without delay and compresses repetition", async () => {
+test("the stream of database changes between boxes delivers each message without delay and compresses repetition", async () => {
   let received = "";
   const steps = Array.from({ length: 50 }, () => Promise.withResolvers<void>());
   let bytes = 0;
@@ -38,7 +38,7 @@ test("the change feed delivers each message without delay and compresses repetit
   assert.ok(bytes < received.length / 4, `${bytes} of ${received.length}`);
 });
 
-test("a broken change feed is not mistaken for a finished one", async () => {
+test("a stream of database changes that breaks off is not mistaken for one that ended normally", async () => {
   const cut = async function* (): AsyncGenerator<Buffer> {
     for await (const part of compressFeed(
       (async function* () {
@@ -55,7 +55,7 @@ test("a broken change feed is not mistaken for a finished one", async () => {
   });
 });
 
-test("a box that does not ask for compression gets an uncompressed feed", async () => {
+test("a box that does not ask for compression gets database changes uncompressed", async () => {
   const directory = mkdtempSync(join(tmpdir(), "quoin-packing-"));
   const store = await openEmbeddedStore({ directory });
   await store.commit({

@@ -31,14 +31,14 @@ async function recordForwarding(failure: Error): Promise<readonly (readonly [str
   return calls;
 }
 
-test("a command resent after the leader's silence is marked as possibly in flight", async () => {
+test("a command resent because the cluster leader did not answer is marked as possibly already received", async () => {
   assert.deepEqual(await recordForwarding(new AmbiguousOutcome("no answer within 800 ms")), [
     ["first", { command: "pay" }],
     ["second", { command: "pay", again: true }],
   ]);
 });
 
-test("a resent command is not marked as in flight if it was certainly never sent", async () => {
+test("a command resent to the cluster leader is not marked as a possible duplicate if the first try never left the box", async () => {
   assert.deepEqual(await recordForwarding(new StoreUnavailable("nobody there")), [
     ["first", { command: "pay" }],
     ["second", { command: "pay" }],

@@ -112,7 +112,7 @@ describe("a replica of an embedded store", () => {
   });
   after(() => store.close());
 
-  test("the replica follows live writes", async () => {
+  test("a box's local replica of the cluster database receives writes as they happen", async () => {
     const replica = openReplica(folder(), storeFeed(store));
     const keys = followChanges(replica);
     await writeRevisions(store, 100);
@@ -121,7 +121,7 @@ describe("a replica of an embedded store", () => {
     assert.equal(replica.state().linked, true);
   });
 
-  test("the replica resumes at its last revision, or reloads if that was compacted", async () => {
+  test("a box's database replica resumes at its last revision, or reloads if that was compacted", async () => {
     const directory = folder();
     const first = openReplica(directory, storeFeed(store));
     await waitUntilEqual(first, store);
@@ -163,7 +163,7 @@ describe("a replica of an embedded store", () => {
     assert.equal(cutOff.state().linked, false);
   });
 
-  test("the replica reports a recreated store as one change, even if revisions go back", async () => {
+  test("when the cluster database is recreated, a box's replica announces one change, even if revision numbers go back", async () => {
     const directory = folder();
     const first = openReplica(directory, storeFeed(store));
     await waitUntilEqual(first, store);
@@ -238,7 +238,7 @@ describe("a replica of an embedded store", () => {
     assert.deepEqual(await replica.compare(), []);
   });
 
-  test("a non-voting box receives relayed changes, but not the ledger's outbox", async () => {
+  test("a non-voting box receives database changes through another box, but not the rows queued for the ledger", async () => {
     await using nodes = await startNodes("voter", "observer");
     const shows = (key: string): boolean => key.startsWith("/q/");
     const relay = new Relay({

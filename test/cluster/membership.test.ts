@@ -53,7 +53,7 @@ describe(`growing a cluster from one box to ${voters.length}`, { skip }, () => {
     return etcd;
   }
 
-  test("adding voters during writes neither loses nor duplicates a commit", {
+  test("adding voting members to the cluster during writes neither loses nor duplicates a commit", {
     timeout: 120_000,
   }, async () => {
     const writer = new Writer(store, isSweep ? 1 : 10);
@@ -70,7 +70,7 @@ describe(`growing a cluster from one box to ${voters.length}`, { skip }, () => {
     }
   });
 
-  test("adding, promoting or removing a member a second time changes nothing", {
+  test("adding, promoting or removing a cluster member a second time changes nothing", {
     timeout: 60_000,
   }, async () => {
     const [, second] = etcds as [Etcd, Etcd];
@@ -105,7 +105,7 @@ describe(`growing a cluster from one box to ${voters.length}`, { skip }, () => {
     other.close();
   });
 
-  test("all members hold the same data, give complete snapshots and free compacted space", {
+  test("all etcd members hold the same data, give complete snapshots and free compacted space", {
     timeout: 60_000,
   }, async () => {
     const { revision } = await store.status();
@@ -135,7 +135,7 @@ describe(`growing a cluster from one box to ${voters.length}`, { skip }, () => {
     for (const client of clients) client.close();
   });
 
-  test("a removed member rejoins under the same name with empty data", { timeout: 60_000 }, async () => {
+  test("a removed etcd member rejoins under the same name with empty data", { timeout: 60_000 }, async () => {
     const gone = etcds.pop() as Etcd;
     await gone.process.stop();
     await rm(gone.member.directory, { recursive: true });
@@ -152,7 +152,9 @@ describe(`growing a cluster from one box to ${voters.length}`, { skip }, () => {
     await there.close();
   });
 
-  test("the other members learn a member's new address", { timeout: 60_000 }, async () => {
+  test("when an etcd member changes its address, the other members learn the new one", {
+    timeout: 60_000,
+  }, async () => {
     const { advertised } = (etcds.at(-1) as Etcd).member.peer;
     await membership.update(last, "http://localhost:1");
     assert.equal((await membership.members()).find(({ name }) => name === last)?.peer, "http://localhost:1");
@@ -162,7 +164,7 @@ describe(`growing a cluster from one box to ${voters.length}`, { skip }, () => {
 });
 
 describe("an etcd learner that never starts", { skip }, () => {
-  test("an absent learner blocks the next join but no writes, and can be removed by address", {
+  test("an unreachable non-voting etcd member blocks further joins but no writes, and can be removed by address", {
     timeout: 60_000,
   }, async (t) => {
     const etcd = await startEtcd();
@@ -201,7 +203,7 @@ describe("a voter that continues without its cluster", { skip }, () => {
   /** Number of concurrent writes that even a slow machine finishes within etcd's deadline. */
   const concurrency = 100;
 
-  test("a voter that continues alone drops its learner, so that another box can join", {
+  test("an etcd member forced to continue alone drops a half-joined member, so that another box can join", {
     timeout: 120_000,
   }, async (t) => {
     const etcd = await startEtcd();
@@ -237,7 +239,7 @@ describe("a voter that continues without its cluster", { skip }, () => {
 });
 
 describe("a learner whose address changes", { skip }, () => {
-  test("a learner keeps replicating after an address change and is not promoted by it", {
+  test("a non-voting etcd member keeps replicating after an address change and stays non-voting", {
     timeout: 60_000,
   }, async (t) => {
     const etcd = await startEtcd();

@@ -60,7 +60,7 @@ async function issueIpv6Certificate(ca: KeyAndCertificate): Promise<KeyAndCertif
   return { key, certificate: certificate.toString("pem") };
 }
 
-test("a voter is let in by its certificate, wherever its connections come from", {
+test("a voting cluster member is admitted by its certificate, whatever IP address it connects from", {
   skip,
   timeout: 60_000,
 }, async (t) => {

@@ -19,7 +19,7 @@ const until = async (holds: () => boolean, what: string): Promise<void> => {
   }
 };
 
-test("the peer server identifies a node by its certificate", async () => {
+test("the server for traffic between cluster nodes identifies a node by its certificate", async () => {
   await using nodes = await startNodes("a", "b");
   nodes
     .peers("b")
@@ -143,7 +143,7 @@ test("a client rejects a server that impersonates a node", async () => {
   assert.equal(received, 0);
 });
 
-test("a failed peer request distinguishes not delivered from outcome unknown", async () => {
+test("a failed request to another box says whether it was never delivered or its outcome is unknown", async () => {
   await using nodes = await startNodes("a", "b");
   nodes.peers("b").serve("hang", () => new Promise(() => undefined));
   nodes.peers("b").serve("break", async () => {
@@ -232,7 +232,7 @@ async function sendRawRequests(
   return answers;
 }
 
-test("closing ends a connection whose TLS handshake is not finished", async (t) => {
+test("closing the server for traffic between boxes ends a connection whose TLS handshake is not finished", async (t) => {
   await using nodes = await startNodes("a", "b");
   const peers = nodes.peers("a");
   const socket = connectPlain(Number(peers.address.split(":")[1]), "127.0.0.1");

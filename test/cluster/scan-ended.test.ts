@@ -71,7 +71,7 @@ describe("a data file check that is killed early", () => {
     });
   }
 
-  test("a SIGBUS during the check counts as damage, and the data file is moved aside", {
+  test("a SIGBUS during the database integrity check counts as damage, and the data file is moved aside", {
     timeout: 30_000,
   }, async () => {
     const { directory, error } = await openWhileEnding("bus", "SIGBUS");

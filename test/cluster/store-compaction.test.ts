@@ -36,7 +36,7 @@ const horizonAt = (
   more: Partial<HistoryNeeds> = {},
 ): number => horizon.next({ now: minutes * minute, head, copies: [], reads: [], tight: false, ...more });
 
-test("compaction waits an hour for the slowest replica, and for readers until they finish", () => {
+test("database compaction waits an hour for the slowest replica, and for readers until they finish", () => {
   const horizon = new HistoryHorizon();
   assert.equal(horizonAt(horizon, 0, 100), 0, "never the newest");
   assert.equal(horizonAt(horizon, 1, 200), 100);
@@ -51,7 +51,7 @@ test("compaction waits an hour for the slowest replica, and for readers until th
   assert.equal(horizonAt(horizon, 500, 700, { copies: [150], reads: [120] }), 120);
 });
 
-test("when space is low, compaction waits only a minute for absent replicas", () => {
+test("when space is low, database compaction waits only a minute for absent replicas", () => {
   const horizon = new HistoryHorizon();
   horizonAt(horizon, 0, 100);
   assert.equal(horizonAt(horizon, 0.5, 200, { copies: [50], tight: true }), 50);
@@ -59,7 +59,7 @@ test("when space is low, compaction waits only a minute for absent replicas", ()
   assert.equal(horizonAt(horizon, 3, 400, { copies: [50], reads: [40], tight: true }), 40);
 });
 
-test("members are defragmented one at a time, and the leader steps down before its turn", async () => {
+test("etcd members are defragmented one at a time, and the leader steps down before its turn", async () => {
   const acts: string[] = [];
   const loose = { file: 100_000_000, used: 10_000_000, limit: 2_000_000_000 };
   const tidy = { ...loose, file: 10_000_000 };
@@ -97,7 +97,7 @@ test("members are defragmented one at a time, and the leader steps down before i
   assert.deepEqual(acts, ["own"], "nobody else can lead now");
 });
 
-test("a full store is also defragmented on a member that reports an outdated size", async () => {
+test("a full etcd database is defragmented even on a member that reports an outdated size", async () => {
   const defragmented: string[] = [];
   const small = { file: 10, used: 10, limit: 1_000 };
   const member = (name: string, file: number) => ({
@@ -230,7 +230,7 @@ test("a store filled up by old revisions recovers automatically on every member"
   await close();
 });
 
-test("a member that was paused during a compaction still shrinks its file", {
+test("an etcd member that was paused during a compaction still shrinks its file", {
   skip,
   timeout: 120_000,
 }, async (t) => {
@@ -337,7 +337,7 @@ if (isSweep)
     }
   });
 
-test("etcd's log is padded once for each purge, and again for a member that missed it", async () => {
+test("etcd's log is padded to push out erased data once per erasure, and again for a member that missed it", async () => {
   let bytes = 0;
   const rotation = new LogRotation({ padLog: async (size) => void (bytes += size) });
   const padAll = async (upTo: number, members: readonly string[]): Promise<number> => {

@@ -109,7 +109,7 @@ describe("a failed store migration", () => {
     });
   };
 
-  test("an interrupted migration is never marked complete, and a retry into a new store succeeds", async () => {
+  test("an interrupted migration to etcd is never marked complete, and a retry into a new store succeeds", async () => {
     for (let nth = 1; ; nth++) {
       const to = await openFreshStore();
       const cut = withFault(to, nth, async () => {
@@ -141,7 +141,7 @@ describe("a failed store migration", () => {
     }
   });
 
-  test("migration fails if the store is written to meanwhile", async () => {
+  test("migration to etcd fails if the old database is written to during the copy", async () => {
     const to = await openFreshStore();
     const meanwhile = withFault(
       to,
@@ -152,7 +152,7 @@ describe("a failed store migration", () => {
     await to.close();
   });
 
-  test("migration refuses a non-empty target, unsorted keys and a missing head record", async () => {
+  test("database migration refuses a non-empty target, unsorted keys and a missing metadata record", async () => {
     const items = (...keys: string[]) => keys.map((key) => ({ key, value: "{}" }));
     await assert.rejects(copyStore(items("/q/a", metaKey), from, "new"), /only an empty store/);
     for (const [keys, error] of [

@@ -29,6 +29,6 @@ test("settings files and USB stick files over a YAML limit are refused, naming t
   assert.match(String(parseStickFile("#".repeat(70_000))), /more than 65536 bytes/);
 });
 
-test("a typed list over a YAML limit is left as text, so that validation refuses it", () => {
+test("a list setting typed as text that exceeds a YAML parsing limit stays unparsed, so that validation refuses it", () => {
   for (const [text] of excesses) assert.equal(typeof parseTypedValue("terminals", text), "string");
 });

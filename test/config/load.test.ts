@@ -118,7 +118,7 @@ test("a USB id that YAML reads as a number gets a hint to quote it", () => {
   );
 });
 
-test("simulated devices exist only where they are switched on", () => {
+test("the settings allow simulated devices only if simulation is switched on", () => {
   const text = "terminals:\n  - name: hall\n    devices:\n      - driver: simulated-reader\n";
   assert.match(
     loadProblems(text)[0] ?? "",

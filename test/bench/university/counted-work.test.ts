@@ -110,7 +110,7 @@ test("every API route is either benchmarked or exempted with a reason", () => {
   assert.deepEqual([...measured, ...Object.keys(unmeasuredRoutes)].sort(), routeNames.toSorted());
 });
 
-test("the work of paged lists, card sign-ins, IPP lists and timers grows at most linearly with the site", async (t) => {
+test("the work of paged lists, card sign-ins, IPP lists and timers grows at most linearly with the site's size", async (t) => {
   const isPaged = (name: (typeof routeNames)[number]): boolean =>
     name.startsWith("GET ") && !name.includes("{") && !routeOf(name).file && makePageCase(name).name !== name;
   const { problems, judged } = await compareWork(
@@ -127,7 +127,7 @@ test("the work of paged lists, card sign-ins, IPP lists and timers grows at most
   assert.ok(judged >= 5, `only ${judged} cases did enough work to be judged`);
 });
 
-test("the work of every benchmarked route grows at most linearly with the site", {
+test("the work of every benchmarked route grows at most linearly with the site's size", {
   timeout: 900_000,
   skip: !isSweep && "it costs a minute of processor, so it runs in sweeps",
 }, async (t) => {

@@ -76,7 +76,7 @@ test("offline charges and refunds that arrive after a month is closed go on the 
   assert.equal(accountOf(world, letters).balance, 35_500);
 });
 
-test("the first monthly statement carries all earlier rows forward, and months end at local midnight", () => {
+test("the first monthly budget statement opens with the balance of all earlier entries, and months end at local midnight", () => {
   const world = createBudgetSchool(50_000);
   for (const hour of [22, 23]) {
     world.now = Date.UTC(2026, 1, 28, hour, 30);
@@ -97,7 +97,7 @@ test("the first monthly statement carries all earlier rows forward, and months e
   ]);
 });
 
-test("a budget omitted when a month is closed still gets a statement, and erasure changes no total", () => {
+test("a budget left out of a month's closing still gets a statement, and erasing personal data changes no total", () => {
   const world = createBudgetSchool(50_000);
   allocate(world, theatre, 7_000);
   print(world, 4);

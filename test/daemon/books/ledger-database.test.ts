@@ -140,7 +140,7 @@ describe("querying the ledger", () => {
   });
   after(() => books.close());
 
-  test("a statement is an account's money rows, newest first, each with the balance after it", () => {
+  test("an account statement lists the account's transactions, newest first, each with the balance after it", () => {
     const rows = books.statement(ann, { limit: 10 });
     assert.deepEqual(
       rows.map(({ kind, legs }) => [kind, legs[0]?.amount, legs[0]?.balance]),

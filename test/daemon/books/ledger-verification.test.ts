@@ -117,7 +117,7 @@ describe("ledger verification reports the first inconsistency", () => {
     );
   });
 
-  test("verification detects a reservation settled twice and a release finished twice", () => {
+  test("ledger verification detects reserved credit that was charged twice, and a print recorded as ended twice", () => {
     const ledger = new Ledger();
     ledger.topUp("ann", 50_000);
     const [line, charge] = ledger.addPrintedJob("ann", 100);
@@ -177,7 +177,7 @@ describe("ledger verification reports the first inconsistency", () => {
     books.close();
   });
 
-  test("verification's memory grows with the number of accounts, not of rows", async () => {
+  test("ledger verification's memory grows with the number of accounts, not of rows", async () => {
     setFlagsFromString("--expose-gc");
     const collect = runInNewContext("gc") as () => void;
     const ledger = new Ledger();

@@ -67,7 +67,7 @@ function assertLedgerAgrees(place: BooksFixture, rows: number): void {
 }
 
 describe("the ledger writer", () => {
-  test("the ledger writer copies rows left by an earlier run, then new ones, and empties the outbox", async () => {
+  test("the ledger writer stores rows queued before a restart, then new ones, and empties its queue", async () => {
     const place = await openBooksFixture(directory("plain"));
     await place.topUp("c-1", 500);
     await Promise.all([place.topUp("c-2", 100), place.topUp("c-3", 200)]);
@@ -112,7 +112,7 @@ describe("the ledger writer", () => {
     await place.close();
   });
 
-  test("readers do not hang when the ledger cannot be written", async () => {
+  test("ledger queries do not hang when the ledger cannot be written", async () => {
     const place = await openBooksFixture(directory("unwritable"));
     const append = (): never => {
       throw new Fault("disk-full", "no room", { retry: "later" });
@@ -128,7 +128,7 @@ describe("the ledger writer", () => {
     await place.close();
   });
 
-  test("rows that failed to reach the ledger stay in the outbox and are retried", async () => {
+  test("rows that failed to reach the ledger stay queued and are retried", async () => {
     const place = await openBooksFixture(directory("before"));
     let full = true;
     const keeper = keeperOf(place, {
@@ -153,7 +153,7 @@ describe("the ledger writer", () => {
     await place.close();
   });
 
-  test("rows already in the ledger but still in the outbox are not duplicated", async () => {
+  test("a row that is still queued for writing although it is already in the ledger is not written twice", async () => {
     const place = await openBooksFixture(directory("between"));
     let away = true;
     const keeper = keeperOf(place, {
@@ -177,7 +177,7 @@ describe("the ledger writer", () => {
     await place.close();
   });
 
-  test("a large outbox backlog is copied in order, without splitting a revision", async () => {
+  test("a large backlog of queued rows is written to the ledger in order, without splitting a transaction", async () => {
     const place = await openBooksFixture(directory("backlog"));
     for (let wave = 0; wave < 6; wave++)
       await Promise.all(Array.from({ length: 400 }, (_, i) => place.topUp(`c-${wave}-${i}`, 1)));

@@ -76,7 +76,7 @@ test("an unsalted ledger row after a salted one fails verification", () => {
   books.close();
 });
 
-test("a late unsalted row gets the same salt in every ledger, and is recognised when resent", () => {
+test("a ledger row that arrives late without a hash salt gets the same salt on every box, and is recognised when resent", () => {
   const { rows } = new Ledger().fill(20);
   const late = [...withSalts(rows.slice(0, 10)), ...rows.slice(10)];
   const one = booksOf(late);
@@ -108,7 +108,7 @@ test("erasing personal text keeps the row's hash and leaves no trace in the ledg
   books.close();
 });
 
-test("erasure reports text that a reader still holds open, and deletes it on the next call", () => {
+test("erasing personal text from the ledger fails while a read transaction is open, and succeeds once that is closed", () => {
   const file = newLedgerPath();
   const books = booksOf(withSalts(new Ledger().fill(20).rows), file);
   const reader = openBooks(file, { readOnly: true });
@@ -131,7 +131,7 @@ test("personal text that was not erased is still protected by the hash chain", (
   books.close();
 });
 
-test("moving a character between a personal field and its salt is detected", () => {
+test("ledger verification detects a character moved between a personal field and its hash salt", () => {
   const [top] = new Ledger().fill(1).rows as [Row];
   const saltedBy = (salt: string, login: string): KeptRow =>
     ({ ...top, login, salts: { login: salt } }) as KeptRow;
@@ -194,7 +194,7 @@ test("job details are stored in columns for reports, which stay empty for jobs w
   books.close();
 });
 
-test("a job's extra fields are erasable only if its ledger row is marked for it", () => {
+test("a job's custom fields can be erased from the ledger only if its row was written as erasable", () => {
   const ledger = new Ledger();
   const typed = { fields: { room: "12", for: "Zoé Quartz" }, namedActivity: "zoe.quartz" };
   const [older] = ledger.addPrintedJob("ann", 100, "A", undefined, typed);

@@ -100,7 +100,7 @@ test("usage is broken down into copies and prints", async (t) => {
   assert.equal((await reading.query("use", "ann" as UserId, some.rows.at(-1)?.at ?? 0)).jobs, 0);
 });
 
-test("a job leaves the review list once it is refunded or its charge is confirmed", async (t) => {
+test("a job leaves the list of doubtful charges once it is refunded or its charge is confirmed", async (t) => {
   const { reading, keep } = openLedgerAndReader(t);
   const some = new Ledger();
   const [{ reservation = "" as ReservationId }] = some.addPrintedJob("ann", 500, "white pages", "no-count");

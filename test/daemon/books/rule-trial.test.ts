@@ -86,7 +86,7 @@ test("simulating a black-and-white rule reprices recent colour prints and ignore
   });
 });
 
-test("a rule simulation checks each print's source, and reports prints whose source is unknown", () => {
+test("simulating a print rule on past jobs checks how each was submitted, and says when that is unknown", () => {
   const tryOn = (when: RuleCondition) => {
     const { titles, unknown } = runTrial(when, { do: "refuse" });
     return [titles.toSorted(), unknown];
@@ -96,7 +96,7 @@ test("a rule simulation checks each print's source, and reports prints whose sou
   assert.deepEqual(tryOn({ sources: ["ipp"], title: "Letter" }), [[], []]);
 });
 
-test("a rule simulation shows savings for duplex and a cheaper printer, and none for a refusal", () => {
+test("simulating print rules on past jobs shows savings for duplex or a cheaper printer, but none for refusing jobs", () => {
   assert.deepEqual(runTrial({ pagesOver: 1 }, { do: "two-sided" }).saved, { amount: 0, sheets: 31 });
   const elsewhere = runTrial(
     { departments: ["physics"] },

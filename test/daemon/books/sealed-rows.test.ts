@@ -70,7 +70,7 @@ test("job titles and their salts are encrypted on disk, and queries return the s
   again.close();
 });
 
-test("with the wrong key the ledger opens without titles, and verification reports it", () => {
+test("with the wrong encryption key the ledger opens without job titles, and verification reports it", () => {
   const before = createLedger("moved", "site");
   before.file.append(rows, checkpoint);
   before.close();

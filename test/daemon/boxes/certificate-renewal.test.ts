@@ -101,7 +101,7 @@ async function setUp(t: TestContext, own: BoxId, role: "voter" | "observer") {
   };
 }
 
-test("a cluster's only voter renews its own certificate and stores it on disk", async (t) => {
+test("a cluster's only voting box renews its own certificate and stores it on disk", async (t) => {
   const it = await setUp(t, hall, "voter");
   await writeCaKey(it.data, it.nodes.ca.key);
   const before = it.clustered.identity();
@@ -125,7 +125,7 @@ test("a cluster's only voter renews its own certificate and stores it on disk", 
   assert.ok(isValidIdentity(kept));
 });
 
-test("if renewal responses are lost, the old certificate stays valid until a retry succeeds", async (t) => {
+test("if the responses to a box's certificate renewal are lost, the old certificate stays valid until a retry succeeds", async (t) => {
   const it = await setUp(t, library, "observer");
   const { nodes, clustered } = it;
   let lost = 3;
@@ -152,7 +152,7 @@ test("if renewal responses are lost, the old certificate stays valid until a ret
   assert.equal(serials.length, 5, "each that was ever signed can be revoked");
 });
 
-test("a certificate for another key or box is not taken, whoever signed it", async (t) => {
+test("a box rejects a renewed certificate that was issued for another key or box, whoever signed it", async (t) => {
   const it = await setUp(t, library, "observer");
   const wrong = it.nodes.identities.get(hall)?.certificate ?? "";
   const other = it.clustered.identity().certificate;

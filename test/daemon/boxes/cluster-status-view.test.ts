@@ -67,7 +67,7 @@ test("the cluster status shows how far each box lags, including the local one", 
   assert.equal(buildView(boxes, { hall: neighbourStatus(130) }).boxes[0]?.behind, 30);
 });
 
-test("the cluster status shows each voter's store size against its limit", () => {
+test("the cluster status shows each voting box's database size against its limit", () => {
   const boxes = [box("here", "voter"), box("hall", "voter"), box("attic", "observer")];
   const sizes = [7, 8].map((file) => ({ file, used: 3, limit: 2_000 }));
   const [here, hall] = sizes as [
@@ -122,7 +122,7 @@ test("the cluster status shows no invented figures for a removed or never seen b
   assert.equal(mayFail, 0);
 });
 
-test("the cluster status shows which boxes an upgrade waits for, and then that it is imminent", () => {
+test("the cluster status shows which boxes an upgrade waits for, and then that the upgrade is about to start", () => {
   const at = (levels: readonly number[], inForce: number) => {
     const boxes = levels.map((level, i) => box(["here", "hall", "attic"][i] as string, "voter", { level }));
     const { upgrade, boxes: views } = buildView(boxes, {}, { level: inForce });
@@ -138,14 +138,14 @@ test("the cluster status shows which boxes an upgrade waits for, and then that i
   assert.deepEqual(at([2, 2, 2], 2), [undefined, []]);
 });
 
-test("a box excluded from upgrades does not delay them, and its status explains the consequence", () => {
+test("an outdated box that the cluster's upgrade skipped holds nothing up, and its status says to update it", () => {
   const drawer = box("attic", "observer", { level: 1, passedOver: { at: 5_000 } });
   const { upgrade, boxes } = buildView([box("here", "voter", { level: 2 }), drawer], {}, { level: 2 });
   assert.equal(upgrade, undefined);
   assert.match(boxes[1]?.sentence ?? "", /^Updates continued without it on .* Update it to use it again/);
 });
 
-test("a box with an outdated copy of the state is flagged locally and remotely, with a remedy", () => {
+test("a box with an outdated copy of the cluster's data is flagged on itself and on other boxes, with a remedy", () => {
   const boxes = [box("here", "voter"), box("hall", "observer")];
   const copy =
     /^(here|hall) has stopped printing: its data is an old copy\. Stop .* resume printing in the console of /;

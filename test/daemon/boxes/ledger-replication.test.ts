@@ -111,7 +111,7 @@ async function startReplica(
 const dumpText = ({ books }: ReplicatedBooks): string => [...books.dump()].join("\n");
 const countOutboxRows = (place: BooksFixture): number => [...place.store.projection.scan("/k/row/")].length;
 
-test("a non-voting box replicates the ledger without delaying voters, and catches up from one", async (t) => {
+test("a non-voting box copies the ledger without delaying the voting boxes, and catches up from one of them", async (t) => {
   const site = await setUpLedger(t);
   const { place } = site;
   const voter = await startReplica(site, "voter");

@@ -15,7 +15,7 @@ import type { BoxRecord } from "../../../daemon/domain/boxes/box.ts";
 import { makeDirectory } from "../../../daemon/runtime/files.ts";
 import { tools } from "../../fakes/nodes.ts";
 
-test("a box removed while the revocation list is being written still ends up on it", async () => {
+test("a box removed from the cluster while the certificate revocation list is being written is still revoked", async () => {
   const data = mkdtempSync(join(tmpdir(), "quoin-revoked-"));
   await makeDirectory(join(data, "cluster"));
   const boxes: BoxRecord[] = [];

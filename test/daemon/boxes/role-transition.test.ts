@@ -240,7 +240,7 @@ const prepareAsMember = (place: StoredRole) => async (data: string) => {
   await etcdAt(data, new Map([...items, ...records]));
 };
 
-test("interrupting a voter's switch to standalone leaves it in one role or the other, with all its data", async () => {
+test("a voting box interrupted while becoming standalone ends up either clustered or standalone, with all its data", async () => {
   const points = await interruptAtEachWrite(
     prepareAsMember(voterRole),
     (data) => membershipChangesAt(data, voterRole).recover(by),
@@ -261,7 +261,7 @@ test("interrupting a voter's switch to standalone leaves it in one role or the o
   assert.ok(points >= 12, `${points}`);
 });
 
-test("an interrupted promotion leaves a box either a complete voter or an observer", async () => {
+test("a box interrupted while being promoted to a voting cluster member ends up either fully voting or non-voting", async () => {
   const ends = new Set<string | undefined>();
   await interruptAtEachWrite(
     prepareAsMember(observerRole),
@@ -276,7 +276,7 @@ test("an interrupted promotion leaves a box either a complete voter or an observ
   assert.deepEqual(ends, new Set([undefined, "vote"]));
 });
 
-test("a demoted voter keeps neither etcd nor the CA, and an obsolete ledger is moved aside", async () => {
+test("a box that loses its vote in the cluster keeps neither etcd nor the CA, and an obsolete ledger is moved aside", async () => {
   for (const over of [undefined, "i-1"]) {
     await interruptAtEachWrite(
       prepareAsMember(voterRole),
@@ -302,7 +302,7 @@ test("a box interrupted while leaving its cluster is either reset or unchanged",
   );
 });
 
-test("a box retries its promotion when the only voter temporarily declines", async () => {
+test("a box asks again to become a voting cluster member when the only voting box temporarily declines", async () => {
   const data = mkdtempSync(join(root, "promoted-"));
   let calls = 0;
   const moves = membershipChangesAt(data, { role: "observer", node: box, boxes: [] }, () => {

@@ -34,7 +34,7 @@ async function isAdmitted({ data, recordOf }: Drawer, days: number): Promise<boo
   );
 }
 
-test("a voter that was off for ten years gets an observer's certificate, and the cluster records its return", async (t) => {
+test("a voting box that was off for ten years rejoins as non-voting, and the cluster records its return", async (t) => {
   const it = await putAway(t, "voter", 3_650);
   const { demoted } = await it.switchOn().check(it.place, it.copy);
   assert.ok(await isAdmitted(it, 3_650));
@@ -46,7 +46,7 @@ test("a voter that was off for ten years gets an observer's certificate, and the
   );
 });
 
-test("a returning box with a valid certificate only learns the voters' new certificates", async (t) => {
+test("a box that returns with a valid certificate learns the voting boxes' new certificates and changes nothing in the cluster", async (t) => {
   const it = await putAway(t, "observer", 250);
   const standing = it.switchOn();
   const { revision } = it.world;
@@ -126,7 +126,7 @@ for (const [what, why, happen] of refusals)
     assert.deepEqual([it.world.revision, await readIdentity(it.data, attic)], before);
   });
 
-test("a box that was declared dead comes back while its certificate is valid", async (t) => {
+test("a box that was declared dead can rejoin its cluster while its certificate is valid", async (t) => {
   const it = await putAway(t, "observer", 100);
   declareDead(it);
   const standing = it.switchOn();
@@ -161,7 +161,7 @@ test("a box whose copy of the CA certificate has expired gets the renewed one", 
   assert.equal((await readIdentity(it.data, attic)).ca, certificate);
 });
 
-test("a voter signs its own certificate only if the others have no majority without it", async (t) => {
+test("a voting box signs its own certificate only if the cluster's other boxes have no majority without it", async (t) => {
   const it = await putAway(t, "voter", 31 * 365);
   const nobody = { ...it.copy, scan: (prefix: string) => it.copy.scan(prefix).map(withoutAddresses) };
   assert.deepEqual(await it.switchOn().check(it.place, nobody), {}, "nobody answers");
@@ -175,7 +175,7 @@ test("a voter signs its own certificate only if the others have no majority with
   assert.equal((await it.switchOn().check(it.place, it.copy)).demoted?.role, "observer");
 });
 
-test("voters that were all switched off together keep their votes when they return", async (t) => {
+test("voting boxes of a cluster that were all switched off together keep their votes when they return", async (t) => {
   const it = await putAway(t, "voter", 400);
   it.clustered.standing.reopenedAt = toolsAfter(400).now();
   const standing = it.switchOn();
@@ -190,7 +190,7 @@ const withoutAddresses = <T extends { value: string }>(item: T): T => ({
   value: JSON.stringify({ ...JSON.parse(item.value), addresses: [] }),
 });
 
-test("a box with no current peer address rejoins when a voter contacts it", async (t) => {
+test("a box that knows no current address of its cluster rejoins when a voting box contacts it", async (t) => {
   const it = await putAway(t, "observer", 400);
   const moved = { ...it.copy, scan: (prefix: string) => it.copy.scan(prefix).map(withoutAddresses) };
   const standing = it.switchOn();

@@ -52,7 +52,7 @@ test("new features start ten minutes after the last box is upgraded, and a rollb
   );
 });
 
-test("only the leader raises the cluster's feature level, timed by its own clock", async () => {
+test("only the cluster leader enables a new version's features, after a wait timed by its own clock", async () => {
   const { at, after, upgraded } = setUp();
   upgraded(next);
   at.decides = false;

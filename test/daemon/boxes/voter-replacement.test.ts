@@ -90,7 +90,7 @@ function setUpSite(seen: Record<string, NeighbourStatus> = {}) {
   return { world, now, done, it, pass, voters };
 }
 
-test("after 15 minutes the most up-to-date observer replaces a lost voter", async () => {
+test("after 15 minutes the cluster gives an unreachable box's vote to the most up-to-date non-voting box", async () => {
   const { world, now, done, pass, voters } = setUpSite();
   now["attic"] = { silent: true };
   await pass(lostAfterMs);
@@ -110,7 +110,7 @@ test("after 15 minutes the most up-to-date observer replaces a lost voter", asyn
   );
 });
 
-test("a voter is not replaced if it answers intermittently, or by a box that is not the leader", async () => {
+test("a box that answers intermittently keeps its vote in the cluster, and only the leader may reassign a vote", async () => {
   const { now, done, it, pass } = setUpSite();
   for (let i = 0; i < 4; i++) {
     now["attic"] = { silent: true };
@@ -124,7 +124,7 @@ test("a voter is not replaced if it answers intermittently, or by a box that is 
   assert.deepEqual(done, []);
 });
 
-test("an unreachable, lagging or otherwise unfit observer never replaces a lost voter", async () => {
+test("an unreachable, lagging or otherwise unfit box is never given a lost box's vote in the cluster", async () => {
   const unfit: NeighbourStatus[] = [
     neighbourStatus(0, {}, { silent: true }),
     neighbourStatus(0, { undrained: 1 }),
@@ -143,7 +143,7 @@ test("an unreachable, lagging or otherwise unfit observer never replaces a lost 
   }
 });
 
-test("a failed promotion is retried with the same observer, not with another", async () => {
+test("a failed promotion to voting cluster member is retried with the same box, not with another", async () => {
   const { now, done, it, pass, voters } = setUpSite();
   now["attic"] = { silent: true };
   it.refuses = true;

@@ -14,22 +14,22 @@ async function record(line: string, answer: object = {}) {
   return { request, stdout };
 }
 
-test("the first argument fills the path, and the options become the body under their fields' names", async () => {
+test("a CLI command puts its first argument into the API request's path, and its options into the body", async () => {
   const { request } = await record("till add desk --most 2 --pays-out");
   assert.deepEqual(request, { params: { till: "desk" }, body: { mostHeld: 20_000, paysOut: true } });
 });
 
-test("the options of a DELETE become its query", async () => {
+test("a CLI command that sends a DELETE request puts its options into the query string", async () => {
   const { request } = await record("job delete 7 --reason twice");
   assert.deepEqual(request, { params: { job: "7" }, query: { reason: "twice" } });
 });
 
-test("one argument can fill two parameters of the path", async () => {
+test("one CLI argument can fill two parameters of the API request's path", async () => {
   const { request } = await record("budget add-member department:Physics ann");
   assert.deepEqual(request, { params: { kind: "department", name: "Physics", login: "ann" } });
 });
 
-test("topup promises that its key goes to no other box only if it made the key itself", async () => {
+test("`quoin topup` marks a payment as sent to this box only, unless the user supplied the idempotency key", async () => {
   const made = await record("topup ann 5 --reason cash", { balance: 70_000 });
   assert.match(made.request.once, /^[\da-f-]{36}$/);
   assert.equal(made.request.body.onlyHere, true);
@@ -39,12 +39,12 @@ test("topup promises that its key goes to no other box only if it made the key i
   assert.deepEqual(typed.request.body, { amount: 50_000, reason: "cash" });
 });
 
-test("import sends the row named by --header-row", async () => {
+test("the CLI's import command passes the value of --header-row to the API", async () => {
   const { request } = await record("import package.json --header-row 3 --dry-run", { refused: [] });
   assert.deepEqual(request.query, { headerRow: 3 });
 });
 
-test("a declaration that does not fit its route does not compile", () => {
+test("a CLI command whose declared options do not match its API route does not compile", () => {
   const usage = "adjust <login> <amount>";
   const route = "POST /api/v1/users/{login}/adjustments";
   const options = { amount: amount(), reason: reasonOption.required() };

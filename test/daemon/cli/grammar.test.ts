@@ -73,7 +73,7 @@ test("a new box can be set up to print and charge a page using only the command 
   );
 });
 
-test("commands accept amounts and card numbers as people type them, but no ambiguous amount", async () => {
+test("CLI commands accept amounts and card numbers as people type them, but no ambiguous amount", async () => {
   await runSuccessfully("user add typist");
   const balance = async (amount: string) =>
     (await runSuccessfully(`topup typist "${amount}" --reason cash --json`)).json.balance;
@@ -101,7 +101,7 @@ test("commands accept amounts and card numbers as people type them, but no ambig
   await runSuccessfully("user remove typist");
 });
 
-test("commands show prices in the units in which they are stored", async () => {
+test("`quoin price list --json` shows a price of 0.05 as the integer 500, and `price set` keeps values that are not given", async () => {
   const price = (await runSuccessfully("price list --json")).json.prices.find(
     (one: { name: string }) => one.name === "default",
   );
@@ -128,7 +128,7 @@ test("commands show prices in the units in which they are stored", async () => {
   assert.deepEqual((await runSuccessfully("price list --json")).json.prices[0].sizes, { a3: 2500 });
 });
 
-test("commands create pull, direct and tracked queues, and show a personal print URL only once", async () => {
+test("the CLI creates pull-print, direct and tracking-only queues, and shows a personal print URL only once", async () => {
   assert.equal((await runSuccessfully("queue add quick --printer hall --json")).json.mode, "direct");
   assert.equal(
     (await runSuccessfully("queue add lab --printer hall --tracked --least none --json")).json.mode,
@@ -174,7 +174,7 @@ test("commands create pull, direct and tracked queues, and show a personal print
   assert.equal((await runLine("queue remove both")).code, 1);
 });
 
-test("printers are added, shown, calibrated, and removed when nothing uses them", async () => {
+test("the CLI adds, shows and calibrates printers, and removes one only when nothing uses it", async () => {
   assert.equal(
     (await runSuccessfully("printer add attic --uri ipp://silent/ipp/print --json")).json.reached,
     false,
@@ -193,7 +193,7 @@ test("printers are added, shown, calibrated, and removed when nothing uses them"
   assert.match(used.stderr, /still in use/);
 });
 
-test("an unclaimed job is listed separately without its title, and can be assigned but not deleted", async () => {
+test("a job with no known owner is listed separately without its title, and can be assigned but not deleted", async () => {
   const job = it.box.hold("Whose?");
   const other = it.box.hold("Nobody's");
   const numbers = async (options: string): Promise<readonly number[]> =>
@@ -222,7 +222,7 @@ test("an unclaimed job is listed separately without its title, and can be assign
   assert.equal((await runLine(`job delete ${job.id}`)).code, 1);
 });
 
-test("a terminal can be driven through a pipe and with simulated cards and keys", async () => {
+test("the CLI can operate a release terminal through piped input, and with simulated cards and key presses", async () => {
   await runSuccessfully("terminal add door --printer hall");
   const ran = await runSuccessfully("terminal door --json", "card 0412345678\n1#\n");
   const screens = ran.stdout
@@ -239,7 +239,7 @@ test("a terminal can be driven through a pipe and with simulated cards and keys"
   assert.match((await runSuccessfully("terminal door --two-lines", "")).stdout, /^\[.{16}\]\n\[.{16}\]$/m);
 });
 
-test("commands dump and verify the ledger, and exit with 1 at the first inconsistency", async () => {
+test("CLI commands dump and verify the ledger, and exit with 1 at the first inconsistency", async () => {
   const dump = await runSuccessfully("ledger dump --json");
   const rows = dump.stdout
     .trimEnd()
@@ -261,7 +261,7 @@ test("commands dump and verify the ledger, and exit with 1 at the first inconsis
   assert.ok(broken.stdout.includes(sound.id));
 });
 
-test("status and doctor report the box's health, and doctor's exit code shows if action is needed", async () => {
+test("`quoin status` and `quoin doctor` report the box's health, and doctor's exit code shows if action is needed", async () => {
   assert.deepEqual((await runSuccessfully("status --json")).json.name, "corridor");
   const well = await runSuccessfully("doctor --json");
   assert.deepEqual([well.json.ok, well.json.running], [true, true]);
@@ -272,7 +272,7 @@ test("status and doctor report the box's health, and doctor's exit code shows if
   assert.match(ill.stdout, /✗ hall doesn't answer\..*\n {2}→ /);
 });
 
-test("commands edit, list and close a user", async () => {
+test("CLI commands edit, list and close a user's account", async () => {
   await runSuccessfully("user change ann --unlimited --name Anne");
   const changed = (await runSuccessfully("user show ann --json")).json;
   assert.deepEqual([changed.limited, changed.name], [false, "Anne"]);
@@ -334,7 +334,7 @@ test("former users are listed with their balance, and paid out by former login o
   }
 });
 
-test("two former users with the same login must be named by id, unless only one is owed money", async () => {
+test("to pay out one of two former users with the same login, the CLI needs the id, unless only one is owed money", async () => {
   for (const [amount, name] of [
     ["2.00", "First"],
     ["3.00", "Second"],
@@ -350,7 +350,7 @@ test("two former users with the same login must be named by id, unless only one 
   assert.equal((await runSuccessfully("user show twin --json")).json.name, "Second");
 });
 
-test("a refused command exits with 1 and writes to stderr, or to stdout with --json", async () => {
+test("a refused CLI command exits with 1 and writes to stderr, or to stdout with --json", async () => {
   const ran = await runLine("user show nobody");
   assert.deepEqual([ran.code, ran.stdout], [1, ""]);
   assert.match(ran.stderr, /^quoin: There is no user “nobody”\. .*\n$/);
@@ -360,14 +360,14 @@ test("a refused command exits with 1 and writes to stderr, or to stdout with --j
   assert.deepEqual([json.code, json.json.code, json.stderr], [1, "no-such-thing", ""]);
 });
 
-test("a system failure prints a message and exits with 3", async () => {
+test("on a system failure the CLI prints a message and exits with 3", async () => {
   it.box.failNext = new Fault("disk-full", "no space", { retry: "later" });
   const ran = await runLine("user add late");
   assert.equal(ran.code, 3);
   assert.match(ran.stderr, /box's disk is full/);
 });
 
-test("a command retries a lost response with the same idempotency key, so money moves once", async () => {
+test("a CLI command retries a lost response with the same idempotency key, so money moves once", async () => {
   await runSuccessfully("user add twice");
   it.box.loseNext = true;
   assert.equal((await runSuccessfully("topup twice 2.00 --reason cash --json")).json.balance, 20_000);

@@ -55,7 +55,7 @@ async function addPrintedJob(
   return job;
 }
 
-test("a job is released at the price of the printer that is named, not of the cheapest", async () => {
+test("the CLI releases a job at the price of the chosen printer, not of the cheapest one", async () => {
   await runCommand("price", "set", "dear", "--mono", "0.30", "--color", "0.60");
   await runCommand("printer", "add", "gallery", "--uri", "folder:/srv/gallery", "--price", "dear");
   await runCommand("queue", "add", "main", "--pull", "hall,gallery");
@@ -75,7 +75,7 @@ test("a job is released at the price of the printer that is named, not of the ch
   await runCommand("queue", "add", "main", "--pull", "hall");
 });
 
-test("unverified charges are listed for review, newest first, and counted by doctor", async () => {
+test("charges that the printer did not confirm are listed for review, newest first, and counted by `quoin doctor`", async () => {
   await addPrintedJob("Proven", { impressions: 2 });
   const first = await addPrintedJob("First", {});
   const second = await addPrintedJob("Second", {});
@@ -169,7 +169,7 @@ test("a limited list of finished jobs starts with the newest", async () => {
   );
 });
 
-test("a held job shows its requested activity code, which applies only if its owner has it", async () => {
+test("a held job shows the billing code sent with it, but is charged to that code only if its owner may use it", async () => {
   const { id } = await addPrintedJob("Essay", { impressions: 2 }, { activity: "P-2026" });
   it.box.hold("Draft", undefined, { activity: "P-2027" });
   const shown = async (query: string) =>
@@ -197,7 +197,7 @@ test("a job shows its refunded amount, and a job on a tracking-only queue shows 
   assert.match(await runCommand("job", "list", "--ended"), /\(ann\).*€0\.10 +lab/);
 });
 
-test("listings translate states, kinds and reasons, and show amounts with their currency", async () => {
+test("CLI listings translate states, kinds and reasons, and show amounts with their currency", async () => {
   it.box.conditions.set("hall", { name: "hall", state: "stopped", reasons: ["media-jam-error"] });
   assert.match(await runCommand("printer", "list", "--language", "fr"), /hall\s+arrêtée, bourrage de papier/);
   assert.match(await runCommand("printer", "list"), /hall\s+stopped, the paper is jammed/);
@@ -224,7 +224,7 @@ test("listings translate states, kinds and reasons, and show amounts with their 
   assert.match(doctor.stdout, /hall has stopped: the paper is jammed\./);
 });
 
-test("an excessive correction is refused as lack of credit, and a closed account cannot be overpaid", async () => {
+test("`quoin adjust` refuses to deduct more than the balance, from an open or a closed account", async () => {
   await runCommand("user", "add", "leo");
   await runCommand("topup", "leo", "10.20", "--reason", "cash");
   const much = await runQuoinInProcess(["adjust", "leo", "-100", "--reason", "slip", "--data", it.data]);
@@ -252,7 +252,7 @@ test("one command adds several logins to a group, even with a repeated option", 
   assert.equal(it.box.deps.accounting.query({ name: "unit", kind: "group", unit: "choir" })?.members, 2);
 });
 
-test("a repeated list option collects all values, and any other option keeps the last", async () => {
+test("a repeated CLI option that takes a list collects all values, and any other option keeps the last", async () => {
   await runCommand("order", "room", "on", "--papers", "Ivory=0.10", "--papers", "Card=0.20", "Blue=0.05");
   const papers = it.box.deps.accounting.query({ name: "print-room" })?.papers ?? [];
   assert.deepEqual(
@@ -265,7 +265,7 @@ test("a repeated list option collects all values, and any other option keeps the
   );
 });
 
-test("commands nest an imported class in a group, preview the change and ban colour for it", async () => {
+test("CLI commands put an imported school class into a group, preview the change and ban colour for it", async () => {
   const say = (...args: string[]): Promise<string> => runCommand(...args, "--language", "en");
   await say("user", "add", "lina", "--department", "6A");
   assert.match(await say("right", "set", "6A", "fax", "no"), /quoin group set "6A" --department "6A"/);

@@ -82,7 +82,7 @@ test("restoring a file that is not a backup is refused and keeps the existing da
   await rm(data, { recursive: true });
 });
 
-test("remote commands need the right token, and backup works only locally", async () => {
+test("the CLI needs a valid token to manage a remote box, and its backup command works only locally", async () => {
   const { url, token } = it.web as { url: string; token: string };
   assert.equal((await runQuoin(["status", "--box", url, "--token", token, "--json"])).json.name, "corridor");
   const wrong = await runQuoinInProcess(["status", "--box", url, "--token", "guess"]);
@@ -127,7 +127,7 @@ test("without a running box, a command says how to start one and exits with 3", 
   await rm(data, { recursive: true });
 });
 
-test("doctor warns of a world-readable data directory and of a store that was moved aside", async () => {
+test("`quoin doctor` warns of a world-readable data directory and of a database that was moved aside", async () => {
   const data = await mkdtemp(join(tmpdir(), "quoin-ill-"));
   await mkdir(join(data, "store", "quarantine-1"), { recursive: true });
   await mkdir(join(data, "secrets"), { mode: 0o755 });

@@ -34,7 +34,7 @@ test("the API refuses names that are unsafe in store keys, URLs or file names", 
   }
 });
 
-test("a trusted network cannot cover all addresses, however IPv4 is written", () => {
+test("the trusted-network setting refuses a range that covers all IP addresses, however it is written", () => {
   const { body } = contract["PUT /api/v1/queues/{queue}"];
   const takes = (network: string): boolean =>
     body.safeParse({ mode: "pull", printers: ["hall"], trustedComputers: [network] }).success;
@@ -242,7 +242,7 @@ test("releasing a job is idempotent, and the job is found by number or id even a
   assert.equal((await get(it, "jobs?ended=true")).json.jobs[0].id, job.id);
 });
 
-test("a release at an outdated price is refused with the current price", async () => {
+test("a request to print a job at an outdated price is refused with an error that gives the current price", async () => {
   await using it = await startFurnishedApi();
   const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" });
   const job = it.box.hold("Thesis", ann?.id);

@@ -98,7 +98,7 @@ test("cross-site requests and foreign host names are rejected before the body is
     );
 });
 
-test("a body beyond the limit, or no JSON at all, is refused in a problem document", async () => {
+test("an oversized or non-JSON API request body is refused with a problem+json error", async () => {
   await using it = await startTestApi();
   const big = await requestApi(it.web, "POST", "/api/v1/users", {
     body: { login: "ann", name: "x".repeat(70_000) },

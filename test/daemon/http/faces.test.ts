@@ -8,7 +8,7 @@ import type { PriceName, PrinterName } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money/money.ts";
 import { requestApi, startTestApi } from "./api-fixture.ts";
 
-test("the box's landing page shows its status and three next commands, translated and without scripts", async () => {
+test("the box's landing page shows its status and three suggested CLI commands, translated and without scripts", async () => {
   await using it = await startTestApi((box) => {
     box.status = { name: '<b>"corridor"</b>' };
   });
@@ -112,7 +112,7 @@ test("passwords in URLs can be neither seen nor searched in the log", async () =
   assert.deepEqual((await requestApi(it.web, "GET", "/api/v1/log?text=hidden")).json.lines, []);
 });
 
-test("a problem is reported until it is fixed", async () => {
+test("the box's health report lists a problem until it is fixed", async () => {
   await using it = await startTestApi((box) => {
     box.status = {
       sandbox: "limits",
@@ -176,7 +176,7 @@ test("a problem is reported until it is fixed", async () => {
     assert.doesNotMatch(`${one.sentence} ${one.remedy}`, /\{\w+\}/, "every hole is filled");
 });
 
-test("sign-in codes that became too short are reported with their owners and the new length", async () => {
+test("sign-in codes that are too short for the grown number of users are reported with their owners and the required length", async () => {
   await using it = await startTestApi();
   const add = (login: string) => requestApi(it.socket, "POST", "/api/v1/users", { body: { login } });
   await add("ann");

@@ -48,7 +48,7 @@ test("jobs can be sorted by title and searched, but finished jobs have a fixed o
   assert.equal((await requestApi(it.socket, "GET", "/api/v1/jobs?ended=true&sort=title")).status, 400);
 });
 
-test("the lists of a user's jobs and of budgets are paged only on request", async () => {
+test("the lists of a user's jobs and of budgets are paginated only if the API client asks for it", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const { id } = await must(it.socket, "GET /users/ann");

@@ -74,7 +74,7 @@ test("users get live updates about themselves, and only administrators get those
   assert.equal(ben.revisions.length, 3, "two at once are told once; prices concern everybody");
 });
 
-test("a page gets a second live update once the new row has reached the ledger", async (t) => {
+test("an open web page gets a second live update about a change once that change is written to the ledger", async (t) => {
   await using it = await startFurnishedApi();
   const ben = await listen(t, await signInBrowser(it, "ben"));
   const { revision } = it.box.world;
@@ -130,7 +130,7 @@ test("live-update clients that flood or leave are dropped, and open ones do not 
   await closed;
 });
 
-test("a stopped printer is broadcast to all pages, and every response carries the state's revision", async (t) => {
+test("a printer stop is pushed to all open web pages, and every API response carries the database revision", async (t) => {
   await using it = await startFurnishedApi();
   const endpoint = await signInBrowser(it, "ben");
   const ben = await listen(t, endpoint);

@@ -6,7 +6,7 @@ import { checkReverseProxies } from "../../../daemon/features/diagnosis/findings
 import { isOnSite } from "../../../daemon/http/on-site.ts";
 import { password, requestApi, signInBrowser, startTestApi } from "./api-fixture.ts";
 
-test("forwarding headers are trusted only from a configured proxy, and doctor reports misconfiguration", async () => {
+test("forwarding headers are trusted only from a configured proxy, and `quoin doctor` reports misconfiguration", async () => {
   await using served = await startTestApi();
   const { deps } = served.box;
   await signInBrowser(served, "ann");

@@ -71,7 +71,7 @@ async function assertSeesLyonOnly(endpoint: Endpoint): Promise<void> {
   assert.equal(days.at(-1).paidIn, 50_000, "nor what was paid in elsewhere");
 }
 
-test("a site's manager sees and touches that site only", async () => {
+test("a site's manager can see and change only that site's data", async () => {
   await using it = await startTwoSites();
   const endpoint = await signInBrowser(it, "paul", ["administrator"], { sites: ["lyon"] });
   await assertSeesLyonOnly(endpoint);
@@ -116,7 +116,7 @@ test("the session response lists its user's permissions", async () => {
   assert.deepEqual(await permissions("api", ["cashier"]), [], "programs have that name");
 });
 
-test("a delegation opens another's documents in the portal until it ends", async () => {
+test("a delegate can access the delegating user's documents in the portal until the delegation ends", async () => {
   await using it = await startTwoSites();
   const lea = await signInBrowser(it, "lea");
   const tom = await signInBrowser(it, "tom");

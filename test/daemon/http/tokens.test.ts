@@ -8,7 +8,7 @@ import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
 import { requestApi, startTestApi } from "./api-fixture.ts";
 
-test("a token with the wrong length, from another box or sent twice is refused", async () => {
+test("an API token with the wrong length, from another box or sent twice is refused", async () => {
   await using it = await startTestApi();
   const wrong = [
     `Bearer ${it.token}x`,
@@ -50,7 +50,7 @@ test("wrong tokens get a network throttled, but requests with a valid token or n
   assert.deepEqual(verifier.authenticate("Bearer wrong", address), { kind: "anonymous" });
 });
 
-test("the twenty-first wrong token over HTTP is throttled", async () => {
+test("after twenty wrong API tokens over HTTP, the next attempt is throttled", async () => {
   await using it = await startTestApi();
   const guess = { headers: { authorization: "Bearer guess" } };
   for (let i = 0; i < wrongTokenLimit.most; i++)

@@ -104,7 +104,7 @@ test("Android's non-standard way of naming tray and paper size is understood", a
   );
 });
 
-test("a hold queue never reports busy, because Android would send nothing to it", () => {
+test("a queue that holds jobs for release never reports busy, because Android would send nothing to it", () => {
   const service = new MemoryService();
   const states = (["pull", "direct"] as const).map((mode) => {
     const queue = service.addQueue(mode, { mode });

@@ -86,7 +86,7 @@ test("the IPP server survives all kinds of garbage and serves the next client", 
   await fine();
 });
 
-test("an excessive declared length is refused before the data arrives", async (context) => {
+test("an IPP request that declares an excessive length is refused before the data arrives", async (context) => {
   const { port, fine } = await startServer(context);
   const claim = Uint8Array.of(1, 1, 0, 2, 0, 0, 0, 5, 1, 0x47, 0, 1, 0x61, 0xff, 0xff);
   const socket = await sendRaw(port, head(2_000_000_000), claim);

@@ -110,7 +110,7 @@ test("other users see only a job's existence and state, and cannot change it", a
   );
 });
 
-test("my-jobs, job-ids, first-job-id and limit choose among the jobs of one queue", async (context) => {
+test("the IPP Get-Jobs attributes my-jobs, job-ids, first-job-id and limit filter the jobs of one queue", async (context) => {
   const { service, port } = await startServer(context);
   const made: number[] = [];
   for (const user of ["ann", "bob", "ann", "ann"])

@@ -90,7 +90,7 @@ const pollEvents = async ({ port }: Fixture, id: number, more: Partial<IppReques
 const eventsOf = ({ events }: Awaited<ReturnType<typeof pollEvents>>) =>
   events.map((event) => textOf(event, "notify-subscribed-event"));
 
-test("a subscriber gets each event of their job once, under its most specific name", async (context) => {
+test("an IPP subscriber gets each event of their job once, under the most specific event name", async (context) => {
   const here = await setUp(context);
   const all = await subscribe(here, [
     "job-created",
@@ -169,7 +169,7 @@ test("all subscribers get timestamped events when a printer stops and resumes", 
   );
 });
 
-test("a subscription created with a job ends with that job", async (context) => {
+test("an IPP event subscription created with a job ends with that job", async (context) => {
   const here = await setUp(context);
   const template = [ippget, keyword("notify-events", "job-completed")];
   const made = await send(here.port, { code: operations.printJob, document: pdf }, template);

@@ -6,7 +6,7 @@ import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
 import { type IppRequest, integerValue, jobIdOf, sendIpp } from "./ipp-client.ts";
 import { basic, print, startServer, token } from "./people-fixture.ts";
 
-test("a job with weaker authentication than its queue requires is held as unclaimed, not refused", async (context) => {
+test("a job with weaker authentication than its queue requires is held without an owner, not refused", async (context) => {
   const { service, port } = await startServer(context);
   const sender = async (asking: IppRequest) => {
     const response = await sendIpp(port, asking);
@@ -168,7 +168,7 @@ test("IPP passwords are accepted only over TLS, and a wrong one is asked for aga
   });
 });
 
-test("a queue that requires authentication challenges TLS clients, and holds plain jobs as unclaimed", async (context) => {
+test("a queue that requires authentication challenges TLS clients, and holds unencrypted jobs without an owner", async (context) => {
   const { port, secure } = await startServer(context);
   for (const code of [operations.validateJob, operations.createJob, operations.printJob]) {
     assert.equal((await sendIpp(secure, print("/ipp/print/proven", { code, secure: true }))).http, 401);

@@ -79,7 +79,7 @@ test("a queue announces its printers' options, and the special paper that is loa
   ]);
 });
 
-test("a job keeps each option, reports it, and Set-Job-Attributes changes and deletes it", async (t) => {
+test("an IPP job stores and reports each print option, and Set-Job-Attributes can change or delete each", async (t) => {
   const { port, print, ticketOf } = await startQueue(t);
   const { id, ticket, ignored } = await print(
     mediaCol(keyword("media-source", "tray-2"), nameValue("media-type", "Papier crème")),

@@ -123,7 +123,7 @@ test("a job attributed by IP address is accessible only while its owner is signe
   assert.equal((await sendIpp(port, cancel)).status, statuses.ok);
 });
 
-test("after its user signs out, a subscription still gets job events but no title", async (context) => {
+test("after its user signs out, an IPP subscription still gets job events but no job title", async (context) => {
   const { service, port } = await startServer(context);
   signIn(service, "ann");
   const message = buildIppRequest(print(printer, titled));
@@ -188,7 +188,7 @@ test("behind a trusted proxy a job gets the forwarded client address, or none if
   await assertUntouchable(service, port, number);
 });
 
-test("an unconfirmed personal print URL can print, but sees only jobs from the same computer", async (context) => {
+test("a personal print URL that its owner has not confirmed can print, but sees only jobs from the same computer", async (context) => {
   const { service, port } = await startServer(context);
   const tokenHash = service.hashToken(token);
   service.addressesOnHold.add(tokenHash);

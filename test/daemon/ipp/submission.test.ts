@@ -47,7 +47,7 @@ async function startServer(
   return { service, port };
 }
 
-test("a document arrives byte for byte, in however many pieces, with its title, ticket and sender", async (context) => {
+test("a document sent by IPP arrives byte for byte, in however many pieces, with its title, print options and sender", async (context) => {
   const { service, port } = await startServer(context);
   const document = Buffer.concat([pdf, Buffer.alloc(300_000, 7)]);
   const pieces = Array.from({ length: 301 }, (_, i) => document.subarray(i * 1000, (i + 1) * 1000));
@@ -395,7 +395,7 @@ test("a job sent by Create-Job, Send-Document and Close-Job waits for its docume
   );
 });
 
-test("Release-Job lifts a client's own hold, but not the wait for a card", async (context) => {
+test("IPP Release-Job lifts a hold that the client set, but a job that needs a card tap at the printer stays held", async (context) => {
   const { service, port } = await startServer(context);
   const made = await sendIpp(port, print(pdf, { job: [keyword("job-hold-until", "indefinite")] }));
   const id = integerValue("job-id", jobIdOf(made));

@@ -114,7 +114,9 @@ test("ipptool's small suites pass: compression, media-col, Create-Job, holds, li
       );
 });
 
-test("lp prints two jobs in a row on a queue that holds them", { skip: needs("lp") }, async (context) => {
+test("lp can submit two jobs in a row to a queue that holds jobs for release", {
+  skip: needs("lp"),
+}, async (context) => {
   const { service, port } = await startServer(context);
   for (const name of ["document-a4.pdf", "color.jpg"]) {
     const { stdout } = await run(

@@ -227,7 +227,7 @@ test("an LPD file without a length ends when the client stops sending, and is st
   assert.deepEqual(jobs()[0]?.document, pcl);
 });
 
-test("on a strict queue an LPD job needs more than a user name, such as a portal session on that device", async (t) => {
+test("on a queue that requires authentication an LPD job needs more than a user name, such as a portal session on that device", async (t) => {
   const { port, jobs, service, ann } = await setUp(t, "lpd");
   const job = [
     `\x02${control.length} cfA001pc\n`,

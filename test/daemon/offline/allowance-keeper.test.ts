@@ -10,7 +10,7 @@ const assertNoBreaches = (cluster: Cluster): void => assert.deepEqual(cluster.br
 const countAllowanceRequests = (cluster: Cluster): number =>
   cluster.received.filter(({ command }) => command.name === "grant-allowance").length;
 
-test("a box sets aside offline credit once for a prepaid user who is present there", async (t) => {
+test("a box reserves part of a prepaid user's credit for use during outages, once, when the user is active there", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster, "box-1", { wanted: () => money(12_000) });
   await place.showPresence();
@@ -20,7 +20,7 @@ test("a box sets aside offline credit once for a prepaid user who is present the
   assert.equal(countAllowanceRequests(cluster), 1, "what is enough is not asked for again");
 });
 
-test("no offline credit is set aside for unlimited users, on a single box, or while disconnected", async (t) => {
+test("no credit is reserved for outages for unlimited users, on a standalone box, or while a box is disconnected", async (t) => {
   for (const [limited, needed, cut] of [
     [false, true, false],
     [true, false, false],
@@ -38,7 +38,7 @@ test("no offline credit is set aside for unlimited users, on a single box, or wh
   }
 });
 
-test("unused offline credit is returned to the cluster after half an hour", async (t) => {
+test("credit that a box reserved for outages is returned to the cluster after half an hour without use", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.showPresence();
@@ -52,7 +52,7 @@ test("unused offline credit is returned to the cluster after half an hour", asyn
   assertNoBreaches(cluster);
 });
 
-test("a restart resets the timer for returning offline credit, and unlimited users need none", async (t) => {
+test("a restart resets the timer for returning credit reserved for outages, and unlimited users need no such reserve", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.showPresence();
@@ -63,7 +63,7 @@ test("a restart resets the timer for returning offline credit, and unlimited use
   assertNoBreaches(cluster);
 });
 
-test("a user's offline credit is recalled from one box when they move to another", async (t) => {
+test("credit that one box reserved for outages is taken back when its user moves to another box", async (t) => {
   const cluster = await new Cluster().found(10_000);
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");
@@ -82,7 +82,7 @@ test("a user's offline credit is recalled from one box when they move to another
   assertNoBreaches(cluster);
 });
 
-test("a disconnected box keeps its offline credit, and nothing is spent twice", async (t) => {
+test("a disconnected box keeps the credit that it reserved for outages, and nothing is spent twice", async (t) => {
   const cluster = await new Cluster().found(10_000);
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");
@@ -103,7 +103,7 @@ test("a disconnected box keeps its offline credit, and nothing is spent twice", 
   assertNoBreaches(cluster);
 });
 
-test("if offline credit is recalled during a print, the remainder is returned afterwards", async (t) => {
+test("if the cluster asks a box to return reserved credit during a print, what is left is returned after the print", async (t) => {
   const cluster = await new Cluster().found(10_000);
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1", 20);
@@ -120,7 +120,7 @@ test("if offline credit is recalled during a print, the remainder is returned af
   assertNoBreaches(cluster);
 });
 
-test("a recall of offline credit received just before a restart is honoured afterwards", async (t) => {
+test("a box asked just before a restart to return credit reserved for outages returns it after the restart", async (t) => {
   const cluster = await new Cluster().found(10_000);
   const place = await OfflineBox.open(t, cluster);
   await place.showPresence();
@@ -131,7 +131,7 @@ test("a recall of offline credit received just before a restart is honoured afte
   assertNoBreaches(cluster);
 });
 
-test("a box frees the offline credit left from before it was declared dead", async (t) => {
+test("a box that rejoins after being declared dead frees the credit that it had reserved for outages", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.showPresence();

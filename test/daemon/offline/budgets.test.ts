@@ -112,7 +112,7 @@ test("an offline box lets a budget's member choose to pay from their own credit"
   );
 });
 
-test("a box's offline share of a budget grows with use, and is returned if the funding is withdrawn", async (t) => {
+test("the part of a budget that a box reserves for outages grows with use, and is returned if the funding is withdrawn", async (t) => {
   const cluster = await foundDepartment(5_000_000);
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");
@@ -123,7 +123,7 @@ test("a box's offline share of a budget grows with use, and is returned if the f
   assertEnd(cluster, 0);
 });
 
-test("a dead box's share returns to the budget, and its offline prints go to the suspense account", async (t) => {
+test("budget money reserved by a box declared dead is returned, and that box's offline prints go to the suspense account", async (t) => {
   const cluster = await foundDepartment(50_000);
   const south = await OfflineBox.open(t, cluster, "south");
   await borrow(south);

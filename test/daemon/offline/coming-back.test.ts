@@ -14,7 +14,7 @@ import { amelie, Cluster, OfflineBox, operator } from "./offline-box.ts";
 
 const assertNoBreaches = (cluster: Cluster): void => assert.deepEqual(cluster.breaches(), []);
 
-test("a box resends the offline entries that a cluster restored from backup lacks", async (t) => {
+test("a box resends the offline transactions that a cluster restored from backup lacks", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   for (const id of ["j1", "j2"]) await place.accept(id);
@@ -47,7 +47,7 @@ test("a box resends the offline entries that a cluster restored from backup lack
   assertNoBreaches(cluster);
 });
 
-test("a box keeps showing its own offline activity until the restored cluster has it", async (t) => {
+test("after the cluster is restored from backup, a box keeps showing its offline transactions until the cluster has them again", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   const backup = cluster.backup();
@@ -105,7 +105,7 @@ test("a box can start while its replica is still behind its own earlier writes",
   }
 });
 
-test("journal entries covered by a backup are dropped, and restoring an older backup is detected", async (t) => {
+test("a box's logged offline transactions that are covered by a backup are dropped, and restoring an older backup is detected", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   const old = cluster.backup();
@@ -192,7 +192,7 @@ test("an operator can release a quarantined box, which then starts afresh", asyn
   assert.equal(place.offline.status.quarantine, undefined, "also after the next start");
 });
 
-test("a box declared dead while offline rejoins, its prints going to suspense and its top-ups credited", async (t) => {
+test("a box declared dead while offline rejoins, with its prints charged to the suspense account and its top-ups credited", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   for (const id of ["j1", "j2"]) await place.accept(id);

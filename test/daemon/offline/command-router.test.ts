@@ -11,7 +11,7 @@ import { amelie, asAmelie, Cluster, creditAccount, OfflineBox, operator } from "
 
 const assertNoBreaches = (cluster: Cluster): void => assert.deepEqual(cluster.breaches(), []);
 
-test("a connected box sends all commands to the cluster and writes no offline journal", async (t) => {
+test("a connected box sends all commands to the cluster and logs no offline transactions", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1");
@@ -21,7 +21,7 @@ test("a connected box sends all commands to the cluster and writes no offline jo
   assert.equal(cluster.account.balance, 48_500);
 });
 
-test("an offline print cannot spend credit that is needed for unbooked copies", async (t) => {
+test("an offline print cannot spend credit that is needed for photocopies not yet charged", async (t) => {
   const place = await OfflineBox.open(t, await new Cluster().found());
   await place.accept("j1", 12);
   await place.accept("j2", 6);
@@ -35,7 +35,7 @@ test("an offline print cannot spend credit that is needed for unbooked copies", 
   assert.equal((await place.settle(await place.reserve("j2"), 6)).charged, 3_000);
 });
 
-test("an offline box spends only the credit set aside for it, which is booked exactly on reconnection", async (t) => {
+test("an offline box spends only the credit set aside for it, and the exact amount is charged on reconnection", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   for (const id of ["j1", "j2"]) await place.accept(id, 12);
@@ -62,7 +62,7 @@ test("an offline box spends only the credit set aside for it, which is booked ex
   assertNoBreaches(cluster);
 });
 
-test("listeners learn at once that an offline job ended, and get its ledger rows when they are booked", async (t) => {
+test("event listeners learn at once that a job ended offline, and get its ledger rows once the cluster has recorded them", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1");
@@ -99,7 +99,7 @@ test("listeners learn at once that an offline job ended, and get its ledger rows
   );
 });
 
-test("revisions never decrease while offline changes overlay the replica", async (t) => {
+test("the database revision that a box reports never decreases while it has unsynced offline changes", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.showPresence();
@@ -158,7 +158,7 @@ test("restarting a box during a network outage loses nothing", async (t) => {
   assertNoBreaches(cluster);
 });
 
-test("a print started offline is settled through the offline journal, even after reconnection", async (t) => {
+test("a print started offline is charged through the box's offline transaction log, even if it ends after reconnection", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1");
@@ -174,7 +174,7 @@ test("a print started offline is settled through the offline journal, even after
   assertNoBreaches(cluster);
 });
 
-test("a print started online can be settled offline", async (t) => {
+test("a print started while the box was connected can be finished and charged after it goes offline", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1");
@@ -186,7 +186,7 @@ test("a print started online can be settled offline", async (t) => {
   assertNoBreaches(cluster);
 });
 
-test("unlimited users can print offline up to the box's cap", async (t) => {
+test("users with unlimited credit can print at an offline box up to that box's offline spending cap", async (t) => {
   const cluster = await new Cluster().found(0, false);
   const policy = { overdraftEach: money(0), overdraftAll: money(0), unlimitedEach: money(2_000), idleMs: 1 };
   const place = await OfflineBox.open(t, cluster, "box-1", { policy });

@@ -9,7 +9,7 @@ import { amelie, Cluster, creditAccount, OfflineBox, operator } from "./offline-
 
 const assertNoBreaches = (cluster: Cluster): void => assert.deepEqual(cluster.breaches(), []);
 
-test("a repeated payment is booked once, before, during and after an outage", async (t) => {
+test("a repeated payment is credited once, before, during and after an outage", async (t) => {
   const cluster = await new Cluster().found(0);
   const place = await OfflineBox.open(t, cluster);
   await place.pay("c-1", 1_000);
@@ -58,7 +58,7 @@ test("a payment whose response was lost stays unspendable offline after a crash"
   assert.deepEqual([cluster.account.balance, cluster.free], [2_000, 2_000]);
 });
 
-test("a cut-off box does not let a payment be spent that its sender may repeat at another box", async (t) => {
+test("an offline box does not let a top-up be spent if the API client might resend that top-up to another box", async (t) => {
   const cluster = await new Cluster().found(0);
   const [place, other] = [await OfflineBox.open(t, cluster), await OfflineBox.open(t, cluster, "box-2")];
   await place.cut();
@@ -70,7 +70,7 @@ test("a cut-off box does not let a payment be spent that its sender may repeat a
   assert.deepEqual([cluster.account.balance, place.spendable], [2_000, 2_000]);
 });
 
-test("a journaled payment that the cluster had already booked cannot be spent again in the next outage", async (t) => {
+test("a payment logged offline that the cluster had already credited cannot be spent again in the next outage", async (t) => {
   const cluster = await new Cluster().found(0);
   const [place, other] = [await OfflineBox.open(t, cluster), await OfflineBox.open(t, cluster, "box-2")];
   await place.accept("j1");
@@ -87,7 +87,7 @@ test("a journaled payment that the cluster had already booked cannot be spent ag
   assertNoBreaches(cluster);
 });
 
-test("an unanswered release is redone offline, and the original is voided if it arrives", async (t) => {
+test("a job release that the cluster does not answer is redone offline, and the first request is voided if it arrives late", async (t) => {
   for (const link of ["mute", "lost"] as const) {
     const cluster = await new Cluster().found();
     const place = await OfflineBox.open(t, cluster);
@@ -105,7 +105,7 @@ test("an unanswered release is redone offline, and the original is voided if it 
   }
 });
 
-test("a release reported as refused never takes effect later", async (t) => {
+test("a request to print a job that was reported as refused never takes effect later", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1");
@@ -125,7 +125,7 @@ test("a release reported as refused never takes effect later", async (t) => {
   assert.equal(cluster.account.balance, 48_500);
 });
 
-test("a release that needs more than the box's offline credit waits for the journal to be booked", async (t) => {
+test("a print that costs more than a box has reserved for outages waits until its offline transactions reach the cluster", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1", 60);
@@ -145,7 +145,7 @@ test("a release that needs more than the box's offline credit waits for the jour
   assert.equal(cluster.account.reserved, 30_000);
 });
 
-test("a connected box returns its own offline credit first when no other credit is left", async (t) => {
+test("when a user has no other credit left, a connected box first frees the credit that it reserved for outages", async (t) => {
   const cluster = await new Cluster().found(10_000);
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1", 12);

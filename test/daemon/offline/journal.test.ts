@@ -42,7 +42,7 @@ async function createTwoGroups(
   return { directory, file, firstGroup, size: statSync(file).size };
 }
 
-test("the offline journal reads back its entries, hash chain and totals", async (t) => {
+test("the offline transaction log reads back its entries, hash chain and totals", async (t) => {
   const { directory } = await createTwoGroups(t);
   const again = await openNumberJournal(directory);
   assert.deepEqual([await readFacts(again), again.sum.total, again.last.sequence], [upTo(6), 21, 6]);
@@ -52,7 +52,7 @@ test("the offline journal reads back its entries, hash chain and totals", async 
   await again.close();
 });
 
-test("the journal drops an entry torn by a power cut and keeps the complete ones before it", async (t) => {
+test("the offline transaction log drops an entry half-written in a power cut and keeps the complete ones before it", async (t) => {
   const { directory, file, firstGroup, size } = await createTwoGroups(t);
   for (let length = firstGroup; length < size; length += 7) {
     const copy = join(directory, "copy");
@@ -72,7 +72,7 @@ test("the journal drops an entry torn by a power cut and keeps the complete ones
   }
 });
 
-test("a missing disk page in the journal's last write is treated as a torn write", async (t) => {
+test("a missing disk page in the offline transaction log's last write is treated as an interrupted write", async (t) => {
   const { directory, file, firstGroup } = await createTwoGroups(t);
   const bytes = readFileSync(file);
   bytes.fill(0, firstGroup + 10, firstGroup + 60);
@@ -83,7 +83,7 @@ test("a missing disk page in the journal's last write is treated as a torn write
   await journal.close();
 });
 
-test("losing acknowledged journal entries counts as damage and stops further writes", async (t) => {
+test("losing acknowledged entries of the offline transaction log counts as damage and stops further writes", async (t) => {
   const { directory, file, size } = await createTwoGroups(t);
   truncateSync(file, size - 1);
   const journal = await openNumberJournal(directory);
@@ -91,7 +91,7 @@ test("losing acknowledged journal entries counts as damage and stops further wri
   await assert.rejects(journal.append(toEntries(6)), (error) => isFault(error, "data-damaged"));
 });
 
-test("corruption before the journal's last write counts as damage, even without the checkpoint file", async (t) => {
+test("corruption before the offline transaction log's last write counts as damage, even without the checkpoint file", async (t) => {
   const { directory, file, firstGroup } = await createTwoGroups(t);
   rmSync(join(directory, "witness.json"));
   const sound = readFileSync(file);
@@ -113,7 +113,7 @@ test("corruption before the journal's last write counts as damage, even without 
   );
 });
 
-test("a missing file in the middle of the journal counts as damage", async (t) => {
+test("a missing file in the middle of the offline transaction log counts as damage", async (t) => {
   const directory = newDirectory(t);
   const journal = await createLongJournal(directory);
   await journal.close();
@@ -134,7 +134,7 @@ async function createLongJournal(
   return journal;
 }
 
-test("journal files covered by a backup are deleted, keeping the totals and the hash chain", async (t) => {
+test("offline transaction log files covered by a backup are deleted, keeping the totals and the hash chain", async (t) => {
   const directory = newDirectory(t);
   const journal = await createLongJournal(directory);
   const { last, sum } = journal;
@@ -160,7 +160,7 @@ test("journal files covered by a backup are deleted, keeping the totals and the 
   );
 });
 
-test("a crash while pruning the journal loses neither entries nor totals", async (t) => {
+test("a crash while pruning the offline transaction log loses neither entries nor totals", async (t) => {
   const directory = newDirectory(t);
   let left = 1;
   const journal = await createLongJournal(directory, (real) => ({
@@ -177,7 +177,7 @@ test("a crash while pruning the journal loses neither entries nor totals", async
   assert.equal(listJournalFiles(directory).length, 1, "what was being forgotten is gone");
 });
 
-test("the journal detects whether it matches the position that the cluster has recorded", async (t) => {
+test("a box detects whether its offline transaction log matches the last entry that the cluster received from it", async (t) => {
   const { directory } = await createTwoGroups(t);
   const marks = new Map<number, string>([[0, ""]]);
   const reader = await openNumberJournal(directory);
@@ -203,7 +203,7 @@ test("the journal detects whether it matches the position that the cluster has r
   }
 });
 
-test("an operator can restart the journal from the cluster's position, keeping the old files", async (t) => {
+test("an operator can restart a box's offline transaction log from the last entry the cluster has, keeping the old files", async (t) => {
   const { directory } = await createTwoGroups(t);
   const journal = await openNumberJournal(directory);
   await journal.compareWithCluster({ sequence: 9, hash: "theirs" });
@@ -218,7 +218,7 @@ test("an operator can restart the journal from the cluster's position, keeping t
   assert.ok(existsSync(join(directory, "before-9-6", "000000000001.journal")));
 });
 
-test("concurrent journal writes share one flush, and none is acknowledged before it", async (t) => {
+test("concurrent writes to the offline transaction log share one disk flush, and none is acknowledged before it", async (t) => {
   const directory = newDirectory(t);
   let syncs = 0;
   const held = Promise.withResolvers<void>();
@@ -266,7 +266,7 @@ const withLimitedRoom =
     },
   });
 
-test("on a full disk the journal acknowledges and loses nothing, and resumes when space is freed", async (t) => {
+test("on a full disk the offline transaction log confirms no write, loses no entry, and resumes when space is freed", async (t) => {
   const directory = newDirectory(t);
   const room = { bytes: 700 };
   const journal = await openNumberJournal(directory, withLimitedRoom(room));
@@ -280,7 +280,7 @@ test("on a full disk the journal acknowledges and loses nothing, and resumes whe
   assert.deepEqual([await readFacts(again), again.quarantine], [[1, 2], undefined]);
 });
 
-test("after a disk write error the journal accepts no writes until a restart", async (t) => {
+test("after a disk write error the offline transaction log accepts no writes until a restart", async (t) => {
   const directory = newDirectory(t);
   let fails = false;
   const journal = await openNumberJournal(directory, (real) => ({
@@ -304,7 +304,9 @@ test("after a disk write error the journal accepts no writes until a restart", a
   assert.deepEqual((await readFacts(again))[0], 1);
 });
 
-test("all acknowledged journal entries survive a kill at any moment", { timeout: 60_000 }, async (t) => {
+test("all acknowledged entries of the offline transaction log survive a kill at any moment", {
+  timeout: 60_000,
+}, async (t) => {
   const directory = newDirectory(t);
   const child = fileURLToPath(new URL("./journal-child.ts", import.meta.url));
   let acknowledged = 0;

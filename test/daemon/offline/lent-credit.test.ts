@@ -35,7 +35,7 @@ const transfer = (amount: number): Command<"transfer"> => ({
   reason: "a gift",
 });
 
-test("transferring a whole balance first recalls the offline credit held by connected boxes", async (t) => {
+test("transferring a whole balance first takes back the credit that connected boxes reserved for outages", async (t) => {
   const cluster = await schoolWithFriend();
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");

@@ -80,14 +80,14 @@ for (const at of ["north", "south"] as const)
     assert.deepEqual(paidAndUsed(cluster), [4_000, 20]);
   });
 
-test("free pages held by other boxes are recalled before a job is refused", async (t) => {
+test("free pages that other boxes reserved for outages are taken back before a job is refused for lack of them", async (t) => {
   const { cluster, north } = await setUp(t, "refuse");
   await send(north, "j1", 20);
   await finish(north, await release(north, "j1", { shown: money(0) }));
   assert.deepEqual(paidAndUsed(cluster), [0, 20]);
 });
 
-test("during a network split each box uses its own free pages, and charges for more only with consent", async (t) => {
+test("during a network split each box uses its reserved share of a user's free pages, and charges for more only with consent", async (t) => {
   const { cluster, north, south } = await setUp(t, "credit");
   await south.cut();
   for (const [place, id] of [
@@ -104,7 +104,7 @@ test("during a network split each box uses its own free pages, and charges for m
   assert.deepEqual(paidAndUsed(cluster), [2_000, 20]);
 });
 
-test("an offline box holds a direct queue's job, which gets its free pages after reconnection", async (t) => {
+test("an offline box holds a direct-print job whose free pages it cannot reach, and the job gets them after reconnection", async (t) => {
   const { cluster, south } = await setUp(t, "credit", "direct");
   await south.cut();
   await send(south, "s1", 12);
@@ -117,7 +117,7 @@ test("an offline box holds a direct queue's job, which gets its free pages after
   assert.deepEqual(paidAndUsed(cluster), [0, 12]);
 });
 
-test("an offline box records a tracked job without charging for free pages that it could not reach", async (t) => {
+test("an offline box records a job printed by a print server without charging for free pages that it could not reach", async (t) => {
   const { cluster, south } = await setUp(t, "credit", "tracked");
   await south.cut();
   await send(south, "s1", 12);
@@ -126,7 +126,7 @@ test("an offline box records a tracked job without charging for free pages that 
   assert.deepEqual(paidAndUsed(cluster), [0, 10]);
 });
 
-test("without a payer, an offline box refuses pages beyond its share and cites the outage", async (t) => {
+test("if nobody pays for extra pages, an offline box refuses those beyond its share of free pages and cites the outage", async (t) => {
   const { south } = await setUp(t, "refuse");
   await south.cut();
   await send(south, "s1", 11);

@@ -68,7 +68,7 @@ test("an offline box honours earlier print approvals, accepts no new ones and fo
   assert.deepEqual(cluster.breaches(), []);
 });
 
-test("offline print rules use the last known quota minus local prints, not the box's share", async (t) => {
+test("at an offline box, print rules see the last known remaining quota minus local prints, not just the box's reserved part", async (t) => {
   const cluster = await new Cluster().found(50_000);
   const quota = {
     owner: { kind: "user", name: amelie },

@@ -78,7 +78,7 @@ test("an offline box with no share of a quota prints nothing against it, even in
   assert.equal(await printAll(south, "s", 60), 0);
 });
 
-test("a print started offline is settled after reconnection", async (t) => {
+test("a print started offline is counted against its quota after the box reconnects", async (t) => {
   const cluster = await setUpDepartment(40);
   const [, south] = [await OfflineBox.open(t, cluster, "north"), await OfflineBox.open(t, cluster, "south")];
   await south.showPresence();
@@ -102,7 +102,7 @@ test("unused quota pages held by one box are recalled by the box that needs them
   assert.deepEqual(cluster.breaches(), []);
 });
 
-test("an offline box also asks for the activity, counts it against its quota share and remembers it", async (t) => {
+test("an offline box also asks for a job's billing code, counts the job against that code's quota and remembers the choice", async (t) => {
   const cluster = await new Cluster().found(500_000, false);
   for (const name of ["P-1", "P-2"])
     await cluster.must({ name: "set-unit", by, unit: { kind: "activity", name } });
@@ -218,7 +218,7 @@ test("an offline box applies the quota of the group that contains a pupil's clas
   assert.equal(await printAll(south, "s", 10), 3);
 });
 
-test("a box keeps a period's quota totals until the cluster deletes it, so a restore adds no pages", async (t) => {
+test("a box keeps a past period's quota usage until the cluster deletes the period, so a restore grants no extra pages", async (t) => {
   const cluster = await setUpDepartment(40);
   const south = await OfflineBox.open(t, cluster, "south");
   const lendAndReturn = async (): Promise<void> => {

@@ -27,7 +27,7 @@ const openTitleJournal = (
     }),
   );
 
-test("a plaintext offline journal continues encrypted, and is intact after a restart", async (t) => {
+test("an unencrypted offline transaction log can be continued with encryption, and is intact after a restart", async (t) => {
   const directory = newDirectory(t);
   mkdirSync(join(directory, "secrets"));
   writeFileSync(join(directory, "secrets", "pepper.key"), "p".repeat(32));

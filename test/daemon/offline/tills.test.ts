@@ -190,7 +190,7 @@ for (const isUsedMeanwhile of [true, false])
     );
   });
 
-test("counting the float of a moved till does not report its former box's cheque as missing", async (t) => {
+test("counting the cash of a till moved to another box does not report a cheque taken at the former box as missing", async (t) => {
   const place = await openDesk(t);
   const { cluster } = place;
   await place.must(count(15, 15));
@@ -210,7 +210,7 @@ test("counting the float of a moved till does not report its former box's cheque
   );
 });
 
-test("an offline cash count is booked even if its till was removed and its box declared dead", async (t) => {
+test("an offline cash count is recorded even if its till was removed and its box declared dead", async (t) => {
   const place = await openDesk(t);
   await place.must(count(15, 15));
   await place.cut();
@@ -230,7 +230,7 @@ test("an offline cash count is booked even if its till was removed and its box d
   assert.deepEqual([differencesOf(place.cluster), cashOf(place.cluster)], [[-1], [0, 0]]);
 });
 
-test("after a restore loses till entries, an offline cash count is booked and no receipt number is reused", async (t) => {
+test("after a restore loses till entries, an offline cash count is recorded and no receipt number is reused", async (t) => {
   const place = await openDesk(t);
   const { cluster } = place;
   await place.must(count(15, 15));

@@ -30,7 +30,7 @@ function readFolded(order: readonly number[]): number[] {
   return [...inwards, ...outwards].filter((page) => page > 0);
 }
 
-test("every booklet reads from 1 to its last page, and costs the sides that it has", () => {
+test("a booklet's pages are arranged to read in order once folded, and it is charged by its printed sides", () => {
   assert.deepEqual(bookletOrder(8), [8, 1, 2, 7, 6, 3, 4, 5]);
   for (let pages = 1; pages <= 70; pages++) {
     const order = bookletOrder(pages);

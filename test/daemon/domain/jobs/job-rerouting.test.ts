@@ -23,7 +23,7 @@ test("a job with any kind of protection cannot be rerouted to another printer", 
   assert.equal(findJobObstacle(buildJob({}), {}), undefined);
 });
 
-test("the remainder of a stopped job is rerouted only if its first page is known for certain", () => {
+test("the remainder of a stopped job is moved to another printer only if its first page is known for certain", () => {
   assert.equal(findJobObstacle(buildJob({ rest: {} }), {}), "may-print-twice");
   assert.equal(findJobObstacle(buildJob({ rest: { certain: true } }), {}), undefined);
 });

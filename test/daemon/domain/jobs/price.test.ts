@@ -64,7 +64,7 @@ test("an absurdly high price still gives a valid amount for any job", () => {
     );
 });
 
-test("A3 costs double where the profile says so, and a size it does not name costs as A4", () => {
+test("A3 costs double where the price list says so, and an unlisted paper size costs as A4", () => {
   assert.equal(
     quoteDocument(pages("k3", "k"), plainTicket, profile("0.05", "0.20", { a3: 2000 })).total,
     parseMoney("0.15"),
@@ -122,7 +122,7 @@ test("a scheduled price fully replaces the previous one at its start time", () =
   assert.deepEqual(pricesAt(dated, 1_000), { name: now.name, version: 2, mono: 600, color: 2500, sizes: {} });
 });
 
-test("ten pages cost a student 0.50, staff 0.25 and a visitor 1.00, each with a line that says so", () => {
+test("ten pages cost a student 0.50, staff 0.25 and a visitor 1.00, and each price breakdown shows why", () => {
   const profiled = { ...profile("0.05", "0.20"), groups: { student: 1000, staff: 500, visitor: 2000 } };
   const ten = pages(..."kkkkkkkkkk");
   const paidBy = (...groups: string[]) => quoteDocument(ten, plainTicket, pricesFor(profiled, 0, groups));
@@ -309,7 +309,7 @@ test("a group pays its percentage of the standard price, rounded once, also for 
   );
 });
 
-test("the first k impressions never cost more than the first k+1, and all of them cost the quote", () => {
+test("the price of a partial print never falls as more sides are printed, and reaches the quoted price with the last side", () => {
   fc.assert(
     fc.property(anyFacts, anyTicket, anyProfile, (facts, ticket, prices) => {
       const whole = quoteDocument(facts, ticket, prices);

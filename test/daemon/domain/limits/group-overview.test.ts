@@ -58,7 +58,7 @@ const clubLoses = {
   never: true,
 };
 
-test("the group overview shows each group once under its first parent, and Everybody last", () => {
+test("the group overview shows each group once under its first parent, and the all-users group last", () => {
   const units = [...school.units, group("10e", "Élèves", "Club"), { ...group("Old"), closed: true } as const];
   assert.deepEqual(
     cardsOf({ units, quotas: [quota("constructor", 1)] }).map(({ name, depth, people }) => [
@@ -82,7 +82,7 @@ test("a group's ban overrides another group's permission, and the overview count
   assert.deepEqual(disagreementsOf({ rights }), [{ ...clubLoses, freesOnlyThem: true }]);
 });
 
-test("the overview offers to lift a ban only if that frees exactly the people concerned", () => {
+test("the group overview suggests lifting a colour ban only if that affects just the people whom another group allows colour", () => {
   const rights = { "6e": color("never"), Club: color(true) };
   assert.deepEqual(disagreementsOf({ rights: { ...rights, Élèves: color(true) } }), [clubLoses]);
   assert.deepEqual(disagreementsOf({ rights: { ...rights, "*": { all: { fax: false } } } }), [clubLoses]);
@@ -93,7 +93,7 @@ test("the overview offers to lift a ban only if that frees exactly the people co
   );
 });
 
-test("a subgroup's exception is no conflict, but a denial that its parent overrules is one", () => {
+test("the group overview reports no conflict for a subgroup's ban, but does for a denial that the parent group overrules", () => {
   assert.deepEqual(disagreementsOf({ rights: { Élèves: color(true), "6e": color("never") } }), []);
   assert.deepEqual(disagreementsOf({ rights: { Élèves: color(false), Club: color(true) } }), []);
   assert.deepEqual(disagreementsOf({ rights: { Élèves: color(true), "6e": color(false) } }), [
@@ -101,14 +101,14 @@ test("a subgroup's exception is no conflict, but a denial that its parent overru
   ]);
 });
 
-test("per-printer rights conflict only if they share a printer", () => {
+test("two groups' printer-specific permissions conflict only if they concern the same printer", () => {
   const never = { all: {}, printerGroups: { Library: color("never").all } };
   const yesAt = (printer: string) => ({ all: {}, printers: { [printer]: color(true).all } });
   assert.deepEqual(disagreementsOf({ rights: { "6e": never, Club: yesAt("hall") } }), []);
   assert.deepEqual(disagreementsOf({ rights: { "6e": never, Club: yesAt("cdi") } }), [clubLoses]);
 });
 
-test("the group overview shows the same winning quota that a release uses", () => {
+test("when several quotas compete, the group overview shows the one that is enforced at printing", () => {
   const offered = { offered: { beyond: "refuse" } } as const;
   for (const quotas of [
     [quota("6e", 100), quota("Club", 200)],
@@ -122,7 +122,7 @@ test("the group overview shows the same winning quota that a release uses", () =
   assert.deepEqual(disagreementsOf({ quotas: [quota("6e", 100), quota("Club", 100)] }), []);
 });
 
-test("between two groups, the more generous payer and the lower price apply", () => {
+test("a member of two groups gets the lower price, and prints at the establishment's cost if either group does", () => {
   const payers = [
     { owner: { kind: "group", name: "6e" }, pays: "credit" },
     { owner: { kind: "group", name: "Club" }, pays: "establishment" },
@@ -142,7 +142,7 @@ test("between two groups, the more generous payer and the lower price apply", ()
   ]);
 });
 
-test("the overview lists active rules under their groups, and general rules under Everybody", () => {
+test("the group overview lists active print rules under their groups, and general rules under the all-users group", () => {
   const action = { do: "black" } as const;
   const rules = [
     { id: "club", when: { groups: ["club", "Club"] }, action },
@@ -157,7 +157,7 @@ test("the overview lists active rules under their groups, and general rules unde
   );
 });
 
-test("a group is flagged as unable to print only if no member can, and subgroups do not repeat it", () => {
+test("a group is flagged as unable to print only if no member can, and its subgroups do not repeat the warning", () => {
   const blocked = (cohorts: Cohort[]) =>
     cardsOf({ cohorts }).flatMap(({ name, obstacle }) => (obstacle ? [`${name} ${obstacle}`] : []));
   const sixth = cohort(54, ["6e", "Élèves"], "credit");
@@ -166,7 +166,7 @@ test("a group is flagged as unable to print only if no member can, and subgroups
   assert.deepEqual(blocked([sixth]), ["Élèves credit", "* credit"]);
 });
 
-test("with 100,000 people in 1,000 groups, the overview checks one person per group that can print", () => {
+test("with 100,000 people in 1,000 groups, the overview stops checking a group at its first member who can print", () => {
   let checks = 0;
   const findObstacle = (): undefined => void checks++;
   const cohorts = Array.from({ length: 100_000 }, (_, n) => ({

@@ -66,13 +66,13 @@ for (const [name, counts] of Object.entries(counters))
     );
   });
 
-test("an unknown counting method is assumed to leave the fewest unexplained pages, unless history shows it", () => {
+test("if a printer may count sheets or sides, the unit leaving fewer pages unaccounted for is assumed until history tells", () => {
   const rows = [row(day + 10, 10, { sheets: 5 }), row(2 * day + 10, 10, { sheets: 5 })];
   assert.deepEqual(pagesOf({ stretches: [move(2 * day, 25)] }, rows), [0, 15]);
   assert.deepEqual(pagesOf({ stretches: [move(day, 5), move(2 * day, 25)] }, rows), [0, 20]);
 });
 
-test("a lagging counter causes no unexplained pages, and jobs before the first reading are ignored", () => {
+test("a printer counter that lags is not reported as untracked printing, and jobs before its first reading are ignored", () => {
   const rows = [row(day + 10, 10, { sheets: 5 })];
   const halves = [move(day, 5), move(day + minute, 5)];
   assert.deepEqual(
@@ -101,7 +101,7 @@ test("copies and received faxes account for a printer's counter increase, but sc
   ]);
 });
 
-test("another box's cover sheets and a stopped job's pages are not reported as unexplained", () => {
+test("another box's cover sheets and a stopped job's pages are not reported as printing that bypassed the box", () => {
   const rows = [
     row(day + 1, 2, { coverSheetAt: "there" }),
     row(day + 2, 2, { coverSheetAt: box }),
@@ -111,7 +111,7 @@ test("another box's cover sheets and a stopped job's pages are not reported as u
   assert.deepEqual(pagesOf({ stretches: [move(day, 3 + 2 + 6 + 1 + 20)] }, rows), [20, 0]);
 });
 
-test("driver-made blank backs and jobs of unknown length account for a counter's increase", () => {
+test("blank backs added by a driver and jobs of unknown length count as explaining a rise in the printer's page counter", () => {
   const rows = [
     row(day + 10, 3, { sheets: 2 }),
     row(day + minute + 10, 3, { sheets: 2 }),

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { toPercentages } from "../../../../daemon/domain/reports/percentages.ts";
 import { fc } from "../../../runner/properties.ts";
 
-test("8 copies and 92 prints give 8 % and 92 %, and no usage gives no shares", () => {
+test("the usage breakdown shows 8 copies and 92 prints as 8 % and 92 %, and no percentages when there is no usage", () => {
   assert.deepEqual(toPercentages([8, 92, 0, 0]), [8, 92, 0, 0]);
   assert.deepEqual(toPercentages([1, 1, 1]), [34, 33, 33]);
   assert.deepEqual(toPercentages([1, 999]), [0, 100]);

@@ -153,7 +153,7 @@ describe("a backup of a running box", () => {
     await restored.close();
   });
 
-  test("a backup restarts if its revision is compacted, and gives up the third time", async () => {
+  test("a backup restarts if the database discards the snapshot being read, and gives up the third time", async () => {
     const data = boxAt("compacted");
     const place = await openBooksFixture(data);
     let compactions = 0;

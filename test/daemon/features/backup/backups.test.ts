@@ -67,7 +67,7 @@ test("a second backup is refused while one is running, and allowed afterwards", 
   assert.ok(!isRefusal(await backups.takeBackup("passphrase", AbortSignal.abort())));
 });
 
-test("a backup written to disk is recorded in the state, but a downloaded one is not", async (t) => {
+test("a backup written to disk is recorded in the box's database, but a downloaded one is not", async (t) => {
   const { data, made, recorded, backups } = await setUp(t);
   made.resolve();
   assert.ok(!isRefusal(await backups.takeBackup("passphrase", new AbortController().signal)));

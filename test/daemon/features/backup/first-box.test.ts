@@ -73,7 +73,7 @@ const storeOf = (world: World): RestoredStore => ({
 
 const boxesIn = (world: World): BoxRecord[] => [...world.scan("/q/box/" as Prefix)] as BoxRecord[];
 
-test("restoring a cluster's backup on a new box makes it the only voter, and removed boxes stay removed", async () => {
+test("restoring a cluster's backup on a new box makes it the only voting member, and removed boxes stay removed", async () => {
   const world = createCluster();
   assert.equal(
     await resetClusterMembership(storeOf(world), boxesIn(world), { box: undefined, newId: fresh }),

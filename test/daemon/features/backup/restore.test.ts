@@ -118,7 +118,7 @@ test("restoring another box's backup removes the local documents, and a failed r
   assert.ok(!existsSync(join(data, "replaced-1")));
 });
 
-test("a restore is abandoned after three unfinished starts, or if its files were removed", async (t) => {
+test("a restore is abandoned after three start-ups that failed to complete it, or if its files were removed", async (t) => {
   const data = await prepareRestore(t);
   await beginRestore(data, decision);
   for (let start = 1; start <= 3; start++)

@@ -156,7 +156,7 @@ test("one backup is uploaded at a time, and an invalid or aborted upload leaves 
   assert.equal(await restores.findUploaded(), undefined);
 });
 
-test("a backup in which nobody could sign in is refused, and the last restore failure is shown", async (t) => {
+test("restoring a backup in which nobody could sign in is refused, and the last restore failure is shown", async (t) => {
   const { restores } = await setUp(t, {
     prepareRestore: async () => ({ ...prepared, hasAdministrator: false }),
     restored: { is: "undone", why: "the currency" },

@@ -68,7 +68,7 @@ for (const maker of codeMakers)
     ]);
   });
 
-test("a counter file without user codes is rejected", () => {
+test("a copier's exported counter file without user codes is rejected", () => {
   assert.equal(
     finishAtOnce(
       readCounterFile(
@@ -106,12 +106,12 @@ function outcomes(
   });
 }
 
-test("pages since the last counter file are charged once, and unlisted users start at their first file", () => {
+test("a copier's counter export charges only pages since the last one, and a user with no baseline pays nothing at first", () => {
   assert.deepEqual(outcomes(true, [12, 1], [12, 1], [15, 1]), [13, 0, 3]);
   assert.deepEqual(outcomes(false, [500, 20], [501, 20]), [0, 1]);
 });
 
-test("an older counter file never charges a user again", () => {
+test("importing an older export of a copier's per-user counters never charges a user again", () => {
   assert.deepEqual(outcomes(true, [100, 40], [130, 45], [100, 40], [131, 45]), [140, 35, "repeat", 1]);
   assert.deepEqual(outcomes(true, [130, 45], [100, 45], [131, 45]), [175, "backwards", 1]);
   assert.deepEqual(outcomes(true, [130, 45], [140, 900_000], [140, 45]), [175, "other", 10]);
@@ -176,7 +176,7 @@ test("Ricoh's counter file is parsed without double-counting totals, subtotals a
   );
 });
 
-test("unknown columns and rows of a counter file are reported, and large paper is counted once", () => {
+test("unknown columns and rows of a copier's counter export are reported, and large paper is counted once", () => {
   const heads = "Account Name;Copy Black Total;Copy Black Small;Copy Black Large Size;Copy Gold;Kopien";
   assert.deepEqual(
     readLines("konica-minolta", heads, "ann;10;6;4;1;1", "bob;14;6;4;1;1", "eve;1.5;0;0;0;0", "joe;7"),
@@ -189,7 +189,7 @@ test("unknown columns and rows of a counter file are reported, and large paper i
   assert.equal(readLines("ricoh", "User;Name;Total Prints;Kopien", "1;Ann;4;4"), undefined);
 });
 
-test("counter columns that release 2 misread cause no extra charge after an upgrade", () => {
+test("copier counter columns that version 2 of the product misread cause no extra charge after an upgrade", () => {
   const user = "u1" as UserId;
   const after = (stored: Counts, counts: Counts) => {
     const { record, outcome } = finishAtOnce(
@@ -213,7 +213,7 @@ test("counter columns that release 2 misread cause no extra charge after an upgr
   assert.deepEqual(after({ copy: 140 }, { copy: 101, "copy:a3": 40 }), [0]);
 });
 
-test("a counter file's hash covers its sorted rows, as in release 2", () => {
+test("a copier's counter export is hashed over its sorted rows, as in version 2 of the product", () => {
   const rows = ["é", "b", "A"].map((code, copy) => ({ code, counts: { copy } }));
   const text = JSON.stringify(rows.map(({ code, counts }) => JSON.stringify([code, counts])).sort());
   const { record } = finishAtOnce(applyCodeReading({ visits: [], unbooked: [] }, { rows }, 1));

@@ -30,7 +30,7 @@ async function startRicoh(t: TestContext) {
   return { ...place, list, upload };
 }
 
-test("an uploaded counter file is charged, and an older one is refused until a reset is declared", async (t) => {
+test("pages in a copier's uploaded counter export are charged, and an older export is refused until a reset is declared", async (t) => {
   const { upload, booked, call } = await startRicoh(t);
   const view = async () => (await call("GET", "copiers")).json.copiers[0];
   assert.deepEqual((await upload(30)).json, { people: 1, pages: 30, unknown: ["99"] });
@@ -49,7 +49,7 @@ test("an uploaded counter file is charged, and an older one is refused until a r
   assert.deepEqual((await upload(30)).json, { people: 1, pages: 0, unknown: ["99"], repeat: true });
 });
 
-test("an unreadable counter file is refused, and A3 pages in a valid one are charged as A3", async (t) => {
+test("an unreadable export of a copier's counters is refused, and A3 pages in a valid one are charged as A3", async (t) => {
   const { it, list, booked, call } = await startRicoh(t);
   const code = /^\d{8}/m.exec(await list())?.[0];
   const send = (...lines: readonly string[]) =>
@@ -78,7 +78,7 @@ test("an unreadable counter file is refused, and A3 pages in a valid one are cha
   assert.deepEqual([counters.sizes, counters.color, counters.scans], ["programs", "unknown", "unknown"]);
 });
 
-test("a printer's opening hours affect neither the copier code list nor the charging of counter files", async (t) => {
+test("a printer's opening hours affect neither the list of users' copier codes nor charges from imported counters", async (t) => {
   const { world, by, list, upload, booked } = await startRicoh(t);
   const inThreeDays = ((new Date(testStart).getUTCDay() + 2) % 7) + 1;
   const open = { hours: [{ from: "08:00", to: "09:00", days: [inThreeDays] }], zone: "UTC" };
@@ -88,7 +88,7 @@ test("a printer's opening hours affect neither the copier code list nor the char
   assert.deepEqual(await booked(1), [["copy", 3, "ann", 1_500, undefined]]);
 });
 
-test("a former user is dropped from the copier code list, and their last pages are booked", async (t) => {
+test("a former user is dropped from the copier code list, and their last pages are still charged", async (t) => {
   const { world, by, ann, list, upload, booked } = await startRicoh(t);
   world.must({ name: "close-user", by, user: ann, jobs: [], reason: "left" });
   assert.doesNotMatch(await list(), /Ann Martin/);
@@ -146,7 +146,7 @@ test("users whose copier codes would collide get different, stable codes", async
   assert.equal(new Set(all.map((code) => code?.id ?? assert.fail("no code"))).size, users.length);
 });
 
-test("a user's page shows what each copier asks for: Canon's id and PIN, or the code of the others", async (t) => {
+test("a user's page shows their sign-in details for each copier: an id and PIN for Canon, a single code for other makes", async (t) => {
   const { it, call } = await startCopierBox(t, { interface: "codes", profile: "canon" });
   const own = await signInBrowser(it, "ann");
   const shown = async () => (await requestApi(own, "GET", "/api/v1/me/copier-code")).json;

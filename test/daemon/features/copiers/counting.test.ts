@@ -65,7 +65,7 @@ test("a copier counter that drops and recovers raises an alert and causes no ext
   assert.equal((await status()).alarm, undefined);
 });
 
-test("copier counters that stay low are accepted after test copies, and the gap is listed", {
+test("after a copier's counters drop, a new setup test clears the alarm, and copies made meanwhile are listed uncharged", {
   skip,
 }, async (t) => {
   const { machine, signIn, passUntil, during, record, booked, status, call, copiers } =
@@ -121,7 +121,7 @@ const locked = {
   trial: { ...goodTrial, locked: true, runsOn: 2 },
 } as const;
 
-test("a copier is locked before credit runs out, by as many sheets as it overruns", async (t) => {
+test("a copier is locked just before credit runs out, allowing for the sheets that it still prints after locking", async (t) => {
   const { copiers, signIn, passUntil, booked } = await startCopierBox(t, locked);
   const press = (pages: number): boolean => copiers.panel(terminal)?.press("copy", pages) === undefined;
   await signIn();
@@ -133,7 +133,7 @@ test("a copier is locked before credit runs out, by as many sheets as it overrun
   assert.deepEqual((await booked(2))[1], ["copy", 1, "ann", 500, undefined]);
 });
 
-test("locking is turned off for a copier that fails a repeated lock test", async (t) => {
+test("the box stops using a copier's lock if the lock fails when it is tested again", async (t) => {
   const { copiers, call, passUntil, during } = await startCopierBox(t, locked);
   const trial = call("POST", "copiers/library/trial", { part: "stopped", made: 10 });
   await passUntil("all ten copies", () => copiers.panel(terminal)?.press("copy", 10) === undefined);
@@ -141,7 +141,7 @@ test("locking is turned off for a copier that fails a repeated lock test", async
   assert.deepEqual([json.control, json.trial], ["counted", goodTrial]);
 });
 
-test("signing in at a copier monitored by another box raises a warning until it is reassigned", async (t) => {
+test("signing in at a copier monitored by another box raises a warning until the copier is reassigned", async (t) => {
   const place = await startCopierBox(t, locked);
   const { it, world, by, ann, copiers, call, signIn, passUntil, record } = place;
   const annex = "0199a0c0-0000-7000-8000-000000000002" as BoxId;

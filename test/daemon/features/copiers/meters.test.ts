@@ -166,7 +166,7 @@ test("counter wrap-around is handled, while a decrease or a replaced copier is r
   ]);
 });
 
-test("an I/O module counts pulses while the box is down, unlocks the copier and measures its overrun", async (t) => {
+test("an I/O module wired to a copier counts copies while the box is down, unlocks it and measures copies made after locking", async (t) => {
   const module = await startModule();
   t.after(() => module.close());
   const io = openIoModule(module.address, () => new BlockList());

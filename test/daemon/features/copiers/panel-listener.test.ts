@@ -112,7 +112,7 @@ test("an oversized LDAP message, or a request pipelined behind StartTLS, closes 
   );
 });
 
-test("a failed bind leaves a connection anonymous, and a new secret ends the connections of the old one", async (t) => {
+test("a failed LDAP bind leaves a connection anonymous, and a new secret ends the connections that used the old one", async (t) => {
   const { setSecret, portOf } = startPanels(t);
   await setSecret("one");
   const socket = connectTls({ host, port: portOf("ldaps"), ca: tls.cert }).on("error", () => undefined);

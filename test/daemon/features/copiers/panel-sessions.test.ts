@@ -133,7 +133,9 @@ test("a copy run that continues after the next sign-in is not charged to the nex
   assert.equal(await admit("ann"), "alarm");
 });
 
-test("copies not yet booked at one copier reduce the credit available at the others", { skip }, async (t) => {
+test("copies not yet charged at one copier reduce the credit available at the others", {
+  skip,
+}, async (t) => {
   const { machine, admit, pass, copiers, ann, it, by } = await startPanelBox(t);
   const { accounting } = it.box.deps;
   const copier = "office" as CopierName;
@@ -241,7 +243,7 @@ test("a user at a terminal does not pay for somebody else's jammed copy run", { 
   assert.deepEqual(await pagesByOwner(), { "copied-by-nobody": 2, "copied-by-two": 8, ann: 1 });
 });
 
-test("a copier counts as locked only after a test shows that it copies for accepted users alone", {
+test("a copier is treated as access-controlled only after a test shows that it copies for accepted users alone", {
   skip,
 }, async (t) => {
   const { machine, admit, tryPanel, pagesByOwner, copier, call, signedIn, ann } = await startPanelBox(t);

@@ -20,7 +20,7 @@ const skip = needs("snmpd");
 const waitForReport = ({ it, passUntil }: Awaited<ReturnType<typeof startSnmpCopierBox>>): Promise<void> =>
   passUntil("the report", () => it.box.deps.accounting.query({ name: "copiers" })[0]?.found !== undefined);
 
-test("counters that a copier lacks are shown as unknown, and its scans are booked on arrival", {
+test("counters that a copier lacks are shown as unknown, and its scans are charged when their files arrive", {
   skip,
 }, async (t) => {
   const place = await startSnmpCopierBox(t, "xerox-totals", { profile: "xerox" });
@@ -42,7 +42,7 @@ test("counters that a copier lacks are shown as unknown, and its scans are booke
   assert.match(profiles.stdout, /^sharp +counters +Sharp +Recording of a real device +Paper size$/m);
 });
 
-test("a Sharp read by its lifetime counter gets a warning, and a profile can be chosen by brand", {
+test("a Sharp copier read only by its lifetime page counter gets a warning, and a counter profile can be chosen by brand", {
   skip,
 }, async (t) => {
   const place = await startSnmpCopierBox(t, "sharp", { profile: "standard" });
@@ -98,7 +98,7 @@ test("after an upgrade, unchanged copier counters continue and the others restar
   ]);
 });
 
-test("a rolled-back box takes a fresh counter reading, which is used after the next upgrade", async (t) => {
+test("a box rolled back to an older version rereads a copier's counters, and that reading is used after the next upgrade", async (t) => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-copier-file-"));
   t.after(() => rm(directory, { recursive: true }));
   const path = join(directory, "library.json");

@@ -26,7 +26,7 @@ function copiesFor(moved: Counts, rule?: SizeRule): string {
     .join(", ");
 }
 
-test("a paper-size counter never adds sides, and is matched to black sides first", () => {
+test("a copier's paper-size counter only sets the size of copies, black ones first, and never raises their number", () => {
   assert.equal(copiesFor({ copy: 2, "copy:a3": 5 }), "2 a3");
   assert.equal(copiesFor({ copy: 0, "copy:a3": 1 }), "");
   assert.equal(copiesFor({ copy: 3, "copy:a3": -4 }), "3 a4");

@@ -74,7 +74,7 @@ test("a copier left unlocked by a crash is locked at the next start, and at ever
   );
 });
 
-test("pages that are being booked while somebody changes the copier are booked once", async () => {
+test("copies being charged while somebody edits the copier's settings are charged exactly once", async () => {
   const data = await mkdtemp(join(tmpdir(), "quoin-copiers-"));
   const clock = new ManualClock();
   const name = "library" as CopierName;

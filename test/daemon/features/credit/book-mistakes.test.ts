@@ -85,7 +85,7 @@ const oldRows = [
 const write = (world: World, rows: readonly Row[]): void =>
   world.apply(new Map(rows.map((row) => [keys.row(row.id), row])));
 
-test("wrong VAT and receipt numbers are reported until each gets its single correcting entry", async () => {
+test("ledger entries with wrong VAT or receipt numbers raise a warning until each is corrected, exactly once", async () => {
   await using it = await startFurnishedApi();
   write(it.box.world, oldRows);
   const get = async (path: string) => (await requestApi(it.socket, "GET", `/api/v1/${path}`)).json;
@@ -135,7 +135,7 @@ function booksWith(t: TestContext, rows: readonly object[]): { books: Books; fol
 const reviewOf = (books: Books, pause = async (): Promise<void> => {}): BookReview =>
   new BookReview({ books, rateAt: () => 55, pause });
 
-test("a year's archive verifies once a later entry corrects its receipts", {
+test("a year's accounting archive with faulty receipts passes verification once a later ledger entry corrects them", {
   skip: needs("python3"),
 }, async (t) => {
   const { books, folder } = booksWith(t, oldRows);
@@ -190,7 +190,7 @@ test("if a VAT rule's text was erased, its rate is inferred from a later payment
   );
 });
 
-test("the ledger review yields to other work, reads each row once and reports uncorrectable errors", async (t) => {
+test("the scan of the ledger for accounting mistakes yields to other work, reads each row once and reports uncorrectable errors", async (t) => {
   const closing = { span: "day", receipts: 2, taken: 1, back: 0 };
   const closed = {
     ...base,

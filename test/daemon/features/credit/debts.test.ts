@@ -24,7 +24,7 @@ async function addDebtor(it: ServedBox, login: string, profile: object = {}): Pr
   await post(it, `users/${login}/grants`, { amount: 20_000, until: "2099-01-01", reason: "new term" });
 }
 
-test("a debt blocks erasure, and stays listed after its owner leaves until paid or written off", async () => {
+test("a debt blocks the erasure of a user's data, and stays listed after the user leaves until paid or written off", async () => {
   await using it = await startTestApi();
   const quoin = async (...words: string[]): Promise<string> =>
     (await runQuoinInProcess([...words, "--data", it.data])).stdout;

@@ -76,7 +76,7 @@ test("a gift is refused if the class grew since the preview, is empty, or the ex
   assert.deepEqual(listMovements(it), []);
 });
 
-test("a gift's total decides if re-authentication and approval are needed, and roles limit who may give", async () => {
+test("the total of a gift of free credit decides if re-authentication and approval are needed, and roles limit who may give", async () => {
   await using site = await startWithTwoAdministrators();
   const { it, boss, other } = site;
   const users = await addClass(it);
@@ -95,7 +95,7 @@ test("a gift's total decides if re-authentication and approval are needed, and r
   assert.equal((await ask(boss, "POST /gifts", { ...order, amount: 200_000 })).json.code, "proof-needed");
 });
 
-test("a command gives a class free credit that statements show as a gift, while `topup` stays a payment", async () => {
+test("the CLI gives a class free credit that statements show as a gift, while `topup` stays a payment", async () => {
   await using it = await startTestApi();
   await addClass(it);
   const quoin = async (words: string): Promise<string> =>
@@ -111,7 +111,7 @@ test("a command gives a class free credit that statements show as a gift, while 
   assert.match(await quoin("ledger statement lina"), /free credit .*Prize/);
 });
 
-test("a guest's credit is booked as a payment, unless it is free credit for the whole stay", async () => {
+test("a guest's credit is recorded as a payment, unless it is free credit for the whole stay", async () => {
   await using it = await startTestApi();
   const guest = { endsAt: it.box.deps.clock.now() + 800 * dayMs, credit: 20_000 };
   assert.equal((await must(it.web, "POST /guests", guest)).user.own, 20_000);
@@ -120,7 +120,7 @@ test("a guest's credit is booked as a payment, unless it is free credit for the 
   assert.ok(Date.parse(user.grants[0].until) > guest.endsAt - 2 * dayMs);
 });
 
-test("payments booked instead of gifts can be reversed once by the operator who booked them", async () => {
+test("top-ups recorded by mistake as payments instead of free credit can be reversed once by the operator who entered them", async () => {
   await using it = await startTestApi();
   const users = await addClass(it);
   const paid = { amount: 20_000, reason: "Trip" };
@@ -137,7 +137,7 @@ test("payments booked instead of gifts can be reversed once by the operator who 
   assert.deepEqual(await readCredit(it, "lina"), [0, 0]);
 });
 
-test("undoing a payment books one correction while a box is too old for reversals", async () => {
+test("undoing a top-up records one balance correction instead of a reversal while the cluster has an older box", async () => {
   await using it = await startTestApi();
   const users = await addClass(it);
   const { world } = it.box;

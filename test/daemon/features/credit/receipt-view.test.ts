@@ -247,7 +247,7 @@ test("job numbers stay unambiguous when several boxes have the same name", async
   assert.equal((await requestApi(it.socket, "GET", "/api/v1/jobs/7@quoin")).json.code, "no-such-thing");
 });
 
-test("a confirmed charge leaves the review list", async () => {
+test("a doubtful charge leaves the list of charges to review once an operator confirms it", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const { id } = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;

@@ -5,7 +5,7 @@ import { type ShutOutReason, shutOutReasons } from "../../../../daemon/domain/bo
 import type { FindingView } from "../../../../daemon/features/diagnosis/routes/status.ts";
 import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
-test("each reason why a box cannot rejoin appears with a remedy in warnings, status and banner", async () => {
+test("each reason why a box cannot rejoin its cluster appears with a remedy in warnings, status and banner", async () => {
   let why: ShutOutReason = "expired";
   await using it = await startTestApi((box) => {
     Object.assign(box.deps, {

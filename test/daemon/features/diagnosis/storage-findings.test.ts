@@ -18,7 +18,7 @@ async function fetchFindings(percents: Readonly<Record<string, number>>, languag
   return json.findings.find(({ code }: { code: string }) => code.startsWith("store-"));
 }
 
-test("the fullest store gives a notice from 40 % and an urgent warning from 80 %", async () => {
+test("the cluster's fullest database raises a notice from 40 % of its capacity and an urgent warning from 80 %", async () => {
   assert.equal(await fetchFindings({ hall: 39, library: 2 }), undefined);
   const large = await fetchFindings({ hall: 2, library: 40 });
   assert.deepEqual([large.level, large.code, large.subject], ["advice", "store-large", "library"]);

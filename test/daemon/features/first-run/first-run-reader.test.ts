@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 
-test("during first run, only a recognised card reader gets a terminal at the first printer", async () => {
+test("during first setup, a release terminal is created for the first printer only if the card reader is recognised", async () => {
   await using it = await startFurnishedApi();
   const { deps } = it.box;
   const plugged: Awaited<ReturnType<typeof deps.terminals.unused>>[number][] = [

@@ -67,7 +67,7 @@ test("the setup code is accepted as people type it, and throttled after twenty w
   assert.equal((await (await open()).check(code, "192.0.2.10"))?.refused, "locked", "a hundred in all");
 });
 
-test("creating an administrator by command disables the setup code", async (t) => {
+test("creating an administrator from the CLI disables the first-run setup code", async (t) => {
   const { open, claim, world } = await setUp(t);
   const setup = await open();
   const code = setup.code() ?? "";

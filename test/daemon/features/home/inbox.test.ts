@@ -115,7 +115,7 @@ test("a jam's home page task counts the waiting jobs, and disappears when the ja
   assert.deepEqual(await listTasks(technician, "printer"), []);
 });
 
-test("a till shortage stays a task until an administrator, not the cashier, explains it", async () => {
+test("a cash shortage in a till stays on the home page's to-do list until an administrator, not the cashier, explains it", async () => {
   await using it = await startFurnishedApi();
   const cashier = await countShort(it);
   const administrator = await signInBrowser(it, "odile", ["administrator"]);
@@ -134,7 +134,7 @@ test("a till shortage stays a task until an administrator, not the cashier, expl
   assert.deepEqual(reasons, ["Wrong change"]);
 });
 
-test("the home page flags a department with no way to pay, but not a single empty account", async () => {
+test("the home page flags a department with no way to pay, but not one user without credit", async () => {
   await using it = await startFurnishedApi();
   for (const login of ["lea", "tom"]) addPerson(it, login, "Vie scolaire");
   const administrator = await signInBrowser(it, "odile", ["administrator"]);

@@ -37,7 +37,7 @@ const topUp = (amount: number, key: string) => ({
   headers: { "idempotency-key": `prize-${key}-1` },
 });
 
-test("a top-up above the limit waits for a second administrator's approval, and is booked once", async () => {
+test("a top-up above the limit waits for a second administrator's approval, and is credited once", async () => {
   const { it, boss, other, acts, judge } = await startWithApprovalRule();
   await using _it = it;
   const before = await balance(it);
@@ -239,7 +239,7 @@ test("bulk credit and bulk removal of limits need approval, and apply once per p
   assert.deepEqual([(await limit(false)).json.code, (await limit(true)).status], ["approval-needed", 200]);
 });
 
-test("a group's recurring grant needs approval only if its yearly total exceeds the limit", async () => {
+test("a group's recurring free credit needs approval only if its yearly total exceeds the limit", async () => {
   const { it, boss, other, acts, judge } = await startWithApprovalRule();
   await using _it = it;
   pupilsOf(it, ["Élèves"]);
@@ -258,7 +258,7 @@ test("a group's recurring grant needs approval only if its yearly total exceeds 
   assert.equal((await plan(10_000, "day")).json.code, "approval-needed");
 });
 
-test("adding many people to a group with a grant, or giving a guest much credit, needs approval", async () => {
+test("adding many people to a group that gets free credit, or giving a guest much credit, needs approval", async () => {
   const { it, boss, acts } = await startWithApprovalRule();
   await using _it = it;
   const users = pupilsOf(it);

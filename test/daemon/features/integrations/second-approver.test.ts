@@ -24,7 +24,7 @@ test("nobody can approve a request from an API key that they created, even indir
   assert.equal(await site.judge(other), undefined);
 });
 
-test("setting somebody's password rules out mutual approvals for a week, even if done indirectly", async () => {
+test("after one administrator sets another's password, even indirectly, neither can approve the other's requests for a week", async () => {
   await using site = await startWithTwoAdministrators();
   const { it, boss } = site;
   await signInBrowser(it, "third", ["administrator"]);
@@ -48,7 +48,7 @@ test("setting somebody's password rules out mutual approvals for a week, even if
   assert.equal(await site.judge(await site.signIn("other")), undefined);
 });
 
-test("whoever set a user's role or mail address this week cannot be their second approver", async () => {
+test("whoever set a user's role or mail address this week cannot approve that user's requests", async () => {
   await using site = await startWithTwoAdministrators();
   const { it, boss, other } = site;
   const third = await signInBrowser(it, "third");
@@ -135,7 +135,7 @@ test("enabling a sign-in service and restoring a backup both need approval", asy
 const listStates = async (caller: Caller): Promise<string[]> =>
   (await must(caller, "GET /approvals")).acts.map(({ state }: { state: string }) => state).toSorted();
 
-test("an approval is used once, also if the request comes again with its idempotency key", async () => {
+test("an approved request runs only once, even if it is sent again with the same idempotency key", async () => {
   await using site = await startWithTwoAdministrators();
   const { boss, other } = site;
   await site.switchOnApprovals();
@@ -186,7 +186,7 @@ test("an approved request fails if its target changed, its size grew or its auth
   assert.deepEqual(await listStates(other), ["failed", "failed", "failed"]);
 });
 
-test("an uploaded list is checked against approval limits for every source that reads it", async () => {
+test("uploading a user list needs approval if any sync that reads the file would grant credit above the limit", async () => {
   await using site = await startWithTwoAdministrators();
   const { boss } = site;
   await site.switchOnApprovals();

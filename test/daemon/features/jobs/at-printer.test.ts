@@ -22,7 +22,7 @@ const own = [
   { address: "2001:660:3305:7::9", family: "IPv6" },
 ];
 
-test("private addresses and the box's own public network are on site; the rest of the world is not", () => {
+test("private IP addresses and the box's own public subnet count as on site, and all other addresses do not", () => {
   for (const address of [
     "",
     "127.0.0.1",

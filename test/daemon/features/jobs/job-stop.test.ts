@@ -105,7 +105,7 @@ test("a job with a pending deletion that another box has released is stopped and
   assert.equal(isThere(), false);
 });
 
-test("deleting a job stored on an unreachable box is decided at once, or refused by an offline box", async () => {
+test("a job stored on an unreachable box is deleted with no undo delay, and an offline box refuses to delete it", async () => {
   const { deps, job, isThere, deletion } = setUpHeldJob();
   const silent: BoxParts = { ...deps, unreachableBox: () => ({ box: "south" }) };
   const cutOff: BoxParts = {

@@ -364,7 +364,7 @@ test("a DKIM signature over only part of a mail does not authenticate the sender
   assert.equal(await strengthOf(fake, await withField("Message-ID: <again@school.example>")), "named");
 });
 
-test("the mail service's authentication result is trusted only once that service is configured", async () => {
+test("a mail provider's Authentication-Results header is trusted only once that provider is configured", async () => {
   await using answers = await startSmtpServer();
   const fake = boxWithAmelie(answers.port);
   const internal = (): Buffer =>

@@ -76,7 +76,7 @@ function setUp(
   return { clock, arrivals, accounting, service, job: hold("letter") };
 }
 
-test("a job canceled right after its hold is lifted stays canceled", async () => {
+test("a job canceled just after it is released from hold stays canceled", async () => {
   const { clock, arrivals, accounting, service, job } = setUp();
   await service.change(job.id, { heldByClient: true }, by);
   await service.change(job.id, { heldByClient: false }, by);

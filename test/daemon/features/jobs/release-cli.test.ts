@@ -11,7 +11,7 @@ import { must } from "../../http/safeguards-fixture.ts";
 import { setQuota } from "../../state/limits/counted-jobs.ts";
 import { byBox } from "../../state/school.ts";
 
-test("`job release` needs --pay to charge for free pages that an offline box is holding", async (t) => {
+test("`job release` needs --pay to charge a user whose free pages are reserved by an unreachable box", async (t) => {
   await using it = await startFurnishedApi();
   const { world, deps } = it.box;
   const ann = deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;

@@ -27,7 +27,7 @@ function check(
   return { verdict, counted: [least, most], excess, amount, doubts };
 }
 
-test("an invoice's 340 excess pages are valued at 13.09, counting only those above the included volume", () => {
+test("a lease invoice that bills 340 pages too many is overcharged by 13.09, counting only pages above the included volume", () => {
   assert.deepEqual(check(tooMany), {
     verdict: "over",
     counted: [3_870, 3_870],
@@ -80,7 +80,7 @@ test("replacing a printer's board during the billing period makes its page count
   assert.equal(check(tooMany, changedOn("2025-04-04")).verdict, "over");
 });
 
-test("an invoice that catches up on earlier pages is not flagged as overbilling", () => {
+test("a lease invoice that includes pages left unbilled earlier is not flagged as overbilling", () => {
   const from = (oldIndex: number) =>
     check({ color: { clicks: 4_210, oldIndex, newIndex: oldIndex + 4_210 } });
   assert.partialDeepStrictEqual(from(34_702 - 340), { verdict: "unproven", doubts: ["earlier-index"] });
@@ -204,7 +204,7 @@ test("a monochrome printer's sheet counter is not used to dispute an invoice for
   });
 });
 
-test("if a lease has no A3 terms, an excess that A3 pages could explain is not claimed", () => {
+test("if a lease has no A3 terms, no refund is claimed for extra billed pages that A3 could explain", () => {
   const judge = (clicks: number, readings: readonly MeterReading[] = dailyReadings) =>
     check({ color: { clicks } }, readings, { a3: "unstated" });
   assert.deepEqual(
@@ -221,7 +221,7 @@ test("if a lease has no A3 terms, an excess that A3 pages could explain is not c
   );
 });
 
-test("with both a wrong price and a wrong page count, the claim is billed minus due", () => {
+test("if a lease invoice has both a wrong price and a wrong page count, the refund claimed is the amount billed minus due", () => {
   const at = (price: number, own: Partial<LeaseTerms> = {}) =>
     check({ ...tooMany, colorPerThousand: money(price) }, dailyReadings, own).amount;
   assert.equal(at(420_000), 4_210 * 420 - 3_870 * 385);
@@ -254,7 +254,7 @@ test("invoiced rent is checked against its own period, and not disputed if that 
   }
 });
 
-test("an IPP counter, which may omit copies, can confirm an invoice but never dispute it", () => {
+test("a page count read over IPP, which may omit photocopies, can confirm a lease invoice but never dispute it", () => {
   const readings = dailyReadings.map((each) => ({ ...each, source: "ipp" }));
   assert.equal(check({ color: { clicks: 3_870 } }, readings).verdict, "agrees");
   assert.partialDeepStrictEqual(check(tooMany, readings), {
@@ -276,7 +276,7 @@ test("no refund is claimed for pages that the lease's yearly included volume may
   assert.equal(judge(8_000, tooMany, "2024-02-01").amount, 0, "a new year begins within the invoice");
 });
 
-test("an invoiced price is checked against its period's price, or the higher one across a revision", () => {
+test("a lease invoice's page price is checked against that period's price, or the higher one if it changed mid-period", () => {
   const judge = (until: string, billed: Partial<Invoice>) => {
     const revised = {
       rent: money(4_800_000),

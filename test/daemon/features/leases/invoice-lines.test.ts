@@ -99,7 +99,7 @@ test("an invoice line that may hold only part of a page count is flagged instead
   }
 });
 
-test("an ambiguous invoice figure is left empty", async () => {
+test("the lease invoice reader leaves a figure empty if it is ambiguous", async () => {
   const head = "Désignation;Qté";
   for (const [lines, expected] of [
     [[head, "Copies couleur;100", "Impressions couleur;200"], /several lines/],
@@ -118,7 +118,7 @@ test("an ambiguous invoice figure is left empty", async () => {
   }
 });
 
-test("invoice lines for scans, supplies or partial counts are skipped when colour is a separate cell", async () => {
+test("the lease invoice reader skips lines for scans, supplies or partial counts, also when colour has its own column", async () => {
   for (const lines of [
     ["Désignation;Type;Qté", "Forfait;Couleur;9000"],
     ["Désignation;Type;Qté", "Pages supplémentaires;Couleur;210"],

@@ -118,7 +118,7 @@ test("an invoice is read from CSV, XLSX and PDF, and other files are refused wit
   assert.deepEqual(await must(it.socket, "GET /leases/hall/invoices"), { invoices: [] });
 });
 
-test("a lease without prices compares billed and counted pages, but claims no amount", async () => {
+test("the invoice check for a lease without prices compares billed and counted pages, but claims no amount", async () => {
   await using it = await startLeasedHall([0, 90].map(readingOn));
   await must(it.socket, "DELETE /leases/hall");
   // A printer that has not told its paper sizes may print A3.
@@ -266,7 +266,7 @@ test("the home page shows a lease's notice deadline until it is dealt with, and 
   assert.deepEqual(await remindersAfter({ ends: "2025-09-30" }), ["2025-06-30"]);
 });
 
-test("an administrator of one site sees only its leases, without the charges", async () => {
+test("an administrator of one site sees only that site's printer leases, without what users were charged", async () => {
   await using it = await startLeasedHall([0, 90].map(readingOn));
   await must(it.socket, "PUT /printers/hall", { uri: "folder:/srv/hall", site: "north" });
   const { id } = await must(it.socket, "POST /leases/hall/invoices", invoiceFigures);

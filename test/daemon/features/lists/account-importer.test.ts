@@ -111,7 +111,7 @@ async function setUp(t: TestContext) {
 
 const choices = { kind: "activity" } as const;
 
-test("the account import skips separator lines", async (t) => {
+test("the import of shared accounts skips separator lines", async (t) => {
   const { accounts } = await setUp(t);
   const looked = await accounts.preview(
     list(["Account Name,Balance", "-----,", "Physics,5.00", "```"]),
@@ -121,7 +121,7 @@ test("the account import skips separator lines", async (t) => {
   assert.deepEqual([looked.added, ...looked.refused.map(({ why }) => why)], [1, "no-name", "no-name"]);
 });
 
-test("PaperCut's shared accounts are imported as activities, with their members and balance", async (t) => {
+test("PaperCut's shared accounts are imported as billing codes, with their members and balance", async (t) => {
   const { accounting, accounts, people, of, budgets } = await setUp(t);
   const looked = await accounts.preview(list(exported), choices);
   assert.ok(!isRefusal(looked));
@@ -241,7 +241,7 @@ test("importing accounts twice funds each budget once, and undo keeps a budget c
   assert.deepEqual(budgets(), [["Chess", 99_000, true, undefined]]);
 });
 
-test("a balance is imported as a quota while a box is too old for budgets", () => {
+test("a shared account's balance is imported as a quota while a box is too old to support budgets", () => {
   const [account] = finishAtOnce(
     parseAccountList([{ row: 1, cells: ["Chess", "", "Y", "", "12.50", "Y"] }], "EUR"),
   ).accounts;
@@ -284,7 +284,7 @@ test("an imported account name is one line of text, or its row is reported", asy
   );
 });
 
-test("manually chosen columns override the file's headers", async () => {
+test("in an account import, a manually chosen column mapping overrides the file's headers", async () => {
   const rows = await readSheetRows(Buffer.from("Konto;Rest\nChor;12,00\n"));
   assert.ok(typeof rows !== "string");
   const { accounts, refused } = finishAtOnce(parseAccountList(rows, "EUR", ["name", "credit"]));

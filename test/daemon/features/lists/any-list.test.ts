@@ -99,7 +99,7 @@ test("logins are derived from school mail addresses, but not from family address
   assert.deepEqual((await read("Mail\nla@one.example\nla@two.example")).logins, ["la", "la@two.example"]);
 });
 
-test("a first name is never taken for a login", async () => {
+test("the user import never mistakes a first name for a login", async () => {
   for (const file of [
     "Léa;ALPHA;6A\nHugo;BRAVO;6B",
     "ALPHA;Léa\nBRAVO;Hugo",
@@ -129,7 +129,7 @@ test("a first name is never taken for a login", async () => {
   assert.deepEqual(chosen.logins, ["lea.alpha"]);
 });
 
-test("a user list with logins is imported as usual, and its end-date column is only pointed out", async () => {
+test("a user list with logins is imported as usual, and its end-date column is reported but not applied", async () => {
   assert.deepEqual((await read("JDUPONT;Jean Dupont;eleve\nPROUX;Paul Roux;eleve")).logins, [
     "jdupont",
     "proux",
@@ -173,7 +173,7 @@ test("the import reports rows that are not a person or have unclear cells", asyn
   ]);
 });
 
-test("the import template is read completely in both languages", async () => {
+test("the template file for user imports is itself imported completely, in English and French", async () => {
   for (const language of ["en", "fr"] as const) {
     const { list, added } = await read(say(language, "import.model.text"));
     assert.deepEqual(
@@ -201,7 +201,7 @@ const changesOfTable: readonly ((table: Table) => Table)[] = [
   (table) => [...table, ["Total", "2"]],
 ];
 
-test("a user export yields the same people and matching keys in every file format", async () => {
+test("an exported user list imports as the same people, with the same identifiers, in every file format", async () => {
   let seed = 41;
   const pick = <Item>(items: readonly Item[]): Item => {
     seed = (seed * 48_271) % 2_147_483_647;

@@ -110,7 +110,7 @@ test("undoing an import restores people's previous names, cards and codes", asyn
   assert.deepEqual(await one.past(), []);
 });
 
-test("undoing an import removes a code that it added, unless the code has changed since", async (t) => {
+test("undoing an import removes a sign-in code that it added, unless the code has changed since", async (t) => {
   const { accounting, importer } = await setUp(t);
   const one = importer();
   for (const [later, left, kept] of [
@@ -270,7 +270,7 @@ test("Gespage's export is read by its headers, including aliases and release mod
   );
 });
 
-test("initial PINs are set in the background, and undo removes only the unchanged ones", async (t) => {
+test("a user import sets initial PINs in the background, and undoing it removes only those not changed since", async (t) => {
   const { accounting, importer, pins } = await setUp(t);
   const pinOf = (login: string): string | undefined =>
     accounting.query({ name: "user-by-login", login })?.pin;

@@ -34,7 +34,7 @@ for (const [query, booking, own] of [
     assert.deepEqual(describeRows(it), [`${booking} 125000`, `${booking} -125000`]);
   });
 
-test("a carried-over balance is paid out to a user who leaves, but free credit is not", async () => {
+test("a balance imported from a previous system is paid out to a user who leaves, but free credit is not", async () => {
   await using it = await startTestApi();
   await must(it.web, "POST /imports?creditAs=carried-over", list);
   await must(it.web, "POST /imports?creditAs=offered", "login;credit\nnoe;3");
@@ -43,7 +43,7 @@ test("a carried-over balance is paid out to a user who leaves, but free credit i
   assert.equal((await must(it.web, "GET /pay-outs")).total, 125_000);
 });
 
-test("debts can only be imported as carried over, and only free credit takes a future expiry date", async () => {
+test("a user import accepts debts only as balances from a previous system, and a future expiry date only for free credit", async () => {
   await using it = await startTestApi();
   const debts = "login;credit;limited\nlina;-2;no\nnoe;3;yes";
   const offered = await must(it.web, "POST /imports/preview?creditAs=offered", debts);
@@ -55,7 +55,7 @@ test("debts can only be imported as carried over, and only free credit takes a f
   assert.deepEqual([carried.added, carried.credit.after], [2, 10_000]);
 });
 
-test("at feature level 2 imports carry balances over, and refuse options that older boxes lack", () => {
+test("while the cluster has older boxes, a user import transfers balances and refuses the options that those boxes lack", () => {
   const deps = { accounting: { query: answerQueries({ level: () => 2 }) }, clock: systemClock, zone: "UTC" };
   const refused = { refused: "upgrade-under-way" };
   assert.deepEqual(chooseCreditTerms(deps, { creditAs: "carried-over" }), {});
@@ -65,7 +65,7 @@ test("at feature level 2 imports carry balances over, and refuse options that ol
   assert.partialDeepStrictEqual(choiceToStore(deps, "offered"), refused);
 });
 
-test("a synchronised list keeps its credit type when a later upload omits it", async () => {
+test("a synced user list remembers whether its credit is paid or free when a later upload does not say", async () => {
   await using it = await startTestApi();
   await must(it.web, "PUT /sources/pupils", { list: { file: "pupils.csv", creditAs: "taken" } });
   assert.equal((await must(it.web, "POST /sources/pupils/file", list)).list.creditAs, "taken");

@@ -107,7 +107,7 @@ test("an import changes only fields that differ, and an empty cell clears nothin
   assert.deepEqual(changed[0]?.to, { row: 2, login: "amelie", cards: [], department: "2nde4" });
 });
 
-test("without headers, the first column is the login and the others are guessed from their content", async () => {
+test("in a user list without headers, the first column is the login and the others are guessed from their content", async () => {
   const { added } = await planFromFile(
     Buffer.from("karim\tKarim Benali\t04A1B2C3\nzoe\tZoé Petit\t04A1B2C4"),
   );

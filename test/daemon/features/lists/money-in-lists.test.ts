@@ -137,7 +137,7 @@ test("a spreadsheet's computed balance and its percentages are read as they are 
   );
 });
 
-test("an unreadable imported price never falls back to another column", async () => {
+test("if a price in an imported file is unreadable, the import never takes one from another column", async () => {
   const lines = [
     "Tarif;N&B (€);Couleur;A3;Feuille;TVA",
     "a;0,05;0,25 ct;;;",

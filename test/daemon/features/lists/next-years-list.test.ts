@@ -21,7 +21,7 @@ async function openSchool() {
 const kinds = ({ toCheck }: { toCheck: { row: number; kind: string }[] }): string[] =>
   toCheck.map(({ row, kind }) => `${row} ${kind}`);
 
-test("pupil number and birth date tell same-named people apart, without being stored", async () => {
+test("in a user import, pupil number and birth date tell same-named people apart, without being stored", async () => {
   await using school = await openSchool();
   const { send, user, classes } = school;
   const head = "Nom;Prénom;Né(e) le;INE;Classe;Groupes";
@@ -55,7 +55,7 @@ test("pupil number and birth date tell same-named people apart, without being st
   assert.deepEqual(kinds(other), ["2 doubt"], "a known number under quite another name");
 });
 
-test("an import matches a unique name, and asks about two people with the same name", async () => {
+test("a user import matches a unique name to its account, and asks about two people with the same name", async () => {
   await using school = await openSchool();
   const { send, user, classes } = school;
   const head = "Nom;Prénom;Classe";
@@ -82,7 +82,7 @@ test("an import matches a unique name, and asks about two people with the same n
   assert.deepEqual([user("paul.roux")?.department, user("paul.roux2")?.department], ["5A", "6C"]);
 });
 
-test("an end-date column expires accounts except those of operators, and undo reverts it", async () => {
+test("an imported end-date column expires accounts except those of operators, and undo reverts it", async () => {
   await using school = await openSchool();
   const { it, send, user } = school;
   const entra = (enabled: string) => [
@@ -226,7 +226,7 @@ test("the import ignores parents' names, and asks for a column mapping if it fin
   assert.equal((await preview("Name;Vorname;Klasse", "MÜLLER;Jan;7B", "MEIER;Eva;7B")).needsColumns, true);
 });
 
-test("a mistyped pupil number closes no account, and resolving a doubt adds the person once", async () => {
+test("a mistyped pupil number in an import closes no account, and a confirmed namesake is added only once", async () => {
   await using school = await openSchool();
   const { send, user } = school;
   const head = "Nom;Prénom;INE";

@@ -54,7 +54,7 @@ const stateOf = async (it: ServedBox) => {
   ]);
 };
 
-test("the new school year's preview matches its result, and one step undoes it all", async () => {
+test("the preview of the school-year rollover import matches its result, and one step undoes it all", async () => {
   await using it = await startSchool();
   const before = await stateOf(it);
   const tried = (await requestApi(it.web, "POST", `/api/v1/school-year/preview?${query(it)}`, list)).json;
@@ -77,7 +77,7 @@ test("the new school year's preview matches its result, and one step undoes it a
   assert.equal(await stateOf(it), before);
 });
 
-test("a new school year adds everybody listed to the group, and its credit needs an expiry date", async () => {
+test("the school-year import adds all listed pupils to the chosen group, and refuses to give credit with no expiry date", async () => {
   await using it = await startSchool();
   const groupsOf = async (login: string) =>
     (await requestApi(it.web, "GET", `/api/v1/users/${login}`)).json.groups;
@@ -99,7 +99,7 @@ test("a new school year adds everybody listed to the group, and its credit needs
   assert.deepEqual([refused.status, refused.json.code], [400, "bad-input"]);
 });
 
-test("a new school year can be undone for one person, but not for one who has paid since", async () => {
+test("the school-year rollover import can be undone for one person, but not for one who has paid since", async () => {
   await using it = await startSchool();
   const { id } = (await requestApi(it.web, "POST", `/api/v1/school-year?${query(it)}`, list)).json;
   assert.deepEqual((await requestApi(it.web, "DELETE", `/api/v1/imports/${id}?login=bob`)).json, {
@@ -119,7 +119,7 @@ test("a new school year can be undone for one person, but not for one who has pa
   );
 });
 
-test("starting a school year twice grants nobody its credit twice", async () => {
+test("running the school-year rollover import twice gives no pupil the year's credit twice", async () => {
   await using it = await startSchool();
   const path = `/api/v1/school-year?${query(it)}`;
   const { id } = (await requestApi(it.web, "POST", path, list)).json;
@@ -136,7 +136,7 @@ test("starting a school year twice grants nobody its credit twice", async () => 
   );
 });
 
-test("a new school year treats pupils as group members through their class, without adding them directly", async () => {
+test("the school-year import does not add a pupil to the chosen group if their class already belongs to that group", async () => {
   await using it = await startSchool();
   for (const department of ["2A", "3B"])
     await requestApi(it.web, "PUT", `/api/v1/groups/${department}`, {
@@ -157,7 +157,7 @@ test("a new school year treats pupils as group members through their class, with
   );
 });
 
-test("a school year's page quota keeps the group's colour limit, and is refused if their periods differ", async () => {
+test("a page quota set by the school-year import keeps the group's colour limit, and is refused if their periods differ", async () => {
   await using it = await startSchool();
   const begin = async (span: string) => {
     const body = { pages: 100, color: 20, span, offered: true };

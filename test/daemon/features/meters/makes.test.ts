@@ -59,7 +59,7 @@ const machines: readonly (readonly [string, string, Values, object])[] = [
   ["xerox", "253.8.53.13.2.1.6.1.20", { 1: 100, 33: 30, 34: 70, 43: 3, 44: 7 }, bySize],
 ];
 
-test("each vendor's total counters are read without a profile, and missing ones are omitted", {
+test("each printer vendor's total page counters are read without model-specific setup, and missing ones are omitted", {
   skip: needs("snmpd"),
 }, async (t) => {
   const agent = await startSnmpAgent({ count: 100, model: "M", enterprises: {} });

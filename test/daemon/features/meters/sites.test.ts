@@ -7,7 +7,7 @@ import { byBox, operator } from "../../state/school.ts";
 import { box } from "../../state/world.ts";
 import { readingOf, yellowAt } from "./readings-fixture.ts";
 
-test("a technician of Lyon sees the meters of Lyon only", async () => {
+test("a technician limited to one site sees only the page counters of that site's printers", async () => {
   await using it = await startFurnishedApi();
   for (const site of ["lyon", "paris"]) {
     const printer = site as PrinterName;

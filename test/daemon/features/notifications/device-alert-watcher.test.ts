@@ -185,7 +185,7 @@ test("the alert report's totals per printer match the underlying alert lists", a
   books.close();
 });
 
-test("the report shows what a box charged while offline beside its hours offline", () => {
+test("the alert report shows what a box charged while offline beside its hours offline", () => {
   const { fake } = boxWithPrinter();
   const device = { kind: "box", name: "box-2" } as const;
   const alert = {

@@ -106,7 +106,7 @@ async function openSite(t: TestContext, count = 1) {
   };
 }
 
-test("payments kept only in the ledger can be found by id, person and time, with paging", async (t) => {
+test("old online payments that remain only in the ledger can be found by id, person and time, with paging", async (t) => {
   const { records, forget, stored } = await openSite(t, 3);
   await forget();
   assert.equal(stored(), 0);
@@ -131,7 +131,7 @@ test("payments kept only in the ledger can be found by id, person and time, with
   );
 });
 
-test("reversing a payment kept only in the ledger books just the difference, at the original VAT rate", async (t) => {
+test("reversing an archived online payment deducts only the part not yet reversed, at the original VAT rate", async (t) => {
   const { accounting, books, forget, reverse, balance, stored } = await openSite(t);
   await accounting.execute({ name: "set-vat", by: operator, vat: { due: "payment", permille: 55 } });
   for (const [total, round, left] of [
@@ -157,7 +157,7 @@ test("reversing a payment kept only in the ledger books just the difference, at 
   assert.equal(books.verify().ok, true);
 });
 
-test("a payment stays in the store until all its rows are in the ledger", async (t) => {
+test("an online payment is not removed from the live database until all its entries are in the ledger", async (t) => {
   const { trim, forget, reverse, stored } = await openSite(t);
   await trim();
   assert.equal(stored(), 1);
@@ -213,7 +213,7 @@ test("a lagging box cannot report a credited payment as unknown or get it credit
   assert.equal(balance(), 120_000);
 });
 
-test("a stale payment reversal is refused once a later notification was confirmed", async (t) => {
+test("a reversal based on an outdated payment status is refused once a newer notification from the provider was confirmed", async (t) => {
   const { accounting, balance } = await openSite(t);
   const reversal = { name: "reverse-payment", by: byBox, payment: first, user: ann, reason: "bank" } as const;
   const disputed = { ...reversal, id: reversalCommandId(first, money(120_000), 0), total: money(120_000) };

@@ -106,7 +106,7 @@ test("a chargeback a year later is debited once and restored if won, and old eve
   assert.deepEqual([shop.balance(), shop.findings()], [0, []], "the same total again is another reversal");
 });
 
-test("a payment notification is kept when only a stale replica shows it as booked", async (t) => {
+test("a payment notification is kept when only a stale replica shows it as processed", async (t) => {
   const shop = await openShop(t);
   const { accounting } = shop.box.deps;
   const payment = await shop.pay(2_000);
@@ -163,7 +163,7 @@ test("polling finds a chargeback on day 110 without any notification, even if th
   assert.equal(shop.stripe.requests.length, requests, "its next turn has not come");
 });
 
-test("an unknown payment raises one warning, and an administrator can credit and later reverse it", async (t) => {
+test("an online payment that the box has no record of raises one warning, and an administrator can credit and later reverse it", async (t) => {
   const shop = await openShop(t);
   const payment = await shop.pay(2_000);
   shop.forget();
@@ -201,7 +201,7 @@ test("an erased user's payment and reversal raise warnings that stay resolved if
   }
 });
 
-test("a refund raises a warning until its provider responds, even if the contract is removed", async (t) => {
+test("a refund that cannot be verified raises a warning until the payment provider responds, even if its setup is removed", async (t) => {
   const shop = await openShop(t);
   const payment = await shop.pay(2_000);
   await shop.notify(payment);
@@ -241,7 +241,7 @@ test("a payment that cannot be checked for a month raises a warning until it is 
   assert.deepEqual([shop.findings(), shop.balance()], [[], 200_000]);
 });
 
-test("after a restore, payments and a refund that the backup lacks are booked again, once", async (t) => {
+test("after a restore, payments and a refund that the backup lacks are recorded again, once", async (t) => {
   const shop = await openShop(t);
   const { world } = shop.box;
   const begunBefore = await shop.pay(1_000);
@@ -336,7 +336,7 @@ test("if the provider's secret changes while a box is offline, its queued paymen
   assert.deepEqual([shop.balance(), shop.findings()], [200_000, [["unverified", undefined, undefined]]]);
 });
 
-test("a full payment inbox acknowledges nothing, and unsigned notifications cannot crowd out signed ones", async (t) => {
+test("a full queue of payment notifications acknowledges nothing, and unsigned ones cannot crowd out signed ones", async (t) => {
   const { box, folder } = await openShop(t);
   const inbox = new NotificationInbox(
     { ...box.deps, directory: join(folder, "small") },

@@ -44,7 +44,7 @@ test("repeated, concurrent and forged notifications credit a payment exactly onc
   assert.equal(it.box.world.rows.filter((row) => row.kind === "top-up").length, 1);
 });
 
-test("a notification with the wrong amount credits nothing, and the right one counts even after expiry", async (t) => {
+test("a payment notification with the wrong amount credits nothing, and the right one counts even after expiry", async (t) => {
   await using stripe = await startStripe();
   const it = await createStripeFixture(t, stripe);
   stripe.now = it.now;
@@ -82,7 +82,7 @@ test("a payment notified while the box was offline is credited after it reconnec
   assert.equal(it.box.failNext, undefined, "the first try failed");
 });
 
-test("without a notification the provider is polled, every three seconds once the payer has returned", async (t) => {
+test("without a notification the payment provider is polled, every three seconds once the payer has returned from checkout", async (t) => {
   await using stripe = await startStripe();
   const it = await createStripeFixture(t, stripe);
   await it.begin(1_000);
@@ -215,7 +215,7 @@ test("PayZen: a legacy notification is verified by polling, and a debit canceled
   assert.equal(await balanceAfter(old), 0, "the first notification, sent again");
 });
 
-test("Stripe: a dispute takes the credit, and gives it back when it is won", async (t) => {
+test("Stripe: a dispute deducts the payment from the user's credit, and gives it back when the dispute is won", async (t) => {
   await using stripe = await startStripe();
   const it = await createStripeFixture(t, stripe);
   stripe.now = it.now;

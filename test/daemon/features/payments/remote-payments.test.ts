@@ -33,7 +33,7 @@ const contract = "cards" as ContractName;
 type Voters = Parameters<typeof forwardPaymentsToVoters>[0];
 type Handler = Parameters<Parameters<typeof servePayments>[0]["serve"]>[1];
 
-test("a non-voting box holds no payment secrets, and has a voter start and credit its payments", async (t) => {
+test("a non-voting box holds no payment secrets, and has a voting box start and credit its payments", async (t) => {
   await using stripe = await startStripe();
   const voter = fakeBox();
   const { accounting, secrets, clock, random, log } = voter.deps;

@@ -16,7 +16,7 @@ import { requestApi, signInBrowser, startFurnishedApi, startTestApi } from "../.
 
 const cards = "/api/v1/payment-contracts/cards";
 
-test("a payment contract is set up, tested and opened to users without exposing its secrets", async () => {
+test("a payment provider account is set up, tested and opened to users without exposing its secrets", async () => {
   await using stripe = await startStripe();
   await using it = await startTestApi();
   stripe.now = it.box.deps.clock.now;
@@ -93,7 +93,7 @@ test("a payment contract is set up, tested and opened to users without exposing 
   assert.match(onCommandLine.stdout, /10[.,]00/);
 });
 
-test("users pay through their site's payment contract, or through the default one", async () => {
+test("users pay through their site's payment provider account, or through the default one", async () => {
   await using stripe = await startStripe();
   await using it = await startFurnishedApi();
   const body = {
@@ -126,7 +126,7 @@ test("users pay through their site's payment contract, or through the default on
   assert.equal(stripe.payments.length, 0, "another site's provider hears nothing");
 });
 
-test("an invalid payment contract field is reported, and the return URL only redirects", async () => {
+test("an invalid field in a payment provider's settings is reported, and the checkout's return URL only redirects", async () => {
   await using it = await startTestApi();
   const wrong = await requestApi(it.socket, "PUT", cards, {
     body: { provider: "payfip", fields: { numcli: "12", mel: "regie@school.example" } },
@@ -148,7 +148,7 @@ test("an invalid payment contract field is reported, and the return URL only red
   }
 });
 
-test("a payment contract in test mode is visible only to administrators and moves no money", async () => {
+test("a payment provider account in test mode is visible only to administrators and moves no money", async () => {
   await using payfip = await startPayfip();
   await using it = await startTestApi();
   const fields = { numcli: payfipClient, saisie: "T", mel: "regie@school.example", address: payfip.address };
@@ -241,7 +241,7 @@ test("users can transfer credit to each other where that is enabled", async () =
   assert.equal((await requestApi(it.socket, "GET", "/api/v1/users/hugo")).json.balance, 20_000);
 });
 
-test("an unknown payment is flagged until an administrator credits it, and then behaves like any other", async () => {
+test("an online payment that the box has no record of is flagged until an administrator credits it, and then behaves like any other", async () => {
   await using stripe = await startStripe();
   await using it = await startFurnishedApi();
   stripe.now = it.box.deps.clock.now;

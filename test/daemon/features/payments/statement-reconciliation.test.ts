@@ -38,7 +38,7 @@ function compare(lines: readonly string[], credited: readonly ReturnType<typeof 
   };
 }
 
-test("statement reconciliation reports missing, unknown, duplicate and mismatched payments", () => {
+test("checking a payment provider's statement against the ledger reports missing, unknown, duplicate and mismatched payments", () => {
   const lines = [
     "id;Converted Amount;Amount Refunded;Amount;Fee;Card CVC Status;Status;payment (metadata)",
     "ch_1;9.00;0.00;10.00;0.30;fail;Paid;#1",
@@ -66,7 +66,7 @@ test("statement reconciliation reports missing, unknown, duplicate and mismatche
   });
 });
 
-test("an unreadable statement row is reported and never counted as matching", () => {
+test("an unreadable row in a payment provider's statement is reported and never counted as matching", () => {
   const lines = [
     "Référence;Montant;Devise;Statut",
     "#1;cinq;EUR;Payé",
@@ -84,7 +84,7 @@ test("an unreadable statement row is reported and never counted as matching", ()
   assert.equal(differences.length, 5);
 });
 
-test("Lyra statements are read in cents, and a refund missing from the ledger is reported", () => {
+test("statements of the payment provider Lyra are read in cents, and a refund missing from the ledger is reported", () => {
   const lines = [
     "TITRE;DEMO;260504_02:05:00;TABLE_V3",
     "ENTETE;ORDER_ID;AMOUNT;CURRENCY_CODE;OPERATION_TYPE;TRANSACTION_STATUS",
@@ -105,7 +105,7 @@ test("Lyra statements are read in cents, and a refund missing from the ledger is
   });
 });
 
-test("a statement's integers are read as cents only if the payments confirm it and no header says euros", () => {
+test("whole numbers in a payment provider's statement are read as cents only if the payments confirm it and no header says euros", () => {
   const credited = [paid(1, 10), paid(2, 5)];
   const read = (head: string, ...amounts: number[]) =>
     compare([`Ref;${head}`, ...amounts.map((amount, i) => `#${i + 1};${amount}`)], credited);

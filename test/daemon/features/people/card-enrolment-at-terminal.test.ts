@@ -43,7 +43,7 @@ test("a user who signs in right after tapping an unknown card is offered to regi
   assert.deepEqual(binding.question(ann), []);
 });
 
-test("an unknown card is not offered at another terminal, a minute later, or after another user", () => {
+test("the offer to register an unknown card is not made at another terminal, a minute later, or after another user", () => {
   const { binding, clock } = setUp();
   binding.seen(attic, "C0FFEE");
   binding.signedIn(hall, ann);

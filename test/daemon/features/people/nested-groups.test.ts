@@ -21,7 +21,7 @@ async function addClasses(it: ServedBox): Promise<string[]> {
   return [ann.json.id, bob.json.id];
 }
 
-test("member counts, filters and user records include group membership through a class", async () => {
+test("group member counts, filters and user records include pupils who belong to a group only because their class does", async () => {
   await using it = await startFurnishedApi();
   await addClasses(it);
   const { members, groups, parents } = await get(it, "groups/Sixièmes");
@@ -73,7 +73,7 @@ test("the preview of a bulk action shows who leaves and joins which group, and c
   assert.equal((await get(it, "groups/Élèves")).members, 2);
 });
 
-test("the right `never` appears as false to older API clients, and survives their updates", async () => {
+test("a permission set to `never` appears as false to older API clients, and survives their updates", async () => {
   await using it = await startFurnishedApi();
   await addClasses(it);
   await call(it, "PUT", "rights/6A", { ticks: { "print-color": true } });

@@ -18,7 +18,7 @@ import {
 const userOf = ({ box }: ServedBox, login: string): UserId =>
   (box.deps.accounting.query({ name: "user-by-login", login }) as User).id;
 
-test("signing in sets an HttpOnly cookie and returns what the page needs", async () => {
+test("signing in sets an HttpOnly cookie and returns the session details for the web app", async () => {
   await using it = await startFurnishedApi();
   await signInBrowser(it, "ann");
   const response = await requestApi({ url: it.api.addresses.http }, "POST", "/api/v1/session", {
@@ -234,7 +234,7 @@ test("a user whose account is closed or expired is signed out", async () => {
   assert.equal((await requestApi(ben, "GET", "/api/v1/me")).status, 401);
 });
 
-test("a paired screen shows and controls its terminal, and loses access when unpaired", async () => {
+test("a browser paired as a release terminal's screen shows and controls that terminal, and loses access when unpaired", async () => {
   await using it = await startFurnishedApi();
   const screen = await bindScreen(it, "hall");
   const view = (await requestApi(screen, "GET", "/api/v1/kiosk")).json;

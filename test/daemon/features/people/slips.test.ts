@@ -109,7 +109,7 @@ test("wrong initial passwords and wrong sign-in links count as failed attempts",
   );
 });
 
-test("a password slip's credentials expire after 30 days, and a new slip can then be issued", async () => {
+test("a printed initial password and sign-in link expire after 30 days, and new ones can then be issued", async () => {
   await using site = await startSchool();
   const { password, link } = site.giveSlip();
   const preview = (more = {}) => must(site.it.web, "POST /slips/preview", { logins: ["ann"], ...more });
@@ -141,7 +141,7 @@ for (const [event, request, body] of [
     assert.deepEqual([(await site.enter(password)).status, (await site.follow(link)).status], [401, 401]);
   });
 
-test("a password chosen through a slip issued by an API key does not unlock a role granted later", async () => {
+test("a password chosen via an initial password that an API key issued gives no access to a role granted later", async () => {
   await using site = await startSchool();
   await site.makeKey(site.boss, "intranet", "people");
   const { link } = site.giveSlip("key:intranet");
@@ -150,7 +150,7 @@ test("a password chosen through a slip issued by an API key does not unlock a ro
   assert.deepEqual((await site.enter(chosen)).json.roles, []);
 });
 
-test("operators and directory users get no password slip, and a password is replaced only on request", async () => {
+test("operators and directory users get no printed initial password, and an existing password is replaced only on request", async () => {
   await using site = await startSchool();
   await using server = await startSmtpServer();
   const { world, config } = site.it.box;
@@ -204,14 +204,14 @@ test("a mailed sign-in link is limited to the rights of whoever set the address,
   assert.deepEqual((await site.enter(chosen)).json.roles, []);
 });
 
-test("an administrator of one site cannot issue password slips for another", async () => {
+test("an administrator of one site cannot issue printed initial passwords for another site's users", async () => {
   await using site = await startSchool();
   const north = await signInBrowser(site.it, "north", ["administrator"], { sites: ["north"] });
   assert.deepEqual(listReasons(await must(north, "POST /slips", { logins: ["ann"] })), ["ann unknown"]);
   assert.equal(site.findAnn().slip, undefined);
 });
 
-test("a cluster at feature level 2 refuses password slips, and says why", async () => {
+test("printing initial passwords is refused with an explanation while the cluster has boxes too old for it", async () => {
   await using site = await startSchool();
   const { world } = site.it.box;
   world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
@@ -220,7 +220,7 @@ test("a cluster at feature level 2 refuses password slips, and says why", async 
   assert.equal(site.findAnn().slip, undefined);
 });
 
-test("password slips of same-named classmates are numbered and show a distinguishing detail", () => {
+test("printed password handouts of same-named classmates are numbered and show a distinguishing detail", () => {
   const lea = { name: "Léa MARTIN", department: "6A", groups: ["pupils"] };
   const people = [
     { ...lea, login: "lea.martin2", name: "Martin Lea", groups: ["pupils", "latin"] },
@@ -233,7 +233,7 @@ test("password slips of same-named classmates are numbered and show a distinguis
   });
 });
 
-test("password slips are sorted by surname, in a file named after the class", async () => {
+test("printed password handouts are sorted by surname, in a file named after the class", async () => {
   await using site = await startSchool();
   const names = { adam: "Adam ZOLA", zoe: "Zoé Abadie", jean: "Jean Marie MOREL" };
   for (const [login, name] of Object.entries(names))

@@ -177,7 +177,7 @@ test("a cashier can take a visitor's payment by six-digit code, which reveals no
   assert.equal((await paying("payments", { login: visit.login, amount: 4_000 })).json.balance, 4_000);
 });
 
-test("a visitor gets their group's free pages and payer only if the setting allows it", async () => {
+test("a visitor gets their group's free pages and paid-for printing only if a setting allows that for visitors", async () => {
   await using it = await startFurnishedApi();
   const tryPrinting = async (offered: boolean): Promise<string> => {
     it.box.config.visits = { open: true, queue: "", group: "visitor", offered };

@@ -40,7 +40,7 @@ test("CUPS options for pages, colour, duplex and paper are parsed by IPP and dri
     assert.deepEqual(ticketOf(options), { ...plainTicket, ...change }, options);
 });
 
-test("CUPS options that cannot be passed to another printer yield no job ticket", () => {
+test("CUPS options that cannot be passed to another printer are not translated into print settings", () => {
   for (const options of [
     "page-set=odd",
     "page-ranges=9-2",

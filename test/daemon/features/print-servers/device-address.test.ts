@@ -49,7 +49,7 @@ test("unsupported CUPS devices are skipped, each with a reason", () => {
   for (const [device, why] of reasons) assert.deepEqual(addressOfDevice(device), { why }, device);
 });
 
-test("passwords are found in printers.conf, and not shown", () => {
+test("passwords in CUPS's printers.conf are read for the printer import, but not shown", () => {
   const conf =
     "<DefaultPrinter hall>\nDeviceURI ipp://bob:a%40b@h/ipp\\#x\nState Idle\n</DefaultPrinter>\n<Printer b>\nDeviceURI usb://HP/1\n</Printer>\n";
   assert.deepEqual(Object.fromEntries(parseDeviceUris(conf)), {

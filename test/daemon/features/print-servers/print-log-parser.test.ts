@@ -83,7 +83,7 @@ test("page_log: a job's last total is used, and without one its pages are summed
 
 const time = "[21/Dec/2026:02:19:14 +0000]";
 
-test("page_log: lines of shorter formats, of a system log and of a quoted format are counted", async () => {
+test("CUPS page_log lines are counted in shorter, syslog and quoted formats too", async () => {
   for (const [line, user, title] of [
     [`salle Room 12 7 ${time} total 2`, "Room 12", ""],
     [`salle - 7 ${time} 1 2 - pc-3`, "", ""],
@@ -105,7 +105,7 @@ test("page_log: lines of shorter formats, of a system log and of a quoted format
     );
 });
 
-test("page_log: a job number that comes again is another job, and a title in Latin-1 spoils no other line", async () => {
+test("in CUPS's page_log a reused job number is a new job, and a Latin-1 title corrupts no other line", async () => {
   const log = Buffer.concat([
     Buffer.from(`salle zoé 1 ${time} total 5 - localhost Été - -\n`),
     Buffer.from(`salle hugo 1 ${time} total 4 - localhost Noël - -\n`, "latin1"),
@@ -142,7 +142,7 @@ test("page_log: reordered fields, impossible values and jobs without pages are r
   ]);
 });
 
-test("unterminated log events are reported individually, and an oversized log is refused", async () => {
+test("unterminated events in an imported print log are reported individually, and an oversized log is refused", async () => {
   assert.equal((await read("<Event>".repeat(10_000))).skipped.length, 10_000);
   for (const entry of ["<Event>", "x\n"])
     assert.equal(await readPrintLog(Buffer.from(entry.repeat(200_001))), "too-large");

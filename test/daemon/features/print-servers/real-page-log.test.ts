@@ -15,7 +15,7 @@ const backend = `#!/bin/sh
 [ $# -eq 0 ] || [ "$3" = silent ] || printf 'PAGE: 1 1\\nPAGE: 2 2\\n' >&2
 `;
 
-test("every line that cupsd writes is counted, or named as a job without pages", {
+test("every line that a real CUPS server writes to page_log is counted, or reported as a job without pages", {
   skip: needsCupsd(),
 }, async (t) => {
   const server = await startPrintServer([]);

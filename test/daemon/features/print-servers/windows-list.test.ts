@@ -84,7 +84,7 @@ test("an imported Windows LPR port keeps its queue name and driver language, and
   assert.deepEqual(queues.map(summarize), ["Hall: lpd://10.0.0.7/lp?takes=PCLXL", "Odd: server"]);
 });
 
-test("an unrelated file yields no Windows queues", async () => {
+test("importing a file that is not a list of Windows print queues finds no queues", async () => {
   assert.deepEqual(await queuesIn(Buffer.from("Nom;Classe\nAmélie;2 A\n")), []);
   assert.equal(rowsOfJson("{"), undefined);
 });

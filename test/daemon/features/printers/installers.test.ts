@@ -82,7 +82,7 @@ test("installers for managed devices include the printer and the box's certifica
   assert.doesNotMatch(start, /RunAs/, "nobody is there to say yes");
 });
 
-test("installers omit an externally issued certificate, and unknown queues or tokens get no installer", async () => {
+test("printer installers omit an externally issued certificate, and unknown queues or tokens get no installer", async () => {
   await using it = await startFurnishedApi();
   await ownAuthority(it);
   const state = { ...it.box.deps.certificates.state(), source: "given" as const };
@@ -94,7 +94,7 @@ test("installers omit an externally issued certificate, and unknown queues or to
     assert.equal((await requestApi(endpoint, "GET", path)).status, 404, path);
 });
 
-test("a user's installers contain their personal print URL until they revoke it", async () => {
+test("a user's printer installers contain their personal print URL until they revoke it", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const { json: made } = await requestApi(ann, "POST", "/api/v1/me/addresses", {

@@ -45,7 +45,7 @@ test("a scheduled price is shown with its start date and can be canceled", async
   assert.equal((await set("--from", "never", "--json")).next, undefined);
 });
 
-test("commands set a group's percentage of the price and the group's members", async () => {
+test("CLI commands set a group's members and the percentage of the standard price that they pay", async () => {
   await using it = await startTestApi();
   const quoin = async (...command: readonly string[]) => {
     const { code, stdout, json } = await runQuoinInProcess([...command, "--data", it.data]);

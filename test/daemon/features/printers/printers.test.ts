@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 
-test("a printer's opening hours, confidential clearance and PIN requirement can be set and removed", async () => {
+test("a printer's opening hours, approval for confidential jobs and PIN requirement can be set and removed", async () => {
   await using it = await startFurnishedApi();
   const put = (body: object) =>
     requestApi(it.socket, "PUT", "/api/v1/printers/hall", { body: { uri: "folder:/srv/hall", ...body } });

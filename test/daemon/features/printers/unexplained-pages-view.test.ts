@@ -60,7 +60,7 @@ test("twenty pages that bypassed the box are reported, separately from a known j
   });
 });
 
-test("repeated requests for unexplained pages read the ledger only once", async () => {
+test("repeated requests for the report of pages that bypassed the box read the ledger only once", async () => {
   let read = 0;
   await using it = await startTestApi(({ world, deps, counted }) => {
     world.must({
@@ -89,7 +89,7 @@ test("repeated requests for unexplained pages read the ledger only once", async 
   assert.equal(read, 1);
 });
 
-test("copies on a copier at a printer's address are not reported as that printer's unexplained pages", async () => {
+test("photocopies made on a multifunction printer are not reported as prints that bypassed the box", async () => {
   await using it = await startTestApi(({ world, deps, counted }) => {
     world.must({
       name: "set-printer",

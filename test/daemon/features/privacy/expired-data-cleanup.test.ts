@@ -195,7 +195,7 @@ test("a box with a stale replica erases nobody, since it could miss an open paym
   await place.close();
 });
 
-test("nobody with credit is erased", async () => {
+test("a user's personal data is not erased while their account still has credit", async () => {
   const place = await withZoe("credit");
   await place.accounting.execute({
     name: "top-up",
@@ -276,7 +276,7 @@ test("pre-restore data and imported lists are deleted when they expire, but live
   await place.close();
 });
 
-test("erasure markers do not reveal the erased name", () => {
+test("the records that note a person's erasure do not reveal the erased name", () => {
   const { hashes } = hashUserIdentifiers("salt", {
     user: zoe,
     logins: [],
@@ -340,7 +340,7 @@ test("while the clock is wrong nothing is deleted by its age, but an erasure is 
   await place.close();
 });
 
-test("erasure cleans import records at once, and its markers stay until every box has applied it", async () => {
+test("erasing a person cleans import records at once, and the erasure request is kept until every box has applied it", async () => {
   const place = await withZoe("confirmed");
   const { accounting, data } = place;
   const imports = join(data, "imports");
@@ -393,7 +393,7 @@ test("somebody who came back after an erasure and was erased again is erased aft
   await place.close();
 });
 
-test("an erased person is no budget's head or member, and has no payer", async () => {
+test("erasing a person removes them as manager or member of budgets, and deletes the setting for who pays for them", async () => {
   const place = await withZoe("budgets");
   const { accounting } = place;
   const owner = { kind: "department", name: "Lettres" } as const;

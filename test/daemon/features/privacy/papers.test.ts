@@ -21,7 +21,7 @@ function changeConfig({ box }: ServedBox, change: (config: Config) => object): v
   });
 }
 
-test("the data processing register lists retention periods, recipients and open points from the settings", async () => {
+test("the GDPR processing register lists retention periods, recipients and unanswered questions from the settings", async () => {
   await using it = await startFurnishedApi();
   await requestApi(it.socket, "PATCH", "/api/v1/privacy", { body: { titles: 7 } });
   const before = await fetchPaper(it, "privacy-register");

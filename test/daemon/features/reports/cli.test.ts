@@ -5,7 +5,7 @@ import { startSmtpServer } from "../../../fakes/smtp-server.ts";
 import { runQuoinInProcess } from "../../cli/quoin.ts";
 import { startTestApi } from "../../http/api-fixture.ts";
 
-test("commands show a report, and schedule, list, send and stop its mailing", async () => {
+test("CLI commands show a report, and schedule, list, send and stop its mailing", async () => {
   await using server = await startSmtpServer();
   await using it = await startTestApi();
   const quoin = async (...command: readonly string[]) => {

@@ -147,7 +147,7 @@ test("a department head sees only their own department's costs, even without an 
   await assertSees(["Sciences"]);
 });
 
-test("the cost summary PDF fits sixty departments on one page, by command and by mail", {
+test("the cost summary PDF fits sixty departments on one page, from the CLI and by mail", {
   skip: needs("pdftoppm"),
 }, async () => {
   await using server = await startSmtpServer();

@@ -40,7 +40,7 @@ test("the home page's monthly cost uses local days, includes free pages and comp
   assert.equal(queries.length, 1, "past days are not read again");
 });
 
-test("a site with no data for last year gets no comparison", async () => {
+test("a site with no data for last year gets no year-on-year cost comparison", async () => {
   assert.equal(
     (await new Overview().readMonth(boxWithPrints(["2027-03-01T09:00Z"]).core)).costsBefore,
     undefined,

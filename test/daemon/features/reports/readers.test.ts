@@ -113,7 +113,7 @@ test("in LibreOffice, each report column sums to its total row", {
   }
 });
 
-test("poppler reads the title, the columns and the names of each report", {
+test("poppler reads the title, the columns and the names of each PDF report", {
   skip: needs("pdftoppm"),
 }, async (t) => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-pdf-"));

@@ -9,7 +9,7 @@ import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 
-test("the timeline shows an uncollected job as expired, with the pages saved", async () => {
+test("a user's activity history shows an uncollected job as expired, with the pages saved", async () => {
   await using it = await startFurnishedApi();
   const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" })?.id as UserId;
   const { id: job } = it.box.hold("letter", ann);
@@ -25,7 +25,7 @@ test("the timeline shows an uncollected job as expired, with the pages saved", a
   assert.match(entry?.sentence ?? "", /\d+ pages? saved$/);
 });
 
-test("the timeline suggests a remedy for each refusal while the job is still held", async () => {
+test("a user's activity history suggests a remedy for each refused print while the job is still held", async () => {
   await using it = await startFurnishedApi();
   const { world } = it.box;
   const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" })?.id as UserId;

@@ -218,7 +218,7 @@ async function orderedArea(
   );
 }
 
-test("without a size all of the glass or feeder is scanned, up to A3; a size that does not fit is refused", async () => {
+test("with no paper size chosen, the whole scan area is scanned, up to A3, and a size that does not fit is refused", async () => {
   const large: ScannerModel = { glass: [5100, 3508], feeder: [3508, 36_600], centersPaper: true };
   assert.deepEqual(await orderedArea({}, 0), [0, 2550, 3508]);
   assert.deepEqual(await orderedArea({}, 1), [0, 2550, 4200]);

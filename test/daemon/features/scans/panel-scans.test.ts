@@ -33,7 +33,7 @@ for (const locked of [true, false])
     assert.deepEqual(await scan(), [undefined, [amelie, hugo]]);
   });
 
-test("a box that does not handle a copier's panel sign-ins assigns its scans to nobody", async (t) => {
+test("scans sent to a box that does not handle that copier's sign-ins are assigned to no user", async (t) => {
   const { site, scan } = await signInAtPanel(t, true, "elsewhere");
   site.visits.begin(hall, hugo);
   assert.deepEqual(await scan(), [undefined, []]);

@@ -98,7 +98,7 @@ test("OCR keeps a scanned PDF's appearance and aligns the text with the image", 
   assertTextInPlace(pdf);
 });
 
-test("a page with dust is blank; one with a page number, a pencil stroke or dark paper is not", {
+test("a scanned page with only dust counts as blank, but one with a page number, a pencil stroke or dark paper does not", {
   skip,
 }, () => {
   const isBlank = (lines: readonly string[], options: SheetOptions): boolean => {
@@ -201,7 +201,7 @@ if (isSweep) {
     assert.ok(pdf.includes(Buffer.from(letters.contents)) && pdf.length > paper.contents.length);
   });
 
-  test("a scan that has only blank pages keeps them", { skip }, async () => {
+  test("blank-page removal keeps all pages of a scan that has only blank ones", { skip }, async () => {
     const { words, droppedPages } = await makeSearchable(scanSheet([]), { dropsBlankPages: true });
     assert.deepEqual([words, droppedPages], [0, 0]);
   });

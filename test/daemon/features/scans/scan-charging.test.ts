@@ -47,7 +47,7 @@ test("a scan already counted by the copier is not charged again on arrival", asy
   assert.deepEqual(await commandsForScan({ interface: "codes", profile: "ricoh" }), []);
 });
 
-test("a scan started at a terminal is charged on arrival, since the copier's user codes miss it", async () => {
+test("a scan started at a terminal is charged on arrival, since the copier's per-user counters do not include it", async () => {
   assert.equal(
     (await commandsForScan({ interface: "codes", profile: "ricoh" }, { isFromTerminal: true })).length,
     1,

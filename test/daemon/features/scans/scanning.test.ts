@@ -20,7 +20,7 @@ test("a stored password is never sent to a different file server", async () => {
   assert.equal((await put({ path: "//elsewhere/scans", password: "another" })).status, 200);
 });
 
-test("if one scan in a mail does not fit, none is kept, so that the mail can be retried", async () => {
+test("if one scan in a mail exceeds the storage space, none is kept, so that the mail can be retried", async () => {
   const there = new Set<string>();
   let isFull = true;
   const scans = {

@@ -78,7 +78,7 @@ test("a scan interrupted by a shutdown during page counting is processed after t
   assert.deepEqual([made.mails.length, made.store.unbooked().map(({ pages }) => pages)], [1, [1]]);
 });
 
-test("a terminal scan awaits its owner's decision, and is sent on sign-out, the next scan or a restart", async (t) => {
+test("a scan made at a terminal waits for its owner to confirm, but is sent anyway on sign-out, the next scan or a restart", async (t) => {
   await using device = await startEsclScanner((number) => scannedPage(number));
   const made = await createScanFixture(t);
   const { scans, visits, mails } = made;

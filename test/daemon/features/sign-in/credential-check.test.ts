@@ -226,7 +226,7 @@ test("failed attempts, lockouts and sign-ins are logged without the typed input"
   assert.doesNotMatch(JSON.stringify(events.map(({ user: _, ...event }) => event)), /misplaced|guess|04A1/);
 });
 
-test("tapping a card without its PIN does not reset the count of failed attempts", async () => {
+test("tapping a card without its PIN does not reset the count of failed sign-ins", async () => {
   const { state, signIn, ann } = setUp();
   for (let tried = 0; tried < 4; tried++) {
     assert.equal(await signIn.byCard("04A1B2C3", "hall"), ann);

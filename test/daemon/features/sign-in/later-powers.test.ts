@@ -63,7 +63,7 @@ for (const [power, change] of [
     assert.equal(await site.releaseOthers(), undefined);
   });
 
-test("a card added by an operator who can release any job needs no confirmation", async () => {
+test("a user need not confirm a card added to their account by an operator who may release any job anyway", async () => {
   await using site = await startSchool();
   const secretary = await signInBrowser(site.it, "secretary", ["operator"]);
   await must(secretary, "POST /users/ann/cards", { number: "04A1B2C3" });
@@ -71,7 +71,7 @@ test("a card added by an operator who can release any job needs no confirmation"
   assert.deepEqual([promoted.untrusted, site.listOthers()], [undefined, ["Salaries"]]);
 });
 
-test("removing a card added by an API key lifts the user's restriction, but the key cannot confirm it", async () => {
+test("a user restricted because an API key added a card to their account is freed by removing it; the key cannot confirm it", async () => {
   await using site = await startSchool();
   await must(site.boss, "POST /users/ann/cards", { number: "04FFFFFF" });
   await must(site.key, "POST /users/ann/cards", { number: "04A1B2C3" });

@@ -37,7 +37,7 @@ test("a password set by an API key unlocks no role granted later, until an admin
   assert.deepEqual(await listFindings(site.boss), []);
 });
 
-test("a password unlocks only the roles that whoever set it could grant", async () => {
+test("a password set by somebody else gives access only to those of the user's roles that the setter could grant", async () => {
   await using site = await startWithTwoAdministrators();
   const scope = { sites: ["north"] };
   const paul = await signInBrowser(site.it, "paul", ["administrator"], scope);
@@ -57,7 +57,7 @@ test("a password unlocks only the roles that whoever set it could grant", async 
   );
 });
 
-test("an API key cannot gain a delegation from an administrator, in any order of steps", async () => {
+test("an API key cannot gain delegated access to an administrator's jobs, in any order of steps", async () => {
   await using site = await startWithTwoAdministrators();
   const key = await site.makeKey(site.boss, "intranet", "people");
   const until = { until: new Date(site.it.box.world.now + 2 * 86_400_000).toISOString().slice(0, 10) };

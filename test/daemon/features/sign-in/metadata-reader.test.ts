@@ -49,7 +49,7 @@ test("a SAML provider hidden inside the signature or inside another entity is ig
   assert.equal(await read(signList(listOf([impostor, school]), federation.key)), "unreadable");
 });
 
-test("without an exact match, similar SAML providers are suggested", async () => {
+test("if federation metadata lacks the requested SAML provider, similar ones are suggested", async () => {
   assert.equal(await read(signed, { issuer: undefined }), "needs-choice");
   assert.deepEqual(await readSamlMetadata([signed], { issuer: "School" }), {
     problem: "not-listed",

@@ -39,7 +39,7 @@ test("twenty failed sign-ins throttle an IP address to one a second, yet a class
   assert.deepEqual(await Promise.all(pupils), Array(30).fill(true), "a right password causes no pause");
 });
 
-test("a new client's password check goes ahead of queued guessers, and only their queues overflow", async () => {
+test("a new client's password check goes ahead of clients that keep guessing, and only the guessers are turned away", async () => {
   const { checked, tryFrom } = setUp();
   const guesses = ["a", "b", "c", "d", "e"].flatMap((name) =>
     Array.from({ length: 15 }, () => tryFrom(name, false)),

@@ -69,7 +69,7 @@ async function trySignIn(voters: Voters, proof: SignInProof): Promise<string> {
   return isRefusal(answer) ? answer.refused : session.hash;
 }
 
-test("a voter checks the password and one-time code for a non-voting box, and the code works once", async () => {
+test("a voting box checks the password and one-time code for a non-voting box, and the code works once", async () => {
   const box = await createVoter();
   const voters = connectToVoter(box);
   assert.equal(await trySignIn(voters, { password: "wrong" }), "sign-in-failed");
@@ -87,7 +87,7 @@ test("a voter checks the password and one-time code for a non-voting box, and th
   assert.equal(await trySignIn(voters, { password, code: next }), "code-wrong");
 });
 
-test("sign-in at a disconnected non-voting box does not wait for a voter", async () => {
+test("sign-in at a disconnected non-voting box does not wait for the cluster to answer", async () => {
   let isCutOff = true;
   const service = signInAtVoters(connectToVoter(await createVoter()), () => isCutOff);
   const request = {
@@ -100,7 +100,7 @@ test("sign-in at a disconnected non-voting box does not wait for a voter", async
   assert.deepEqual(await service.signIn(request), { done: true });
 });
 
-test("a single sign-on response received by a non-voting box is verified and used up by a voter", async (t) => {
+test("a single sign-on response received by a non-voting box is verified and used up by a voting box", async (t) => {
   const box = await createVoter();
   const voters = connectToVoter(box);
   const cas = await startCasServer({ amelie: {} });
@@ -141,7 +141,7 @@ test("a single sign-on response received by a non-voting box is verified and use
   assert.equal(await trySignIn(voters, { token, proof }), "sign-in-over", "used once");
 });
 
-test("a voter verifies a passkey for a non-voting box with another host name, once and only for sign-in", async () => {
+test("a voting box verifies a passkey for a non-voting box with another host name, once and only for sign-in", async () => {
   const box = await createVoter();
   const voters = connectToVoter(box);
   const { webAuthn } = new SecondFactors(box.deps);

@@ -112,7 +112,7 @@ test("if two-factor sign-in is required, a role grants nothing until it is set u
   assert.equal((await requestApi(endpoint, "GET", "/api/v1/users")).status, 200);
 });
 
-test("a large amount needs re-authentication in an old browser session, but not from an API client", async () => {
+test("moving a large amount of money needs re-authentication in an old browser session, but not from an API client", async () => {
   const clock = new ManualClock();
   await using it = await startTestApi(undefined, fakeBox(clock));
   const endpoint = await signInBrowser(it, "ann", ["administrator"]);
@@ -161,7 +161,7 @@ test("adding or resetting a second factor needs re-authentication, and removing 
   assert.equal((await take("ben")).json.code, "second-factor-needed");
 });
 
-test("a password alone gives no role that a second factor protects", () => {
+test("signing in with only a password gives no access to a role that requires two-factor sign-in", () => {
   const user = { login: "ann", roles: ["administrator"] } as unknown as User;
   const roles = (isOn: boolean, isAsked: boolean) => withoutProtectedRoles(user, { isOn, isAsked }).roles;
   assert.deepEqual(

@@ -66,7 +66,7 @@ test("a sign-in service not trusted for operators cannot sign in anybody with a 
   assert.equal(await (await signIn("1")).status("/users"), 200);
 });
 
-test("a sign-in service with no trust setting still signs in operators, with a warning", async (t) => {
+test("a single sign-on provider not yet marked as trusted or untrusted for operators still signs them in, with a warning", async (t) => {
   const { socket, signIn } = await startWithService(t);
   await must(socket, "PUT /sign-in-services/sso", { title: "School" });
   await must(socket, "PATCH /users/amelie", { roles: ["administrator"] });
@@ -78,7 +78,7 @@ test("a sign-in service with no trust setting still signs in operators, with a w
   assert.equal(await hasFinding(), false);
 });
 
-test("a mail address set by an API key unlocks no later role until an administrator saves it again", async (t) => {
+test("signing in by a mail address that an API key set unlocks no role granted later, until an administrator resaves it", async (t) => {
   const { it, socket, signIn } = await startWithService(t, {
     finds: "email",
     attribute: "email",
@@ -94,7 +94,7 @@ test("a mail address set by an API key unlocks no later role until an administra
   assert.equal(await (await signIn("2")).status("/users"), 200);
 });
 
-test("a mail address set by an API key does not unlock a delegation received later", async (t) => {
+test("signing in by a mail address that an API key set gives no access to jobs delegated to the user later", async (t) => {
   const { it, socket, signIn } = await startWithService(t, { finds: "email", attribute: "email" });
   const { token } = await must(socket, "POST /api-keys", { name: "intranet", scopes: ["people"] });
   const { id: user } = await must({ url: it.api.addresses.http, token }, "PATCH /users/amelie", { email });

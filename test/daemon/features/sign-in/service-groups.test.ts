@@ -25,7 +25,7 @@ async function startWithService(t: TestContext, settings: object) {
   return { ...here.it, signIn };
 }
 
-test("single sign-on replaces the groups that it set earlier, within the service's trust level", async (t) => {
+test("single sign-on replaces the group memberships that it gave a user earlier, as far as the provider is trusted to", async (t) => {
   const { socket, api, box, signIn } = await startWithService(t, {
     groupsAttribute: "groups",
     departmentAttribute: "unit",
@@ -80,7 +80,7 @@ test("single sign-on replaces the groups that it set earlier, within the service
   assert.equal(await bring({ groups: ["staff"], unit: "3B" }), "ldap / 3B");
 });
 
-test("single sign-on refuses other domains, but an older service still admits its existing users", async (t) => {
+test("single sign-on refuses other domains, but a provider set up before that check still admits its existing users", async (t) => {
   const { socket, box, signIn } = await startWithService(t, { domain: "school.example", addsPeople: true });
   await must(socket, "POST /users", { login: "leo@partner.example" });
   const signInAll = async (): Promise<string[]> => [

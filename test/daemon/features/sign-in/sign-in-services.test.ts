@@ -15,7 +15,7 @@ import { startSamlProvider } from "../../../fakes/saml-provider.ts";
 import { type ApiAnswer, requestApi, signInBrowser, startTestApi } from "../../http/api-fixture.ts";
 import { enter, logIn, setUp } from "./sign-in-services-fixture.ts";
 
-test("CAS: a ticket signs its person in, once; the server's log-out ends the session", async (t) => {
+test("a CAS single sign-on ticket signs its user in once, and logging out at the CAS server ends the session", async (t) => {
   await using here = await setUp();
   const cas = await startCasServer({ amelie: { mail: "amelie@school.example" } });
   t.after(() => cas.close());
@@ -62,7 +62,7 @@ test("CAS: signing out of the box leads to the server's own log-out", async (t) 
   assert.equal(out.json.next, `${cas.address}/logout?service=${encodeURIComponent(`${visitor.origin}/`)}`);
 });
 
-test("CAS: a forged ticket, a late response, a foreign state and a disabled service are refused", async (t) => {
+test("CAS single sign-on refuses a forged ticket, a late response, a mismatched state parameter and a disabled provider", async (t) => {
   await using here = await setUp();
   const cas = await startCasServer({ amelie: {} });
   t.after(() => cas.close());
@@ -192,7 +192,7 @@ test("OpenID Connect: a mail address is used only if the provider marks it as ve
   assert.equal((await enter(visitor)).json.login, "amelie");
 });
 
-test("OpenID Connect: a code signs its person in; forged, foreign and replayed tokens do not", async (t) => {
+test("OpenID Connect: an authorization code signs the user in; forged, foreign and replayed tokens do not", async (t) => {
   await using here = await setUp();
   const oidc = await startOidcProvider({
     "1": { preferred_username: "amelie", email: "amelie@school.example" },

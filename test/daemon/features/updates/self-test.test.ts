@@ -36,7 +36,7 @@ function verdictOn(run: () => Promise<void>): Promise<string> {
   });
 }
 
-test("the self-test passes on a full disk, but fails with a broken converter or inspector", {
+test("the self-test passes on a full disk, but fails with a broken document converter or page counter", {
   skip: needs("gs"),
 }, async (t) => {
   const inspection = inspectionFor(t);

@@ -54,7 +54,7 @@ async function setUpAppliance(t: TestContext) {
   return { folder, bundle, directory, stateFile, parts, updates: openUpdates({ directory, ...parts }) };
 }
 
-test("a valid update is stored for the installer with its probation period", async (t) => {
+test("a valid software update is stored for the installer, with the length of its trial period", async (t) => {
   const { bundle, directory, updates } = await setUpAppliance(t);
   const newer = { version: "0.3.0", built: release.built + 60 };
   assert.deepEqual(await updates.take(chunks(bundle(newer))), newer);
@@ -80,13 +80,13 @@ test("unsigned, older and foreign updates are refused, and leave nothing behind"
   assert.equal(await server.running(), undefined);
 });
 
-test("no other update is accepted while one is on probation", async (t) => {
+test("no other software update is accepted while the last one is still in its trial period", async (t) => {
   const { bundle, stateFile, updates } = await setUpAppliance(t);
   await writeFile(stateFile, JSON.stringify({ state: "trying", at: 1 }));
   assert.deepEqual(await updates.take(chunks(bundle())), refuse("update-under-way"));
 });
 
-test("an install request must name a file in the daemon's folder, and probation ends while rollback works", () => {
+test("a request to install an update must name a file in the daemon's folder, and its trial ends while rollback is possible", () => {
   const file = "/var/lib/quoin/updates/quoin.update";
   assert.deepEqual(parseUpdateRequest(JSON.stringify({ file, trialMinutes: 60 })), { file, trialMinutes: 8 });
   assert.deepEqual(parseUpdateRequest(JSON.stringify({ file })), { file, trialMinutes: 5 });
@@ -116,7 +116,7 @@ test("a USB stick's configuration file is parsed, or refused with its errors", (
     assert.equal(typeof parseStickPlan(wrong), "string", JSON.stringify(wrong));
 });
 
-test("every box has a nightly update slot, and the voters' slots are far apart", () => {
+test("every box has a nightly update time, and those of the cluster's voting boxes are far apart", () => {
   const minute = 60_000;
   for (const [count, voters] of [
     [2, 1],
@@ -195,7 +195,7 @@ test("the site's update server is checked at night, and an unneeded update is no
   assert.deepEqual(await orders(), []);
 });
 
-test("a USB stick configures and joins a new box, but a configured box takes only its update, once", async (t) => {
+test("a USB stick configures a new box and joins it to a cluster, but a configured box takes only the stick's update, once", async (t) => {
   const { folder, bundle, directory, stateFile, updates } = await setUpAppliance(t);
   const stick = join(folder, "stick");
   const settings = join(folder, "network");

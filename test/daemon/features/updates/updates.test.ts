@@ -85,7 +85,7 @@ test("a new boot slot is tried once and then confirmed, keeping the other boot l
   assert.equal(parseRunningSlot("root=/dev/sda1 quoin.slot=abc"), undefined);
 });
 
-test("an updated system must serve requests, hold the data, convert documents and reach its printers", () => {
+test("to pass its health check, an updated system must serve requests, hold the data, convert documents and reach its printers", () => {
   const answer = (printers: BoxStatusReport["printers"], rows = 7): BoxStatusReport => ({
     store: { breaches: [] },
     books: { rows },

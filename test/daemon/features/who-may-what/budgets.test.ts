@@ -116,7 +116,7 @@ test("webhooks distinguish a budget's money from a person's", () => {
   ]);
 });
 
-test("adding a member to an unlimited budget needs re-authentication and approval, even by its head", async () => {
+test("adding a member to an unlimited budget needs re-authentication and approval, even by its manager", async () => {
   await using site = await startWithTwoAdministrators();
   const { it } = site;
   const head = await signInBrowser(it, "head");

@@ -8,7 +8,7 @@ import type {
 import { signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 import { must } from "../../http/safeguards-fixture.ts";
 
-test("a group's cannot-print warning reflects credit, free pages, payer, quota and rights", async () => {
+test("the warning that a group cannot print takes account of credit, free pages, who pays, quota and permissions", async () => {
   await using it = await startFurnishedApi();
   const call = (route: string, body?: object) => must(it.socket, route, body);
   for (const login of ["eve", "max"]) await call("POST /users", { login, name: login });

@@ -8,7 +8,7 @@ import { colorCapabilities, hall, operator } from "../../state/school.ts";
 const toLines = (steps: TrialView["steps"]): string[] =>
   steps.map(({ outcome, title, sentence }) => `${outcome} ${title}: ${sentence}`.replaceAll("\u00a0", " "));
 
-test("a release dry run explains a refusal, suggests alternatives and stores nothing", async () => {
+test("a dry run of printing a job explains a refusal, suggests alternatives and stores nothing", async () => {
   await using it = await startFurnishedApi();
   const call = async (method: string, path: string, body: object, language = "en") => {
     const answer = await requestApi(it.socket, method, `/api/v1/${path}`, {
@@ -74,7 +74,7 @@ test("a release dry run explains a refusal, suggests alternatives and stores not
   );
 });
 
-test("a release dry run reports input that it does not recognise", async () => {
+test("a dry run of printing a job reports input that it does not recognise", async () => {
   await using it = await startFurnishedApi();
   const codeOf = async (body: object): Promise<string> =>
     (

@@ -6,7 +6,7 @@ import { runQuoinInProcess } from "../../../cli/quoin.ts";
 import { ask, startWithTwoAdministrators } from "../../../http/safeguards-fixture.ts";
 import { startScim } from "./scim-fixture.ts";
 
-test("a cluster at feature level 2 refuses a SCIM source, and says why", async () => {
+test("setting up SCIM provisioning is refused with an explanation while the cluster has boxes too old for it", async () => {
   await using site = await startWithTwoAdministrators();
   const { world } = site.it.box;
   world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
@@ -14,7 +14,7 @@ test("a cluster at feature level 2 refuses a SCIM source, and says why", async (
   assert.equal((await ask(site.boss, "GET /sources/cloud")).status, 404);
 });
 
-test("removing a directory's alias by hand reports that the directory manages it", async () => {
+test("removing by hand a login alias that came from a user directory reports that the directory manages it", async () => {
   await using site = await startScim();
   await site.addUser("nora");
   await site.apply();

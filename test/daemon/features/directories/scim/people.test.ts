@@ -79,7 +79,7 @@ test("mass deactivation by SCIM closes no account until an administrator confirm
   assert.equal(site.storedKeys().filter((key) => key.includes("/User/")).length, 31);
 });
 
-test("departures over many SCIM runs are all counted, in a bounded list", () => {
+test("users removed over thousands of SCIM syncs are all counted, in a history of bounded size", () => {
   let left: ReturnType<typeof addRecentLeavers> = [];
   for (let n = 0; n < 5_000; n++) left = addRecentLeavers(left, { at: n * 100_000, people: 1 });
   assert.equal(
@@ -89,7 +89,7 @@ test("departures over many SCIM runs are all counted, in a bounded list", () => 
   assert.ok(left.length < 270);
 });
 
-test("a paused SCIM source previews pushed users and adds them once resumed", async () => {
+test("a paused SCIM connection previews pushed users and adds them once resumed", async () => {
   await using site = await startScim();
   await must(site.boss, `PUT /sources/${source}`, { paused: true });
   await site.addUser("nora", { displayName: "Nora Vidal" });
@@ -101,7 +101,7 @@ test("a paused SCIM source previews pushed users and adds them once resumed", as
   assert.equal(site.person("nora")?.name, "Nora Vidal");
 });
 
-test("removing a SCIM source deletes its records, and its users keep their accounts if it is re-added", async () => {
+test("removing a SCIM connection deletes its records, and its users keep their accounts if it is re-added", async () => {
   await using site = await startScim();
   await site.addGroup("Staff", await site.addUser("nora"), await site.addUser("omar"));
   await site.apply();
@@ -118,7 +118,7 @@ test("removing a SCIM source deletes its records, and its users keep their accou
   assert.ok(site.person("omar"), "somebody who was not sent again stays");
 });
 
-test("a SCIM token gives access only to its own source, and SCIM accepts no other credential", async () => {
+test("a SCIM token gives access only to its own connection's data, and SCIM accepts no other credential", async () => {
   await using site = await startScim();
   const nora = await site.addUser("nora");
   assert.equal((await requestApi(site.client, "GET", "/api/v1/users")).status, 401);
@@ -179,7 +179,7 @@ test("a SCIM token that can affect an administrator needs a second approval, but
   assert.equal((await site.push("GET /Users")).status, 200);
 });
 
-test("adding one user by SCIM reads no more records in a large source than in a small one", async () => {
+test("adding one user by SCIM reads no more records in a large directory than in a small one", async () => {
   await using site = await startScim();
   const { world } = site.it.box;
   const path = `/Groups/${await site.addGroup("All")}`;

@@ -201,7 +201,7 @@ test("SCIM paging returns each user once, and a large group changes only by the 
   assert.equal(await count(), 0);
 });
 
-test("every refusal is a SCIM error with a message, also in French", async () => {
+test("every refused SCIM request gets a SCIM error with a message, also in French", async () => {
   await using site = await startScim();
   const deep = `{"userName":"a","urn:x:User":${'{"a":'.repeat(5_000)}1${"}".repeat(5_000)}}`;
   const refused: [string, object | string | undefined, number][] = [

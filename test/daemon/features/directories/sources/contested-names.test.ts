@@ -78,7 +78,7 @@ test("a sync reports aliases and cards that already belong to other users", asyn
   ]);
 });
 
-test("an alias does not capture the jobs of the directory user with that address", async (t) => {
+test("a synced alias equal to another user's mail address does not divert that user's jobs", async (t) => {
   const { sync, find, must, findByNameAndMail } = await setUp(t);
   await sync("omar", { fields: { email } });
   assert.deepEqual(await sync("nora", { aliases: [email] }), [`alias-twice ${email} (omar)`]);
@@ -96,7 +96,7 @@ test("a manually entered address does not capture mailed jobs of the user who ha
   assert.deepEqual(findByNameAndMail(), [undefined, undefined]);
 });
 
-test("a directory's alias cannot be reassigned by hand until that directory is removed", async (t) => {
+test("a login alias synced from a directory cannot be reassigned by hand until that directory is removed", async (t) => {
   const { sync, must, find, setLogins } = await setUp(t);
   await sync("omar", { aliases: [email] });
   await setLogins(find("omar").id, ["o.said"]);
@@ -114,7 +114,7 @@ test("a sync reports an alias that is not a valid login", () => {
   assert.deepEqual(problems, [{ row: "nora", why: "bad-alias", what: "nora k@school.example" }]);
 });
 
-test("a directory's aliases are read only once every box can store them", () => {
+test("login aliases are synced from a directory only once every box in the cluster can store them", () => {
   const options = directoryOptions.parse({
     address: "ldaps://dc1",
     base: "dc=a",
@@ -126,7 +126,7 @@ test("a directory's aliases are read only once every box can store them", () => 
   );
 });
 
-test("a SCIM token is revoked when its source changes type", async (t) => {
+test("a SCIM token is revoked when its directory connection is changed to another type", async (t) => {
   const { accounting, must } = await setUp(t);
   const hasTokenAs = async (kind: "scim" | "list"): Promise<boolean> => {
     await must({ name: "set-source", by, source: { name: source, kind } });

@@ -162,7 +162,7 @@ test("an API key for managing people cannot export an administrator's data or an
   assert.doesNotMatch(page, /Dismissal/);
 });
 
-test("a user list whose uploader was erased changes nobody", async (t) => {
+test("syncing an uploaded user list changes no account if the person who uploaded it has been erased", async (t) => {
   const { runs, readLater, user } = await setUp(t);
   const list = "login,name,email\nsue,Sue,sue@school.example\ntom,Tom,new@school.example\n";
   await runs.keepFile(staff, Buffer.from(list), { kind: "operator", name: "sue" });
@@ -171,7 +171,7 @@ test("a user list whose uploader was erased changes nobody", async (t) => {
   assert.equal(user("tom").email, "tom@school.example");
 });
 
-test("erasure removes a person's row from a stored list, and keeps the rest and the uploader's rights", async (t) => {
+test("erasing a person removes their row from a stored user list, whose other rows still sync with the uploader's rights", async (t) => {
   const { runs, folder, readLater, user } = await setUp(t);
   const rows = [
     "login,name,email,comment",
@@ -200,7 +200,7 @@ test("erasure removes a person's row from a stored list, and keeps the rest and 
   assert.equal(user("zoe.quartz"), undefined);
 });
 
-test("erasure skips a missing folder of uploaded lists, but fails on an unreadable one", async (t) => {
+test("erasing a person skips a missing folder of uploaded user lists, but fails on an unreadable one", async (t) => {
   const { runs, folder } = await setUp(t);
   const zoe = "zoe" as UserId;
   const marks = hashUserIdentifiers("salt", { user: zoe, logins: ["zoe.quartz"], names: [] });

@@ -32,7 +32,7 @@ async function openSchool() {
   return { it, accounting, send, waitForRun, user, [Symbol.asyncDispose]: () => it[Symbol.asyncDispose]() };
 }
 
-test("a synced list without logins generates them, and recognises people who stay, leave or return", async () => {
+test("a synced user list without logins generates them, and recognises people who stay, leave or return", async () => {
   await using school = await openSchool();
   const { send, user } = school;
   const head = "Nom;Prénom;INE;Classe;Sortie";
@@ -56,7 +56,7 @@ test("a synced list without logins generates them, and recognises people who sta
   assert.deepEqual((await send(withLogins)).counts, [0, 3, 0], "a list may begin to name the made logins");
 });
 
-test("ambiguous names and invalid rows close no account, and an operator can resolve them", async () => {
+test("ambiguous names and invalid rows in a synced user list close no account, and an operator can resolve them", async () => {
   await using school = await openSchool();
   const { send, user } = school;
   const head = "Nom;Prénom;Classe;Actif;Solde";
@@ -71,7 +71,7 @@ test("ambiguous names and invalid rows close no account, and an operator can res
   assert.deepEqual((await send(next)).rows, ["4"]);
 });
 
-test("a synced list that loses its login column changes nobody until generated logins are requested", async () => {
+test("a synced user list that loses its login column changes nobody until generated logins are requested", async () => {
   await using school = await openSchool();
   const { send, user } = school;
   await send(["Identifiant;Nom;Prénom", "la;ALPHA;Léa"]);
@@ -96,7 +96,7 @@ test("erasure removes a person's row from a synced list, but not that of somebod
   assert.deepEqual([user("lea.martin"), user("lea.martin2")?.department], [undefined, "5A"]);
 });
 
-test("a sync and its preview report a workbook's unread sheets, and an erasure deletes them", async () => {
+test("a user sync and its preview report a workbook's unused sheets, and erasing a person deletes those sheets", async () => {
   await using school = await openSchool();
   const { web } = school.it;
   const sheets = Object.entries({ "6A": "ALPHA", "6B": "BRAVO", "6C": "ECHO" }).map(([sheet, name]) => ({

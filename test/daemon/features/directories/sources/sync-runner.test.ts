@@ -112,7 +112,7 @@ test("syncing a list creates and updates users, and leaves unchanged ones alone"
   assert.equal(accounting.query({ name: "user-by-card", indexes: [index("C1000")] })?.login, "amelie");
 });
 
-test("a synced list sets credit and PIN only once, whatever later versions say", async (t) => {
+test("a synced user list sets credit and PIN only once, whatever later versions say", async (t) => {
   const { read, named, accounting, given } = await setUp(t);
   const listed = (credit: string): string => `login;solde;pin\namelie;${credit};0420\npaul;-3,00;12`;
   const balance = (): number | undefined =>
@@ -162,7 +162,7 @@ test("a synced list that is empty, damaged or without logins closes no account",
   }
 });
 
-test("if half the users vanish from a source, closing them needs confirmation and keeps their credit", async (t) => {
+test("if half the users vanish from a synced directory, closing their accounts needs confirmation and keeps their credit", async (t) => {
   const { read, named, accounting, runs } = await setUp(t);
   await read(rows(0, 200));
   const gone = named("p150");
@@ -192,7 +192,7 @@ test("if half the users vanish from a source, closing them needs confirmation an
   assert.equal(accounting.query({ name: "user-credit", user: gone.id })?.balance, 50_000);
 });
 
-test("the mass-departure guard catches 49 departures an hour by the second hour", async (t) => {
+test("the guard against mass account closures stops a directory sync that removes 49 users an hour by the second hour", async (t) => {
   const { read } = await setUp(t);
   await read(rows(0, 300));
   assert.equal((await read(rows(49, 300))).counts?.left, 49);
@@ -200,7 +200,7 @@ test("the mass-departure guard catches 49 departures an hour by the second hour"
   assert.deepEqual([second.awaits, second.counts?.left], [49, 0]);
 });
 
-test("an activity dropped by the source is closed, and reopens when a user has it again", async (t) => {
+test("a billing code that disappears from a synced user list is closed, and reopens when a user has it again", async (t) => {
   const { accounting, read } = await setUp(t);
   const list = (...activities: string[]): string =>
     [
@@ -235,7 +235,7 @@ test("an activity dropped by the source is closed, and reopens when a user has i
   ]);
 });
 
-test("a list with new ids for the same logins creates no duplicate users", async (t) => {
+test("syncing a user list with new ids for the same logins creates no duplicate users", async (t) => {
   const { read, accounting } = await setUp(t);
   await read(rows(0, 100));
   const moved = rows(0, 100).replaceAll(/;(\d+)$/gm, ";new$1");
@@ -244,7 +244,7 @@ test("a list with new ids for the same logins creates no duplicate users", async
   assert.equal(accounting.query({ name: "user-count" }), 101);
 });
 
-test("of two sources that claim one card the first keeps it, and the second has it once it is free", async (t) => {
+test("if two synced directories list the same card, the first keeps it, and the second gets it once it is free", async (t) => {
   const { read, accounting } = await setUp(t);
   const letters = "letters" as SourceName;
   await read(`${head}\nann.b;Ann;C0FFEE;1`);
@@ -257,7 +257,7 @@ test("of two sources that claim one card the first keeps it, and the second has 
   assert.equal(owner(), "bob");
 });
 
-test("sync keeps typed values as text, and reports unusable ones with their row", async (t) => {
+test("user sync keeps cell values as text, and reports unusable ones with their row", async (t) => {
   const { read, named, runs } = await setUp(t);
   const list = [
     "Élèves de l'année;;;",
@@ -337,7 +337,7 @@ test("the same login in three directories gives three users, each with their own
   );
 });
 
-test("SupAnn entity codes get their directory names, unless an administrator renamed them", {
+test("department codes in the SupAnn LDAP schema get their names from the directory, unless an administrator renamed them", {
   skip: needs("slapd", "openssl"),
 }, async (t) => {
   const { accounting, runs, ended } = await setUp(t);
@@ -372,7 +372,7 @@ test("SupAnn entity codes get their directory names, unless an administrator ren
   assert.deepEqual(await titles(), [[["HS4", "Sciences"]], [["student", "Students"]]]);
 });
 
-test("a list of free credit creates grants, and reports a debt instead of booking it", async (t) => {
+test("a user list synced as free credit grants its positive balances, and reports a negative one instead of applying it", async (t) => {
   const { read, named, accounting } = await setUp(t);
   const options = { file: school, creditAs: "offered" };
   await accounting.execute({ name: "set-source", by, source: { name: school, kind: "list", options } });

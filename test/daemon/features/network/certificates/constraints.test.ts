@@ -121,7 +121,7 @@ test("the box's CA can sign only the site's names and private addresses", {
   }
 });
 
-test("adding name constraints to an existing CA breaks no device, pin or backup", async (t) => {
+test("adding name constraints to an existing CA breaks no device, pinned certificate or backup", async (t) => {
   const data = await makeDirectory(t);
   const files = new CertificateFiles(data);
   const old = await makeAuthority("Quoin AB12 (salle d'étude, 1)", identity);

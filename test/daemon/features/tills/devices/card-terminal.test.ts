@@ -140,7 +140,7 @@ test("a pending bank card request is canceled at shutdown, and at the start afte
   }
 });
 
-test("a bank card tapped before the request pays for that user, but not for the next", async () => {
+test("a bank card tapped before payment is requested pays for the current user, but never for the next one", async () => {
   const hall = await new CardTerminalFixture(readers["a private purse"]).start();
   for (const leave of [() => hall.terminal.cancel(), () => hall.pass(70_000), () => hall.start()]) {
     hall.reader.hold();
@@ -177,7 +177,7 @@ test("replugging the card terminal during a print leaves the payment open", asyn
   assert.deepEqual(hall.money, [970, 0, []]);
 });
 
-test("a card payment that the adapter lost in a power cut remains as credit and is listed", async () => {
+test("a card payment that the bank card reader lost in a power cut remains as credit and is listed for review", async () => {
   const hall = await new CardTerminalFixture().start();
   assert.ok(await hall.pay());
   hall.reader.reboot();
@@ -185,7 +185,7 @@ test("a card payment that the adapter lost in a power cut remains as credit and 
   assert.deepEqual([hall.money, hall.terminal.isReady], [[970, 30, [30]], true]);
 });
 
-test("a card payment that cannot be booked is refunded once the box reconnects", async () => {
+test("a card payment that cannot be recorded is refunded once the box reconnects", async () => {
   const hall = await new CardTerminalFixture().start();
   hall.isCutOff = true;
   assert.equal(await hall.pay(), false);

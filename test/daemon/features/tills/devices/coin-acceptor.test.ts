@@ -7,7 +7,7 @@ import { CashPoint } from "../../../../../daemon/features/tills/devices/coin-acc
 import type { Hopper } from "../../../../../devices/index.ts";
 import { PaymentTerminal, user } from "./payment-terminal.ts";
 
-test("a coin hopper that fails during a payout is disabled, and unpaid change is credited on its return", async () => {
+test("a coin hopper that fails during a payout is disabled, and unpaid change is credited when it is back", async () => {
   const hall = new PaymentTerminal();
   const point = new CashPoint({ ...hall.restart(), box: hall.box.deps.box });
   let given = 0;
@@ -39,7 +39,7 @@ test("a coin hopper that fails during a payout is disabled, and unpaid change is
   assert.deepEqual([hall.credit, visit.givesBack, hall.disk.waiting], [170, false, []]);
 });
 
-test("the coin slot stays closed while the box may take no money", async () => {
+test("the coin slot stays closed while the box is unable to accept payments", async () => {
   for (const mayTake of [false, true]) {
     const hall = new PaymentTerminal();
     const point = new CashPoint({

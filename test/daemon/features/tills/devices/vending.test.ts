@@ -68,7 +68,7 @@ for (const error of ['c,ERR,"VEND -2"', 'c,ERR,"VEND -3"', "c,ERR,-3"])
     assert.deepEqual([hall.credit, hall.disk.sale], [500, undefined]);
   });
 
-test("a vending request that the machine cancels during booking is not approved", async () => {
+test("a purchase that the vending machine cancels while the account is being debited is not approved", async () => {
   const hall = await new VendingFixture().start();
   hall.point.visit(user);
   await hall.pass(100);
@@ -121,7 +121,7 @@ test("after a crash at any step, a vending sale is correctly paid or listed for 
   assert.ok(kills > 5);
 });
 
-test("a vending refund is booked once the box reconnects, and signing out does not stop a sale", async () => {
+test("a vending machine's refund is credited once the box reconnects, and signing out does not stop a sale", async () => {
   const hall = await new VendingFixture().start();
   hall.machine.outcome = undefined;
   await hall.buy();

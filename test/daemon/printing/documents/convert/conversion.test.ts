@@ -187,7 +187,9 @@ test("PCL 5 output requests the chosen duplex mode, and back sides start no new 
   }
 });
 
-test("back sides are oriented as the printer requires", { skip }, async (t) => {
+test("in a converted duplex document, back sides are oriented as the printer requires", {
+  skip,
+}, async (t) => {
   const conversion = await createTestConversion(t);
   /** Returns how many raster lines lower the text starts on the second side than on the first. */
   const lower = async (back: ConversionSpec["back"]): Promise<number> => {

@@ -111,7 +111,7 @@ test("copies, duplex, paper, greyscale and printer options are read from the dri
   });
 });
 
-test("a driver file counts as greyscale only if all its documents are", () => {
+test("a printer driver's output file counts as greyscale only if all its documents are", () => {
   const gray = pjl("SET RENDERMODE=GRAYSCALE");
   const color = pjl("SET RENDERMODE=COLOR");
   const isGray = (file: string): boolean => factsOf(file).driver?.gray === true;
@@ -127,7 +127,7 @@ test("a driver file counts as greyscale only if all its documents are", () => {
   );
 });
 
-test("a driver file with an uncounted second document is refused, not silently cut", () => {
+test("a printer driver's output with a second document whose pages were not counted is refused, not silently cut", () => {
   assert.deepEqual(read(inPjl("") + inPjl("", "free pages", "PCL")), {
     refused: "document-format-not-supported",
   });
@@ -159,7 +159,7 @@ const original = (
   chunkBytes?: number,
 ): Promise<string> => textOf(streamOriginal(stream(file, chunkBytes), { ...plain, ...orders }));
 
-test("a harmless driver file is passed through byte for byte, however it is chunked", async () => {
+test("printer driver output with no harmful commands is passed through byte for byte, however it is chunked", async () => {
   const parts = [
     exit,
     pjl("SET TRAY=TRAY2"),
@@ -181,7 +181,7 @@ test("a harmless driver file is passed through byte for byte, however it is chun
   );
 });
 
-test("only commands that reconfigure the printer, store the job or add unpaid pages are stripped", async () => {
+test("only commands that reconfigure the printer, store the job or add unpaid pages are stripped from driver output", async () => {
   const kept = pjl('SET USERCODE="1001"', "SET QTY=2", "XCPT <ticket/>");
   const harmful = pjl(
     "DEFAULT PAPER=A3",
@@ -237,7 +237,7 @@ test("the box's greyscale command comes after the driver's settings, in PJL and 
   );
 });
 
-test("stripping a driver file's commands keeps all its PCL documents", async () => {
+test("stripping unsafe commands from a printer driver's output keeps all its PCL documents", async () => {
   const both = inPjl(pjl("SET QTY=9"), "\x1bEone\f", "PCL") + inPjl("", "\x1bEtwo\f", "PCL");
   assert.equal(
     await textOf(stripDriverCommands(stream(both))),
@@ -245,7 +245,7 @@ test("stripping a driver file's commands keeps all its PCL documents", async () 
   );
 });
 
-test("pages of jobs nested in a driver file are summed, and only the box's outer job ends the print", () => {
+test("pages of PJL jobs nested in driver output are summed, and only the end of the box's enclosing job ends the print", () => {
   const jobs = new NestedJobs("token");
   const pages = [1, 2, 1, 1, 2].map((page) => jobs.translate({ kind: "page", page }));
   assert.deepEqual(
@@ -257,7 +257,7 @@ test("pages of jobs nested in a driver file are summed, and only the box's outer
   assert.deepEqual(jobs.translate({ ...end, pages: 0 }), { ...end, pages: 5 });
 });
 
-test("driver PostScript is counted without printer-specific procedures, noting greyscale and blank backs", {
+test("pages of a driver's PostScript are counted without the printer's built-in procedures, noting greyscale and blank backs", {
   skip: needs("gs"),
 }, async (t) => {
   const inspection = createInspection({ clock: systemClock, log: quietLog });

@@ -57,7 +57,7 @@ async function* asSingleChunk(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   yield bytes;
 }
 
-test("inspector processes start on demand and exit when idle", async () => {
+test("the processes that analyse documents start on demand and exit when idle", async () => {
   const inspection = inspectionWith({ idleMs: 50 });
   assert.deepEqual(inspection.inspectors(), []);
   await inspectFixture(inspection, await fixture("onepage-a4.pdf"));
@@ -94,7 +94,7 @@ test("a document is inspected again if its process is killed, without affecting 
   assert.ok(!inspection.inspectors().includes(victim));
 });
 
-test("a document that crashes its inspector process twice is marked unreadable", async () => {
+test("a document that crashes the process analysing it twice is marked unreadable", async () => {
   const inspection = inspectionWith({ inspectors: 1 });
   const bytes = readFileSync((await fixture("document-a4.pdf")).path);
   const looking = inspection.inspect("application/pdf", () => stallHalfway(bytes), bytes.length);
@@ -107,14 +107,14 @@ test("a document that crashes its inspector process twice is marked unreadable",
   assert.ok(!isRefusal(await inspectFixture(inspection, await fixture("document-a4.pdf"))));
 });
 
-test("an unresponsive inspector process is killed after a timeout", async () => {
+test("an unresponsive document analysis process is killed after a timeout", async () => {
   const inspection = inspectionWith({ inspectors: 1, timeoutMs: 300 });
   const bytes = readFileSync((await fixture("document-a4.pdf")).path);
   const found = await inspection.inspect("application/pdf", () => stallHalfway(bytes), bytes.length);
   assert.deepEqual(found, { refused: "document-unreadable" });
 });
 
-test("poppler exits with the inspector process that started it", {
+test("poppler exits with the document analysis process that started it", {
   skip: needs("pdftoppm") || !hasSetpriv,
 }, async () => {
   const inspection = inspectionWith({ engine: "poppler", inspectors: 1 });
@@ -162,7 +162,7 @@ test("a read error during inspection is passed on, and the next document is proc
   assert.ok(!isRefusal(await inspectFixture(inspection, await fixture("document-a4.pdf"))));
 });
 
-test("aborting an inspection returns at once, whether it is queued or running", async () => {
+test("aborting a document's analysis returns at once, whether it is queued or running", async () => {
   const inspection = inspectionWith({ inspectors: 1 });
   const bytes = readFileSync((await fixture("document-a4.pdf")).path);
   const stop = new AbortController();
@@ -175,7 +175,7 @@ test("aborting an inspection returns at once, whether it is queued or running", 
   assert.ok(!isRefusal(await inspectFixture(inspection, await fixture("document-a4.pdf"))));
 });
 
-test("shutdown fails running and queued inspections at once with a retry-later error", async () => {
+test("shutdown fails running and queued document analyses at once with a retry-later error", async () => {
   const inspection = inspectionWith({ inspectors: 1 });
   const bytes = readFileSync((await fixture("document-a4.pdf")).path);
   const look = (): Promise<unknown> =>
@@ -218,7 +218,7 @@ test("forty valid and invalid documents inspected concurrently each get their ow
   assert.ok(inspection.inspectors().length <= 2);
 });
 
-test("a full inspection queue gives a retry-later error", async () => {
+test("a full queue of documents awaiting analysis gives a retry-later error", async () => {
   const inspection = inspectionWith({ inspectors: 1, maxWaiting: 2 });
   const made = await fixture("onepage-a4.pdf");
   const resume = inspection.pause();
@@ -245,7 +245,7 @@ test("inspection refuses a document longer than its declared size", async () => 
   assert.ok(isRefusal(found) && found.refused === "document-too-large");
 });
 
-test("an inspector process can neither read the box's files nor use the network", {
+test("the process that analyses documents can neither read the box's files nor use the network", {
   skip: needs("pdftoppm"),
 }, async () => {
   const inspection = single;

@@ -82,7 +82,7 @@ test("the PDF parser accepts all standard forms of strings, names, numbers and c
   ]);
 });
 
-test("poppler agrees with a PDF's repaired page counts", async (t) => {
+test("after a PDF's wrong page counts are repaired, poppler counts the same number of pages", async (t) => {
   const pdfinfo = await findProgram("pdfinfo");
   if (needs("pdftoppm") || pdfinfo === undefined) return t.skip("poppler-utils is not installed");
   const packed = Buffer.from(await pagesPdf([{}, {}, {}]));

@@ -10,7 +10,7 @@ const limits = { pictures: 10, pixels: 1_000 };
 const ppm = (width: number, height: number, pixels: readonly number[]): Buffer =>
   Buffer.concat([Buffer.from(`P6\n${width} ${height}\n255\n`), Buffer.from(pixels)]);
 
-test("a page is colour if over two pixels exceed the threshold, however the stream is chunked", () => {
+test("a rendered page counts as colour if over two pixels exceed the colour threshold, however the stream is chunked", () => {
   const pixel = fc.tuple(
     fc.integer({ min: 0, max: 255 }),
     fc.integer({ min: -60, max: 60 }),

@@ -35,7 +35,7 @@ test("Microsoft guests, rooms and shared mailboxes are not imported as users", {
   );
 });
 
-test("Microsoft delta links avoid a full read until something changes or the link expires", {
+test("Microsoft directory sync uses delta links to avoid a full read until something changes or the link expires", {
   skip,
 }, async (t) => {
   const { clouds, configure, read, named } = await setUp(t, "entra");
@@ -90,7 +90,7 @@ test("a synced group cannot take an older group's name, and hidden memberships a
   assert.equal((await read()).problem, "group-hidden");
 });
 
-test("a client secret's expiry is announced, and the secret is kept only for its own application", {
+test("directory sync warns before its OAuth client secret expires, and never reuses the secret for another application", {
   skip,
 }, async (t) => {
   const { accounting, clouds, configure, optionsWith, read } = await setUp(t, "entra");
