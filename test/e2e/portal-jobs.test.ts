@@ -98,7 +98,7 @@ test("the portal prints page ranges and several jobs at once, and shows the cred
 });
 
 test("the copy button works on plain HTTP, where the browser withholds the clipboard API", {
-  skip,
+  skip: needs("chromium-headless-shell"),
   timeout,
 }, async () => {
   const { page, picture, assertAccessible: accessible } = await shared();

@@ -14,10 +14,13 @@ import {
   textPart,
   winmailOf,
 } from "../fixtures/mails.ts";
+import { needs } from "../setup/tools.ts";
 import { hallConfig, until } from "./box-process.ts";
 import { fetchHeldJobs, startHall } from "./hall.ts";
 
-test("inline, forwarded and winmail.dat attachments are held with a price, or print on a direct queue", async (t) => {
+test("inline, forwarded and winmail.dat attachments are held with a price, or print on a direct queue", {
+  skip: needs("truetype/dejavu/DejaVuSansMono.ttf"),
+}, async (t) => {
   await using answers = await startSmtpServer();
   const port = await freePort();
   const config = `${hallConfig}language: en

@@ -69,6 +69,7 @@ export const slowFiles: ReadonlySet<string> = new Set([
   "test/daemon/printing/documents/inspect/golden.test.ts",
   "test/daemon/printing/documents/inspect/jpeg.test.ts",
   "test/daemon/printing/printers/drivers/ipp-nonsense.test.ts",
+  "test/daemon/printing/golden-set.test.ts",
   "test/daemon/runtime/sheet-limits.test.ts",
   "test/fuzz/fuzz.test.ts",
   // Mostly tests with real peers, which the rest would run again.

@@ -69,6 +69,7 @@ export const debianPackages = {
   "vpcd-config": "vsmartcard-vpcd", // a virtual card reader for pcscd
   xfs_io: "xfsprogs",
   zbarimg: "zbar-tools", // reads QR codes
+  "truetype/dejavu/DejaVuSansMono.ttf": "fonts-dejavu-core", // sets plain text
   // Fonts for names in other scripts, by their files.
   "truetype/noto/NotoSansTamil-Regular.ttf": "fonts-noto-core",
   "truetype/wqy/wqy-microhei.ttc": "fonts-wqy-microhei",

@@ -146,7 +146,9 @@ test(`${goldenSet.length} option sets for ${new Set(goldenSet.map(([name]) => na
   }
 });
 
-test("an unprintable document is refused with its reason", async () => {
+test("an unprintable document is refused with its reason", {
+  skip: needs("truetype/dejavu/DejaVuSansMono.ttf"),
+}, async () => {
   const reasons = {
     "user-aes256.pdf": "document-password-error",
     "zero-pages.pdf": "document-empty",
