@@ -63,8 +63,3 @@ export type UnknownFields<N extends RouteName, Usage, Args, Sent> = Exclude<
 export type UnfilledParameters<N, Usage, Args> = [Subject<Usage>] extends [never]
   ? UnnamedParameters<N, Args>
   : never;
-
-/** The names of the fields of `Owner` that hold a `Value`. */
-export type NamesOf<Owner, Value> = {
-  [Name in keyof Owner & string]: Owner[Name] extends Value ? Name : never;
-}[keyof Owner & string];

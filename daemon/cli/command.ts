@@ -3,16 +3,10 @@ import type { Contract, RouteName } from "../contract.ts";
 import { defined } from "../domain/defined.ts";
 import type { ClientAnswer } from "../http/route.ts";
 import { fill, type Key, type Values } from "../words/index.ts";
-import type {
-  Arguments,
-  Fields,
-  NamesOf,
-  Subject,
-  UnfilledParameters,
-  UnknownFields,
-} from "./argument-types.ts";
+import type { Arguments, Fields, Subject, UnfilledParameters, UnknownFields } from "./argument-types.ts";
 import type { Context, Lines, Output } from "./context.ts";
 import type { Help, OptionTable } from "./options.ts";
+import type { NamesOf } from "./text-columns.ts";
 
 interface Syntax<Options = OptionTable> {
   /** By default, that of `quoin user add` is `cli.help.user.add`. */

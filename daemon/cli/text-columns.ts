@@ -1,6 +1,5 @@
 // Formats tables, and pairs of a heading and a value, as aligned lines.
 import type { Key, Language } from "../words/index.ts";
-import type { NamesOf } from "./argument-types.ts";
 import { translateKeyword } from "./keywords.ts";
 
 type Align = "left" | "right";
@@ -8,6 +7,10 @@ type Align = "left" | "right";
 type Heading = Key | "" | "ID" | "!" | { readonly text: string };
 /** A list is joined by commas. `false` and `undefined` leave a cell empty, and leave a pair out. */
 type Cell = string | number | readonly string[] | false | undefined;
+/** The names of the fields of `Owner` that hold a `Value`. */
+export type NamesOf<Owner, Value> = {
+  [Name in keyof Owner & string]: Owner[Name] extends Value ? Name : never;
+}[keyof Owner & string];
 type NumberField<Row> = NamesOf<Row, number | undefined>;
 
 /** A column shows a field of the row as it is, as an amount or as a time, or what a function returns. */
