@@ -59,7 +59,8 @@ function RequestCard({ request }: { readonly request: PrintToApprove }) {
     }),
     {
       toast: (_, approves) => say(`print-approval.${approves ? "approved" : "declined"}`, { name }),
-      refetch: "awaited",
+      // A request that somebody else has answered must stay, so that its card can say so.
+      refetch: "after-success",
     },
   );
   const facts = [

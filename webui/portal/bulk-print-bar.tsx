@@ -64,7 +64,8 @@ export function BulkPrintBar({ jobs, remove, done }: Props) {
       // A refusal does not stop the other jobs from printing. Throwing here keeps the refused job selected.
       if (firstRefusal) throw firstRefusal;
     },
-    { onSuccess: done, refetch: "awaited" },
+    { onSuccess: done, refetch: "awaited", retries: false },
+    "POST /api/v1/me/jobs/{job}/release",
   );
   return (
     <Paper

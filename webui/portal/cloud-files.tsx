@@ -93,12 +93,12 @@ function CloudBrowser({ kind, login }: { readonly kind: CloudKind; readonly logi
   const send = useApiAction(
     "POST /api/v1/me/clouds/{cloud}/documents",
     (name: string) => ({ params, body: { path: [...path, name] } }),
-    { refetch: "awaited" },
+    { refetch: "after-success" },
   );
   const disconnect = useApiAction(
     "DELETE /api/v1/me/clouds/{cloud}/permission",
     { params },
-    { refetch: "awaited" },
+    { refetch: "after-success" },
   );
   return (
     <>

@@ -59,7 +59,7 @@ function SystemSetup({ system, queue }: { readonly system: DeviceSystem; readonl
   const action = useApiAction(
     "POST /api/v1/me/addresses",
     { body: { queue, device: say(`trust.${system}`) } },
-    { refetch: "awaited" },
+    { refetch: "after-success" },
   );
   const { data } = action;
   if (!data)

@@ -37,9 +37,9 @@ interface Options<Input, Result> {
   readonly toast?: (result: Result, input: Input) => string | Toast;
   /**
    * `false` for a trial or a preview, which changes nothing. With `"awaited"`, the action stays pending until
-   * the page shows its effect.
+   * the page shows its effect. `"after-success"` waits too, but leaves the page as it is after a failure.
    */
-  readonly refetch?: false | "awaited";
+  readonly refetch?: false | "awaited" | "after-success";
   /** Retries with one idempotency key while the box is unreachable. A route that moves money does so unasked. */
   readonly retries?: boolean;
   /** Actions of one scope are sent one at a time. */
@@ -105,11 +105,11 @@ export function useAction<Input = void, Result = unknown>(
       if (error instanceof Problem) key.current = undefined;
       options.onError?.(error);
     },
-    onSettled: async () => {
+    onSettled: async (_, error) => {
       options.onSettled?.();
-      if (refetch === false) return;
+      if (refetch === false || (refetch === "after-success" && error)) return;
       const refetched = refetchAfterChange(client, route && routeTable[route]?.subject);
-      if (refetch === "awaited") await refetched;
+      if (refetch !== undefined) await refetched;
     },
   });
 }
