@@ -2,11 +2,10 @@
 // changed.
 
 import { exceedOfferTogether, totalOrOfferedText } from "../../daemon/words/offered-pages.ts";
-import { Loader } from "@mantine/core";
 import { IconArrowLeft, IconPrinter, IconSwitchHorizontal, IconTrash } from "@tabler/icons-react";
 import { payerLabel } from "../../daemon/words/purses.ts";
 import { effectSentences } from "../../daemon/words/rule-effect.ts";
-import { ButtonBar, Heading, KeyButton, ScreenBody } from "./controls.tsx";
+import { BackButton, ButtonBar, Heading, KeyButton, ScreenBody, Spinner } from "./controls.tsx";
 import { useJobWording } from "./job-wording.ts";
 import css from "./kiosk.module.css";
 import parts from "./parts.module.css";
@@ -36,7 +35,7 @@ export function BasketScreen({ screen }: { readonly screen: BasketState }) {
         <Payer screen={screen} />
       </ScreenBody>
       <ButtonBar>
-        <KeyButton keys="*" icon={IconArrowLeft} label={say("kiosk.back")} />
+        <BackButton />
         {!screen.digitsChoose && <KeyButton keys="4" icon={IconTrash} label={say("kiosk.delete")} />}
         {otherPrinter && (
           <KeyButton keys="5" icon={IconSwitchHorizontal} label={say("kiosk.job.next-printer")} />
@@ -128,11 +127,7 @@ export function DeletionScreen({ screen }: { readonly screen: ScreenOf<"deleting
   return (
     <>
       <ScreenBody center>
-        {busy ? (
-          <Loader aria-hidden color="var(--k-strong)" size="xl" />
-        ) : (
-          <IconTrash aria-hidden className={css.emblem} data-tone="needs" stroke={1.5} />
-        )}
+        {busy ? <Spinner /> : <IconTrash aria-hidden className={css.emblem} data-tone="needs" stroke={1.5} />}
         <Heading>
           {busy ? say("screen.deleting.busy") : say("kiosk.delete.ask", { n: titles.length })}
         </Heading>

@@ -1,8 +1,16 @@
 // Screen that sells a card to someone without an account: insert coins, press the button, take the card from
 // the slot.
-import { Loader } from "@mantine/core";
-import { IconArrowLeft, IconArrowRight, IconCoins, IconId } from "@tabler/icons-react";
-import { ButtonBar, Heading, KeyButton, ScreenBody } from "./controls.tsx";
+import { IconCoins, IconId } from "@tabler/icons-react";
+import {
+  BackButton,
+  ButtonBar,
+  ContinueButton,
+  Emblem,
+  Heading,
+  KeyButton,
+  ScreenBody,
+  Spinner,
+} from "./controls.tsx";
 import css from "./kiosk.module.css";
 import type { ScreenOf } from "./screens.ts";
 import { useWording } from "./wording.ts";
@@ -13,7 +21,7 @@ export function CardSaleScreen({ screen }: { readonly screen: ScreenOf<"card-sal
   if (busy)
     return (
       <ScreenBody center>
-        <Loader aria-hidden color="var(--k-strong)" size="xl" />
+        <Spinner />
         <Heading>{say("screen.card-sale.busy")}</Heading>
       </ScreenBody>
     );
@@ -21,20 +29,20 @@ export function CardSaleScreen({ screen }: { readonly screen: ScreenOf<"card-sal
     return (
       <>
         <ScreenBody center>
-          <IconId aria-hidden className={css.emblem} data-tone="card" stroke={1.5} />
+          <Emblem icon={IconId} />
           <Heading>{say("kiosk.card-sale.sold")}</Heading>
           <p className={css.figure}>{say("kiosk.card-sale.credit", { credit: money(balance) })}</p>
           <p className={css.text}>{say("kiosk.card-sale.login", { login })}</p>
         </ScreenBody>
         <ButtonBar>
-          <KeyButton keys="*" kind="main" icon={IconArrowRight} label={say("kiosk.on")} />
+          <ContinueButton />
         </ButtonBar>
       </>
     );
   return (
     <>
       <ScreenBody center>
-        <IconCoins aria-hidden className={css.emblem} data-tone="card" stroke={1.5} />
+        <Emblem icon={IconCoins} />
         <Heading>{say("kiosk.card-sale")}</Heading>
         <p className={css.figure}>{money(coins?.amount ?? 0)}</p>
         <p className={css.text}>
@@ -43,7 +51,7 @@ export function CardSaleScreen({ screen }: { readonly screen: ScreenOf<"card-sal
       </ScreenBody>
       <ButtonBar>
         <KeyButton keys="#" kind="main" icon={IconId} label={say("kiosk.card-sale.act")} disabled={!ready} />
-        <KeyButton keys="*" icon={IconArrowLeft} label={say("kiosk.back")} />
+        <BackButton />
       </ButtonBar>
     </>
   );

@@ -1,16 +1,9 @@
 // Screens for choosing a document's paper and finishing: one lists the options, and one lists the values of a
 // single option.
-import {
-  IconArrowLeft,
-  IconCheck,
-  IconChevronRight,
-  IconCircle,
-  IconCircleCheck,
-  IconDots,
-} from "@tabler/icons-react";
+import { IconCheck, IconChevronRight, IconCircle, IconCircleCheck, IconDots } from "@tabler/icons-react";
 import { optionLabel, optionValueLabel } from "../../daemon/words/option-labels.ts";
 import { useWords } from "../shared/words.tsx";
-import { ButtonBar, Heading, KeyButton, ScreenBody } from "./controls.tsx";
+import { BackButton, ButtonBar, Heading, KeyButton, ScreenBody } from "./controls.tsx";
 import { OptionButton } from "./option-button.tsx";
 import parts from "./parts.module.css";
 import type { ScreenOf } from "./screens.ts";
@@ -40,7 +33,7 @@ export function OptionsScreen({ screen }: { readonly screen: ScreenOf<"choices">
         </div>
       </ScreenBody>
       <ButtonBar>
-        <KeyButton keys="*" icon={IconArrowLeft} label={say("kiosk.back")} />
+        <BackButton />
         {pages > 1 && (
           <KeyButton keys="0" icon={IconDots} label={say("kiosk.choices.more", { page, pages })} />
         )}

@@ -1,20 +1,23 @@
 // Shared buttons and layout of the kiosk screens. Each button stands for a keypad key.
-import { UnstyledButton } from "@mantine/core";
-import { type Icon, IconAlertTriangle } from "@tabler/icons-react";
-import { type MouseEvent, type ReactNode, useContext, useEffect, useRef } from "react";
+import { type ElementProps, Loader, UnstyledButton, type UnstyledButtonProps } from "@mantine/core";
+import { type Icon, IconAlertTriangle, IconArrowLeft, IconArrowRight } from "@tabler/icons-react";
+import { type ReactNode, useContext, useEffect, useRef } from "react";
+import { useWords } from "../shared/words.tsx";
 import { HasKeypadContext, usePress } from "./keys.ts";
 import css from "./kiosk.module.css";
 import rail from "./rail.module.css";
 
 /**
- * Props that keep a button from taking the keyboard focus when it is touched. Otherwise a later Enter on a
- * physical keypad would press that button again.
+ * A button that does not take the keyboard focus when it is touched. Otherwise a later Enter on a physical
+ * keypad would press that button again.
  */
-export const keepFocusProps = { onMouseDown: (event: MouseEvent) => event.preventDefault() } as const;
+export const TouchButton = (props: UnstyledButtonProps & ElementProps<"button">) => (
+  <UnstyledButton onMouseDown={(event) => event.preventDefault()} {...props} />
+);
 
 interface KeyButtonProps {
-  /** The keypad keys that the button sends. Empty if it has no keypad equivalent. */
-  readonly keys: string;
+  /** The keypad keys that the button sends. Absent if it has no keypad equivalent. */
+  readonly keys?: string;
   readonly label: string;
   readonly kind?: "plain" | "main" | "danger";
   readonly icon?: Icon;
@@ -33,7 +36,7 @@ interface KeyButtonProps {
 
 /** Button that sends its keypad keys, or calls `act` if that is given. */
 export function KeyButton({
-  keys,
+  keys = "",
   label,
   kind = "plain",
   icon: Icon,
@@ -45,8 +48,7 @@ export function KeyButton({
 }: KeyButtonProps) {
   const press = usePress();
   return (
-    <UnstyledButton
-      {...keepFocusProps}
+    <TouchButton
       className={rail.act}
       data-kind={kind}
       data-tight={tight}
@@ -61,8 +63,19 @@ export function KeyButton({
       {sum !== undefined && <span className={rail.sum}>{sum}</span>}
       {Icon && kind !== "plain" && sum === undefined && <Icon aria-hidden className={rail.picture} />}
       {keys !== "" && <KeyBadge of={keys} />}
-    </UnstyledButton>
+    </TouchButton>
   );
+}
+
+export function BackButton() {
+  const { say } = useWords();
+  return <KeyButton keys="*" icon={IconArrowLeft} label={say("kiosk.back")} />;
+}
+
+/** The main button of a screen that only informs. */
+export function ContinueButton() {
+  const { say } = useWords();
+  return <KeyButton keys="*" kind="main" icon={IconArrowRight} label={say("kiosk.on")} />;
 }
 
 /**
@@ -115,11 +128,22 @@ export const ButtonBar = ({ children }: { readonly children: ReactNode }) => (
   <div className={rail.rail}>{children}</div>
 );
 
+/** The large icon above a screen's heading. */
+export const Emblem = ({ icon: Picture }: { readonly icon: Icon }) => (
+  <Picture aria-hidden className={css.emblem} data-tone="card" stroke={1.5} />
+);
+
+export const WarningEmblem = () => <IconAlertTriangle aria-hidden className={css.emblem} data-tone="needs" />;
+
+export const Spinner = ({ size = "xl" }: { readonly size?: "sm" | "xl" }) => (
+  <Loader aria-hidden color="var(--k-strong)" size={size} />
+);
+
 /** Main area of a kiosk screen that reports a problem: a warning icon and the message. */
 export function ProblemBody({ children }: { readonly children: ReactNode }) {
   return (
     <ScreenBody center>
-      <IconAlertTriangle aria-hidden className={css.emblem} data-tone="needs" />
+      <WarningEmblem />
       <Heading>{children}</Heading>
     </ScreenBody>
   );

@@ -1,7 +1,6 @@
 // Countdown shown before an idle session ends. Any touch keeps the session open.
-import { UnstyledButton } from "@mantine/core";
 import { useRef, useState } from "react";
-import { keepFocusProps } from "./controls.tsx";
+import { TouchButton } from "./controls.tsx";
 import cover from "./cover.module.css";
 import { usePress } from "./keys.ts";
 import css from "./kiosk.module.css";
@@ -20,7 +19,7 @@ export function Countdown({ seconds }: { readonly seconds: number }) {
     press("*");
   };
   return (
-    <UnstyledButton {...keepFocusProps} className={`${css.base} ${cover.countdown}`} onClick={stay}>
+    <TouchButton className={`${css.base} ${cover.countdown}`} onClick={stay}>
       <span className={cover.there}>{say("kiosk.countdown.there")}</span>
       <span role="alert" className={css.unseen}>
         {say("kiosk.countdown", { n: initialSeconds })}
@@ -29,6 +28,6 @@ export function Countdown({ seconds }: { readonly seconds: number }) {
         {say("kiosk.countdown", { n: seconds })}
       </span>
       <span className={cover.stay}>{say("kiosk.countdown.stay")}</span>
-    </UnstyledButton>
+    </TouchButton>
   );
 }

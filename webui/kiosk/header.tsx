@@ -1,11 +1,10 @@
 // Header of the kiosk. It shows the user's name and credit, or else the printer's name. It also has a
 // language switch, which applies only to the current session.
-import { UnstyledButton } from "@mantine/core";
 import { IconArrowBackUp, IconCoins, IconFlask } from "@tabler/icons-react";
 import { callApi } from "../shared/api.ts";
 import { languageNames } from "../shared/language-names.ts";
 import { languages } from "../shared/words.tsx";
-import { keepFocusProps } from "./controls.tsx";
+import { TouchButton } from "./controls.tsx";
 import { EstablishmentLogo } from "./establishment.tsx";
 import head from "./head.module.css";
 import { type HelpState, HelpToggle } from "./help.tsx";
@@ -39,15 +38,14 @@ export function KioskHeader({
         <HelpToggle state={help} />
         <LanguageButtons />
         {simulation && (
-          <UnstyledButton
-            {...keepFocusProps}
+          <TouchButton
             className={head.tool}
             aria-label={say("kiosk.simulation")}
             aria-expanded={simulation.open}
             onClick={simulation.toggle}
           >
             <IconFlask aria-hidden />
-          </UnstyledButton>
+          </TouchButton>
         )}
       </div>
     </header>
@@ -117,8 +115,7 @@ function CoinReturnButton({ coins }: Pick<SignedInScreen, "coins">) {
   const { say } = useWording();
   if (!coins?.returnable) return undefined;
   return (
-    <UnstyledButton
-      {...keepFocusProps}
+    <TouchButton
       className={head.tool}
       aria-label={say("kiosk.coins.return")}
       title={say("kiosk.coins.return")}
@@ -126,7 +123,7 @@ function CoinReturnButton({ coins }: Pick<SignedInScreen, "coins">) {
     >
       <IconCoins className={head.wording} aria-hidden />
       <IconArrowBackUp aria-hidden />
-    </UnstyledButton>
+    </TouchButton>
   );
 }
 
@@ -149,15 +146,9 @@ function LanguageButtons() {
   return languages
     .filter((each) => each !== language)
     .map((each) => (
-      <UnstyledButton
-        {...keepFocusProps}
-        key={each}
-        className={head.tool}
-        lang={each}
-        onClick={() => lend(each)}
-      >
+      <TouchButton key={each} className={head.tool} lang={each} onClick={() => lend(each)}>
         <span className={head.whole}>{languageNames[each]}</span>
         <span className={head.short}>{each.toUpperCase()}</span>
-      </UnstyledButton>
+      </TouchButton>
     ));
 }

@@ -1,9 +1,8 @@
 // Overlay with a few sentences of help, and a QR code that opens the full manual on a phone.
-import { UnstyledButton } from "@mantine/core";
 import { IconX } from "@tabler/icons-react";
 import Code from "../shared/qr-code.tsx";
 import phone from "./code.module.css";
-import { keepFocusProps } from "./controls.tsx";
+import { TouchButton } from "./controls.tsx";
 import help from "./help.module.css";
 import css from "./kiosk.module.css";
 import rail from "./rail.module.css";
@@ -38,10 +37,10 @@ export default function HelpPanel({
             <p className={help.phone}>{say("kiosk.help.phone")}</p>
           </>
         )}
-        <UnstyledButton {...keepFocusProps} className={`${rail.act} ${help.close}`} onClick={close} autoFocus>
+        <TouchButton className={`${rail.act} ${help.close}`} onClick={close} autoFocus>
           <IconX aria-hidden />
           {say("kiosk.help.close")}
-        </UnstyledButton>
+        </TouchButton>
       </footer>
     </div>
   );

@@ -1,8 +1,7 @@
 // The kiosk's help button and the open state of its panel. The panel itself is loaded on demand.
-import { UnstyledButton } from "@mantine/core";
 import { IconHelp } from "@tabler/icons-react";
 import { useEffect, useState } from "react";
-import { keepFocusProps } from "./controls.tsx";
+import { TouchButton } from "./controls.tsx";
 import head from "./head.module.css";
 import { useWording } from "./wording.ts";
 
@@ -38,14 +37,8 @@ export function useHelp(stage: string): HelpState {
 export function HelpToggle({ state: { open, toggle } }: { readonly state: HelpState }) {
   const { say } = useWording();
   return (
-    <UnstyledButton
-      {...keepFocusProps}
-      className={head.tool}
-      aria-label={say("help.open")}
-      aria-expanded={open}
-      onClick={toggle}
-    >
+    <TouchButton className={head.tool} aria-label={say("help.open")} aria-expanded={open} onClick={toggle}>
       <IconHelp aria-hidden />
-    </UnstyledButton>
+    </TouchButton>
   );
 }

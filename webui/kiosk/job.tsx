@@ -19,7 +19,7 @@ import {
 import { priceOrOfferedText } from "../../daemon/words/offered-pages.ts";
 import { refusedButtonNote, wayLabel, whereToPaySentence } from "../../daemon/words/release-steps.ts";
 import { useWords } from "../shared/words.tsx";
-import { ButtonBar, Heading, KeyButton, ScreenBody } from "./controls.tsx";
+import { BackButton, ButtonBar, Heading, KeyButton, ScreenBody } from "./controls.tsx";
 import { useJobWording } from "./job-wording.ts";
 import css from "./kiosk.module.css";
 import { OptionButton, type OptionButtonProps } from "./option-button.tsx";
@@ -61,7 +61,7 @@ export function JobScreen({ screen }: { readonly screen: JobState }) {
         </div>
       </ScreenBody>
       <ButtonBar>
-        <KeyButton keys="*" icon={IconArrowLeft} label={say("kiosk.back")} />
+        <BackButton />
         {hasOverflow && (
           <KeyButton
             keys="0"

@@ -1,8 +1,7 @@
 // On-screen keyboard for letters and symbols, with ten keys per row, or seven on the smallest screen.
-import { UnstyledButton } from "@mantine/core";
 import { IconBackspace } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
-import { keepFocusProps } from "./controls.tsx";
+import { TouchButton } from "./controls.tsx";
 import css from "./login.module.css";
 import { useWording } from "./wording.ts";
 
@@ -38,8 +37,7 @@ export function Keyboard({ type, few }: { readonly type: EditText; readonly few:
   const renderKey = (letter: string): ReactNode => {
     const character = capitals && layer === 0 ? letter.toUpperCase() : letter;
     return (
-      <UnstyledButton
-        {...keepFocusProps}
+      <TouchButton
         key={letter}
         className={css.key}
         onClick={() => {
@@ -48,30 +46,28 @@ export function Keyboard({ type, few }: { readonly type: EditText; readonly few:
         }}
       >
         {character}
-      </UnstyledButton>
+      </TouchButton>
     );
   };
   return (
     <fieldset className={css.keyboard} aria-label={say("kiosk.login.keyboard")}>
       {[...first].map(renderKey)}
-      <UnstyledButton
-        {...keepFocusProps}
+      <TouchButton
         className={css.key}
         aria-pressed={capitals}
         aria-label={say("kiosk.login.shift")}
         onClick={() => setCapitals(!capitals)}
       >
         ⇧
-      </UnstyledButton>
+      </TouchButton>
       {[...last].map(renderKey)}
-      <UnstyledButton
-        {...keepFocusProps}
+      <TouchButton
         className={css.key}
         aria-label={say(next === 0 ? "kiosk.login.letters" : "kiosk.login.signs")}
         onClick={() => setLayer(next)}
       >
         {next === 0 ? "abc" : "#+="}
-      </UnstyledButton>
+      </TouchButton>
       {!few && <BackspaceKey type={type} className={css.key} />}
     </fieldset>
   );
@@ -87,13 +83,12 @@ export function BackspaceKey({
 }) {
   const { say } = useWording();
   return (
-    <UnstyledButton
-      {...keepFocusProps}
+    <TouchButton
       className={className}
       aria-label={say("kiosk.pad.erase")}
       onClick={() => type((text) => text.slice(0, -1))}
     >
       <IconBackspace aria-hidden />
-    </UnstyledButton>
+    </TouchButton>
   );
 }

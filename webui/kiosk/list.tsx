@@ -5,7 +5,6 @@ import {
   isWhollyOffered,
   totalOrOfferedText,
 } from "../../daemon/words/offered-pages.ts";
-import { UnstyledButton } from "@mantine/core";
 import {
   IconAdjustments,
   IconCheck,
@@ -17,7 +16,7 @@ import {
   IconX,
 } from "@tabler/icons-react";
 import { payerLabel } from "../../daemon/words/purses.ts";
-import { ButtonBar, Heading, KeyBadge, KeyButton, keepFocusProps, ScreenBody } from "./controls.tsx";
+import { ButtonBar, Emblem, Heading, KeyBadge, KeyButton, ScreenBody, TouchButton } from "./controls.tsx";
 import { useJobWording } from "./job-wording.ts";
 import { usePress } from "./keys.ts";
 import css from "./kiosk.module.css";
@@ -59,11 +58,10 @@ export function JobListScreen({ screen }: { readonly screen: ListState }) {
 function EmptyList({ screen }: { readonly screen: ListState }) {
   const { copied } = screen;
   const { say, money } = useWording();
-  const Emblem = copied ? IconCopy : IconPrinter;
   return (
     <>
       <ScreenBody center>
-        <Emblem aria-hidden className={css.emblem} data-tone="card" stroke={1.5} />
+        <Emblem icon={copied ? IconCopy : IconPrinter} />
         <Heading>
           {copied === undefined
             ? say("kiosk.list.none")
@@ -115,8 +113,7 @@ function JobRow({ row, number }: { readonly row: ListRow; readonly number: numbe
   const offeredPages = isWhollyOffered(row) ? 0 : (row.offer?.use.pages ?? 0);
   const press = usePress();
   return (
-    <UnstyledButton
-      {...keepFocusProps}
+    <TouchButton
       className={tiles.row}
       aria-pressed={row.chosen}
       data-away={row.away !== undefined}
@@ -143,7 +140,7 @@ function JobRow({ row, number }: { readonly row: ListRow; readonly number: numbe
       <span className={tiles.check} aria-hidden>
         {row.chosen && <IconCheck stroke={3} />}
       </span>
-    </UnstyledButton>
+    </TouchButton>
   );
 }
 
@@ -165,11 +162,11 @@ function RowTitle({ text }: { readonly text: string }) {
 function NextPageButton({ label }: { readonly label: string }) {
   const press = usePress();
   return (
-    <UnstyledButton {...keepFocusProps} className={tiles.row} data-turn onClick={() => press("9")}>
+    <TouchButton className={tiles.row} data-turn onClick={() => press("9")}>
       <KeyBadge of="9" />
       <span className={tiles.name}>{label}</span>
       <IconChevronRight aria-hidden className={tiles.check} />
-    </UnstyledButton>
+    </TouchButton>
   );
 }
 

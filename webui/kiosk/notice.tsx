@@ -1,8 +1,15 @@
 // Transitional kiosk screens: loading the user's jobs, a message from the box, or an error.
-import { Loader } from "@mantine/core";
 import { IconArrowRight, IconCheck, IconClock, IconInfoCircle } from "@tabler/icons-react";
 import { callApi } from "../shared/api.ts";
-import { ButtonBar, Heading, KeyButton, ProblemBody, ScreenBody } from "./controls.tsx";
+import {
+  ButtonBar,
+  ContinueButton,
+  Heading,
+  KeyButton,
+  ProblemBody,
+  ScreenBody,
+  Spinner,
+} from "./controls.tsx";
 import { useJobWording } from "./job-wording.ts";
 import css from "./kiosk.module.css";
 import { PrinterStates } from "./printers.tsx";
@@ -14,7 +21,7 @@ export function OpeningScreen({ screen }: { readonly screen: ScreenOf<"opening">
   const { say } = useWording();
   return (
     <ScreenBody center>
-      <Loader aria-hidden color="var(--k-strong)" size="xl" />
+      <Spinner />
       <Heading>{say("screen.opening", { person: sanitizeText(screen.person) })}</Heading>
     </ScreenBody>
   );
@@ -22,13 +29,13 @@ export function OpeningScreen({ screen }: { readonly screen: ScreenOf<"opening">
 
 /** Screen that shows a problem, with a button to continue. */
 export function NoticeScreen({ screen }: { readonly screen: ScreenOf<"notice"> }) {
-  const { say, problem } = useJobWording();
+  const { problem } = useJobWording();
   return (
     <>
       <ProblemBody>{problem(screen.problem)}</ProblemBody>
       <ButtonBar>
         <PrinterStates />
-        <KeyButton keys="*" kind="main" icon={IconArrowRight} label={say("kiosk.on")} />
+        <ContinueButton />
       </ButtonBar>
     </>
   );

@@ -1,7 +1,6 @@
 // The kiosk's button for one option of a document, or for one of its values.
-import { UnstyledButton } from "@mantine/core";
 import type { Icon } from "@tabler/icons-react";
-import { KeyBadge, keepFocusProps } from "./controls.tsx";
+import { KeyBadge, TouchButton } from "./controls.tsx";
 import { usePress } from "./keys.ts";
 import parts from "./parts.module.css";
 import rail from "./rail.module.css";
@@ -19,18 +18,13 @@ export interface OptionButtonProps {
 export function OptionButton({ keys, icon: Icon, label, value, isChosen }: OptionButtonProps) {
   const press = usePress();
   return (
-    <UnstyledButton
-      {...keepFocusProps}
-      className={parts.way}
-      aria-pressed={isChosen}
-      onClick={() => press(keys)}
-    >
+    <TouchButton className={parts.way} aria-pressed={isChosen} onClick={() => press(keys)}>
       <KeyBadge of={keys} />
       <span className={rail.lines}>
         <span className={rail.note}>{label}</span>
         <b>{value}</b>
       </span>
       <Icon aria-hidden className={parts.icon} />
-    </UnstyledButton>
+    </TouchButton>
   );
 }

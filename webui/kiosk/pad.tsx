@@ -1,7 +1,6 @@
 // On-screen keypad with twelve keys.
-import { UnstyledButton } from "@mantine/core";
 import { IconBackspace, IconCheck } from "@tabler/icons-react";
-import { keepFocusProps } from "./controls.tsx";
+import { TouchButton } from "./controls.tsx";
 import { usePress } from "./keys.ts";
 import css from "./kiosk.module.css";
 import door from "./start-screen.module.css";
@@ -41,8 +40,7 @@ function PadKey({
 }) {
   const press = usePress();
   return (
-    <UnstyledButton
-      {...keepFocusProps}
+    <TouchButton
       className={door.padKey}
       data-key={of}
       aria-label={label}
@@ -50,7 +48,7 @@ function PadKey({
       onClick={() => press(of)}
     >
       {of === "*" ? <IconBackspace aria-hidden /> : of === "#" ? <IconCheck aria-hidden /> : of}
-    </UnstyledButton>
+    </TouchButton>
   );
 }
 

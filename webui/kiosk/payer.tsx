@@ -1,8 +1,8 @@
 // Shows who pays for documents or copies, and the screen on which the user chooses another payer.
-import { IconArrowLeft, IconCircle, IconCircleCheck, IconDots, IconWallet } from "@tabler/icons-react";
+import { IconCircle, IconCircleCheck, IconDots, IconWallet } from "@tabler/icons-react";
 import { payerLabel } from "../../daemon/words/purses.ts";
 import { useWords, type Words } from "../shared/words.tsx";
-import { ButtonBar, Heading, KeyButton, ScreenBody } from "./controls.tsx";
+import { BackButton, ButtonBar, Heading, KeyButton, ScreenBody } from "./controls.tsx";
 import { OptionButton, type OptionButtonProps } from "./option-button.tsx";
 import css from "./kiosk.module.css";
 import parts from "./parts.module.css";
@@ -30,7 +30,7 @@ export function PayerScreen({ screen }: { readonly screen: ScreenOf<"payer"> }) 
         {hasMore && <p className={css.text}>{say(copies ? "payer.more.copies" : "payer.more")}</p>}
       </ScreenBody>
       <ButtonBar>
-        <KeyButton keys="*" icon={IconArrowLeft} label={say("kiosk.back")} />
+        <BackButton />
         {pages > 1 && (
           <KeyButton keys="0" icon={IconDots} label={say("kiosk.choices.more", { page, pages })} />
         )}

@@ -1,8 +1,16 @@
 // Kiosk components for paying by bank card when the user's credit is too low: the pay button, and the screen
 // shown while the card terminal waits. Also contains the screen that returns change to guests.
-import { Loader } from "@mantine/core";
-import { IconArrowLeft, IconArrowRight, IconCreditCard } from "@tabler/icons-react";
-import { ButtonBar, Heading, KeyButton, ScreenBody } from "./controls.tsx";
+import { IconCreditCard } from "@tabler/icons-react";
+import {
+  BackButton,
+  ButtonBar,
+  ContinueButton,
+  Emblem,
+  Heading,
+  KeyButton,
+  ScreenBody,
+  Spinner,
+} from "./controls.tsx";
 import css from "./kiosk.module.css";
 import ProblemText from "./problem-text.tsx";
 import type { Problem, ScreenOf } from "./screens.ts";
@@ -22,7 +30,7 @@ export function ChangeScreen({ screen: { code, amount, problem } }: { readonly s
   if (code === undefined || amount === undefined)
     return (
       <ScreenBody center>
-        <Loader aria-hidden color="var(--k-strong)" size="xl" />
+        <Spinner />
         {problem && <ProblemWarning problem={problem} />}
         <Heading>{say("screen.change")}</Heading>
       </ScreenBody>
@@ -36,7 +44,7 @@ export function ChangeScreen({ screen: { code, amount, problem } }: { readonly s
         <p className={css.text}>{say("kiosk.change.hint")}</p>
       </ScreenBody>
       <ButtonBar>
-        <KeyButton keys="*" kind="main" icon={IconArrowRight} label={say("kiosk.on")} />
+        <ContinueButton />
       </ButtonBar>
     </>
   );
@@ -54,12 +62,12 @@ export function CardPaymentScreen({ screen }: { readonly screen: ScreenOf<"payin
   return (
     <>
       <ScreenBody center>
-        <IconCreditCard aria-hidden className={css.emblem} data-tone="card" stroke={1.5} />
+        <Emblem icon={IconCreditCard} />
         <Heading>{say("kiosk.paying")}</Heading>
         <p className={css.figure}>{money(screen.amount)}</p>
       </ScreenBody>
       <ButtonBar>
-        <KeyButton keys="*" icon={IconArrowLeft} label={say("kiosk.back")} />
+        <BackButton />
       </ButtonBar>
     </>
   );

@@ -1,13 +1,6 @@
 // Screens shown while a job prints and when the printer stops.
-import { Loader } from "@mantine/core";
-import {
-  IconAlertTriangle,
-  IconArrowRight,
-  IconHourglass,
-  IconLogout,
-  IconReceiptRefund,
-} from "@tabler/icons-react";
-import { ButtonBar, Heading, KeyButton, ScreenBody } from "./controls.tsx";
+import { IconArrowRight, IconHourglass, IconLogout, IconReceiptRefund } from "@tabler/icons-react";
+import { ButtonBar, Heading, KeyButton, ScreenBody, Spinner, WarningEmblem } from "./controls.tsx";
 import css from "./kiosk.module.css";
 import parts from "./parts.module.css";
 import { PrinterStates } from "./printers.tsx";
@@ -51,7 +44,7 @@ export function StoppedScreen({ screen }: { readonly screen: ScreenOf<"stopped">
   return (
     <>
       <ScreenBody center>
-        <IconAlertTriangle aria-hidden className={css.emblem} data-tone="needs" />
+        <WarningEmblem />
         <Heading>{say("kiosk.stopped")}</Heading>
         <div role="status">
           <p className={css.warning}>
@@ -145,7 +138,7 @@ function ProgressStatus({ screen }: { readonly screen: ScreenOf<"releasing"> }) 
   const statusText = describeProgress(screen, wording);
   return (
     <div className={parts.now} role="status">
-      {statusText !== "" && <Loader aria-hidden color="var(--k-strong)" size="sm" />}
+      {statusText !== "" && <Spinner size="sm" />}
       <p className={css.text}>{statusText}</p>
       {isStalled && (
         <p className={css.warning}>

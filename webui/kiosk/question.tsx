@@ -1,12 +1,11 @@
 // Screen that asks the user something before a document prints. The user either confirms a question from a
 // print rule, or picks the activity that the job is for. A long list of activities has a search.
-import { UnstyledButton } from "@mantine/core";
 import { IconArrowLeft, IconDots, IconPrinter, IconSearch } from "@tabler/icons-react";
 import { useState } from "react";
 import { useApiAction } from "../shared/actions.ts";
 import { useFields } from "../shared/fields.ts";
 import { maxLengthOf } from "../shared/limits.ts";
-import { ButtonBar, Heading, KeyBadge, KeyButton, keepFocusProps, ScreenBody } from "./controls.tsx";
+import { ButtonBar, Heading, KeyBadge, KeyButton, ScreenBody, TouchButton } from "./controls.tsx";
 import { usePress } from "./keys.ts";
 import css from "./kiosk.module.css";
 import { rowsPerColumn, rowsPerLargeColumn } from "./list.tsx";
@@ -36,14 +35,14 @@ export function QuestionScreen({ screen }: { readonly screen: QuestionState }) {
 function ChoiceRow({ keys, label }: { readonly keys: string; readonly label: string }) {
   const press = usePress();
   return (
-    <UnstyledButton {...keepFocusProps} className={tiles.row} onClick={() => press(keys)}>
+    <TouchButton className={tiles.row} onClick={() => press(keys)}>
       <KeyBadge of={keys} />
       <span className={tiles.name} dir="auto">
         {label}
       </span>
       {/* This empty grid cell makes the grid give the label the row's full height. */}
       <span />
-    </UnstyledButton>
+    </TouchButton>
   );
 }
 
@@ -121,7 +120,6 @@ function ActivityPicker({
         )}
         {isLong && (
           <KeyButton
-            keys=""
             kind="main"
             icon={IconSearch}
             label={searchLabel}

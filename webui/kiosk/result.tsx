@@ -1,7 +1,7 @@
 // Result screen: what was printed, its price, any refund, and the jobs still waiting.
-import { IconAlertTriangle, IconCircleCheck, IconCopy, IconList, IconLogout } from "@tabler/icons-react";
+import { IconCircleCheck, IconCopy, IconList, IconLogout } from "@tabler/icons-react";
 import { restOfferSentences } from "../../daemon/words/rest.ts";
-import { ButtonBar, Heading, KeyButton, ScreenBody } from "./controls.tsx";
+import { ButtonBar, Heading, KeyButton, ScreenBody, WarningEmblem } from "./controls.tsx";
 import { isOutcomeUnknown, useJobWording } from "./job-wording.ts";
 import css from "./kiosk.module.css";
 import parts from "./parts.module.css";
@@ -24,7 +24,7 @@ export function ResultScreen({ screen }: { readonly screen: ResultState }) {
         {areAllComplete ? (
           <IconCircleCheck aria-hidden className={css.emblem} data-tone="ready" />
         ) : (
-          <IconAlertTriangle aria-hidden className={css.emblem} data-tone="needs" />
+          <WarningEmblem />
         )}
         <ResultSummary screen={screen} whole={areAllComplete} />
         {!areAllComplete && (

@@ -41,7 +41,7 @@ export function ScanButton() {
   const canScan = data.scanners.length > 0 && data.targets.length > 0;
   return (
     <>
-      {canScan && <KeyButton keys="" icon={IconScan} label={say("kiosk.scan")} act={() => setOpen(true)} />}
+      {canScan && <KeyButton icon={IconScan} label={say("kiosk.scan")} act={() => setOpen(true)} />}
       {canScan && isOpen && <ScanPanel scan={data} close={() => setOpen(false)} />}
       {showsCutUpload && <CutUploadPanel close={dismiss} />}
     </>

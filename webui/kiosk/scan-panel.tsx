@@ -1,7 +1,6 @@
 // Scanning from the terminal, in four steps: options and destination, progress, size and price before
 // sending, and the result.
 import { offerSentences, priceOrOfferedText } from "../../daemon/words/offered-pages.ts";
-import { UnstyledButton } from "@mantine/core";
 import { IconPlayerStop, IconScan, IconSend, IconTrash, IconX } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
@@ -9,8 +8,9 @@ import { createPortal } from "react-dom";
 import type { KioskScanView } from "../../daemon/features/scans/routes.ts";
 import { formatBytes } from "../../daemon/words/format.ts";
 import { useApiAction } from "../shared/actions.ts";
+import type { Bound } from "../shared/form.tsx";
 import { setAnswer } from "../shared/queries.ts";
-import { ButtonBar, Heading, KeyButton, keepFocusProps, ScreenBody } from "./controls.tsx";
+import { ButtonBar, Emblem, Heading, KeyButton, ScreenBody, TouchButton } from "./controls.tsx";
 import css from "./kiosk.module.css";
 import panel from "./scan-panel.module.css";
 import { useWording } from "./wording.ts";
@@ -57,7 +57,7 @@ export function CutUploadPanel({ close }: Pick<Props, "close">) {
         <p className={css.warning}>{say("scan.cut.transfer")}</p>
       </ScreenBody>
       <ButtonBar>
-        <KeyButton keys="" kind="main" icon={IconX} label={say("kiosk.scan.close")} act={close} />
+        <KeyButton kind="main" icon={IconX} label={say("kiosk.scan.close")} act={close} />
       </ButtonBar>
     </div>,
     document.body,
@@ -114,24 +114,24 @@ function ScanOptions({ scan, close, begun }: Props & { readonly begun: () => voi
           <OptionGroup
             options={scanners.map(({ name, title }) => ({ value: name, label: title ?? name }))}
             value={scanner}
-            choose={setScanner}
+            change={setScanner}
           />
         )}
         <OptionGroup
           options={colors.map((value) => ({ value, label: say(`kiosk.scan.${value}`) }))}
           value={color}
-          choose={setColor}
+          change={setColor}
         />
         <OptionGroup
           options={sides.map((value) => ({ value, label: say(`kiosk.scan.${value}`) }))}
           value={side}
-          choose={setSide}
+          change={setSide}
         />
         <OptionGroup<Size>
           narrow
           options={[{ value: "any", label: say("kiosk.scan.any-size") }, ...papers]}
           value={size}
-          choose={setSize}
+          change={setSize}
         />
         <OptionGroup
           options={targets.map((target) => ({
@@ -142,14 +142,13 @@ function ScanOptions({ scan, close, begun }: Props & { readonly begun: () => voi
               : {}),
           }))}
           value={to}
-          choose={setTo}
+          change={setTo}
         />
         {start.error && <p className={css.warning}>{start.error.message}</p>}
       </ScreenBody>
       <ButtonBar>
-        <KeyButton keys="" icon={IconX} label={say("kiosk.scan.close")} act={close} />
+        <KeyButton icon={IconX} label={say("kiosk.scan.close")} act={close} />
         <KeyButton
-          keys=""
           kind="main"
           icon={IconScan}
           label={say("kiosk.scan.start")}
@@ -161,28 +160,25 @@ function ScanOptions({ scan, close, begun }: Props & { readonly begun: () => voi
   );
 }
 
-interface OptionGroupProps<Value extends string> {
+interface OptionGroupProps<Value extends string> extends Bound<Value> {
   readonly options: readonly { readonly value: Value; readonly label: string; readonly note?: string }[];
-  readonly value: Value;
-  readonly choose: (value: Value) => void;
   /** Set this if the options' labels are short enough to fit on one line. */
   readonly narrow?: true;
 }
 
-function OptionGroup<Value extends string>({ options, value, choose, narrow }: OptionGroupProps<Value>) {
+function OptionGroup<Value extends string>({ options, value, change, narrow }: OptionGroupProps<Value>) {
   return (
     <div className={panel.choice} data-narrow={narrow}>
       {options.map((option) => (
-        <UnstyledButton
-          {...keepFocusProps}
+        <TouchButton
           key={option.value}
           className={panel.option}
           aria-pressed={option.value === value}
-          onClick={() => choose(option.value)}
+          onClick={() => change(option.value)}
         >
           <span>{option.label}</span>
           {option.note !== undefined && <span className={panel.note}>{option.note}</span>}
-        </UnstyledButton>
+        </TouchButton>
       ))}
     </div>
   );
@@ -194,12 +190,11 @@ function ScanProgress({ scan: { pages = 0 } }: Pick<Props, "scan">) {
   return (
     <>
       <ScreenBody center>
-        <IconScan aria-hidden className={css.emblem} data-tone="card" stroke={1.5} />
+        <Emblem icon={IconScan} />
         <Heading>{say("kiosk.scan.running", { n: pages })}</Heading>
       </ScreenBody>
       <ButtonBar>
         <KeyButton
-          keys=""
           icon={IconPlayerStop}
           label={say("kiosk.scan.stop")}
           disabled={stop.isPending}
@@ -241,14 +236,12 @@ function ScanReview({ scan }: Pick<Props, "scan">) {
       </ScreenBody>
       <ButtonBar>
         <KeyButton
-          keys=""
           icon={IconTrash}
           label={say("kiosk.scan.discard")}
           disabled={decision.isPending}
           act={() => decision.mutate("discard")}
         />
         <KeyButton
-          keys=""
           kind="main"
           icon={IconSend}
           label={say(destination === "portal" ? "kiosk.scan.keep" : "kiosk.scan.send")}
@@ -284,8 +277,8 @@ function ScanResult({ scan, close, again }: Props & { readonly again: () => void
         )}
       </ScreenBody>
       <ButtonBar>
-        <KeyButton keys="" icon={IconScan} label={say("kiosk.scan.again")} act={again} />
-        <KeyButton keys="" kind="main" icon={IconX} label={say("kiosk.scan.close")} act={close} />
+        <KeyButton icon={IconScan} label={say("kiosk.scan.again")} act={again} />
+        <KeyButton kind="main" icon={IconX} label={say("kiosk.scan.close")} act={close} />
       </ButtonBar>
     </>
   );

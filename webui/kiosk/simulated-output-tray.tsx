@@ -1,10 +1,9 @@
 // Output tray of the simulated printers. Each page slides in as it is printed, and a touch enlarges it.
-import { UnstyledButton } from "@mantine/core";
 import { IconFile } from "@tabler/icons-react";
 import { useState } from "react";
 import type { SimulationView } from "../../daemon/features/terminals/routes/simulation.ts";
 import { useApi } from "../shared/queries.ts";
-import { keepFocusProps } from "./controls.tsx";
+import { TouchButton } from "./controls.tsx";
 import css from "./strip.module.css";
 import { useWording } from "./wording.ts";
 
@@ -32,8 +31,7 @@ export function OutputTray({ printers }: { readonly printers: SimulationView["pr
       {sides.length === 0 && <p className={css.none}>{say("kiosk.simulation.paper.none")}</p>}
       <div className={css.sides}>
         {sides.map((side, index) => (
-          <UnstyledButton
-            {...keepFocusProps}
+          <TouchButton
             key={side.id}
             className={css.side}
             aria-label={say("kiosk.simulation.side", {
@@ -43,18 +41,17 @@ export function OutputTray({ printers }: { readonly printers: SimulationView["pr
             onClick={() => setEnlarged(side)}
           >
             <PageImage side={side} />
-          </UnstyledButton>
+          </TouchButton>
         ))}
       </div>
       {enlarged && (
-        <UnstyledButton
-          {...keepFocusProps}
+        <TouchButton
           className={css.large}
           aria-label={say("kiosk.back")}
           onClick={() => setEnlarged(undefined)}
         >
           <PageImage side={enlarged} />
-        </UnstyledButton>
+        </TouchButton>
       )}
     </fieldset>
   );

@@ -1,6 +1,5 @@
 // The demo's simulation panel: named cards, a keypad, printer controls and the printed pages. It exists only
 // where devices are simulated.
-import { UnstyledButton } from "@mantine/core";
 import { type Icon, IconCheck, IconFileAlert, IconFileOff, IconId, IconPower } from "@tabler/icons-react";
 import type { SimulationView } from "../../daemon/features/terminals/routes/simulation.ts";
 import { useApiAction } from "../shared/actions.ts";
@@ -8,7 +7,7 @@ import { useFields } from "../shared/fields.ts";
 import { TextField } from "../shared/form.tsx";
 import { useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
-import { keepFocusProps } from "./controls.tsx";
+import { TouchButton } from "./controls.tsx";
 import { usePress } from "./keys.ts";
 import { OutputTray } from "./simulated-output-tray.tsx";
 import css from "./strip.module.css";
@@ -61,14 +60,9 @@ function SimulatedCards({
       <legend>{say("kiosk.simulation.cards")}</legend>
       <div className={css.cards}>
         {cards.map((card) => (
-          <UnstyledButton
-            {...keepFocusProps}
-            key={card.number}
-            className={css.chip}
-            onClick={() => presentCard(card.number)}
-          >
+          <TouchButton key={card.number} className={css.chip} onClick={() => presentCard(card.number)}>
             {card.name}
-          </UnstyledButton>
+          </TouchButton>
         ))}
         <form className={css.other} onSubmit={form.onSubmit(({ number }) => presentCard(number))}>
           <TextField
@@ -81,14 +75,9 @@ function SimulatedCards({
             spellCheck={false}
             required
           />
-          <UnstyledButton
-            {...keepFocusProps}
-            type="submit"
-            className={css.chip}
-            aria-label={say("kiosk.simulation.hold")}
-          >
+          <TouchButton type="submit" className={css.chip} aria-label={say("kiosk.simulation.hold")}>
             <IconId aria-hidden />
-          </UnstyledButton>
+          </TouchButton>
         </form>
       </div>
       <ProblemNotice error={error} />
@@ -104,9 +93,9 @@ function SimulatedKeypad() {
       <legend>{say("kiosk.simulation.keys")}</legend>
       <div className={css.keys}>
         {[..."123456789*0#"].map((key) => (
-          <UnstyledButton {...keepFocusProps} key={key} className={css.chip} onClick={() => press(key)}>
+          <TouchButton key={key} className={css.chip} onClick={() => press(key)}>
             {key}
-          </UnstyledButton>
+          </TouchButton>
         ))}
       </div>
     </fieldset>
@@ -128,9 +117,9 @@ function SimulatedCoins() {
       <legend>{say("kiosk.simulation.coins")}</legend>
       <div className={css.coins}>
         {coins.map((coin) => (
-          <UnstyledButton {...keepFocusProps} key={coin} className={css.chip} onClick={() => mutate(coin)}>
+          <TouchButton key={coin} className={css.chip} onClick={() => mutate(coin)}>
             {money(coin)}
-          </UnstyledButton>
+          </TouchButton>
         ))}
       </div>
       <ProblemNotice error={error} />
@@ -153,9 +142,9 @@ function SimulatedCopier() {
       <legend>{say("kiosk.simulation.copier")}</legend>
       <div className={css.cards}>
         {copierFunctions.map((each) => (
-          <UnstyledButton {...keepFocusProps} key={each} className={css.chip} onClick={() => mutate(each)}>
+          <TouchButton key={each} className={css.chip} onClick={() => mutate(each)}>
             {say(`kiosk.simulation.copier.${each}`)}
-          </UnstyledButton>
+          </TouchButton>
         ))}
       </div>
       <ProblemNotice error={error} />
@@ -198,8 +187,7 @@ function PrinterFaultButtons({ printer: { name, trouble } }: { readonly printer:
     <fieldset className={css.printer} aria-label={printerName(name)}>
       <span className={css.name}>{printerName(name)}</span>
       {states.map(({ trouble: newTrouble, word, icon: Icon }) => (
-        <UnstyledButton
-          {...keepFocusProps}
+        <TouchButton
           key={word}
           className={css.chip}
           aria-pressed={trouble === newTrouble}
@@ -208,7 +196,7 @@ function PrinterFaultButtons({ printer: { name, trouble } }: { readonly printer:
           onClick={() => mutate(newTrouble)}
         >
           <Icon aria-hidden /> <span className={css.word}>{say(word)}</span>
-        </UnstyledButton>
+        </TouchButton>
       ))}
     </fieldset>
   );

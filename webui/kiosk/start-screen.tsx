@@ -1,11 +1,10 @@
 // Sign-in screen: explains how to print here and takes a card or a code. The keypad stays in place from the
 // first digit to the PIN.
-import { Loader, UnstyledButton } from "@mantine/core";
-import { IconAlertTriangle, IconArrowRight, IconCoins, IconId, IconKeyboard } from "@tabler/icons-react";
+import { IconArrowRight, IconCoins, IconId, IconKeyboard } from "@tabler/icons-react";
 import { useEffect, useState } from "react";
 import { lazyComponent } from "../shared/lazy-component.tsx";
 import phone from "./code.module.css";
-import { KeyButton, keepFocusProps } from "./controls.tsx";
+import { Emblem, KeyButton, Spinner, TouchButton, WarningEmblem } from "./controls.tsx";
 import { EstablishmentName } from "./establishment.tsx";
 import css from "./kiosk.module.css";
 import { Keypad, MaskedDigits } from "./pad.tsx";
@@ -70,14 +69,14 @@ function SignInPrompt({ screen }: { readonly screen: SignInState }) {
     case "checking":
       return (
         <div className={door.said} role="status">
-          <Loader aria-hidden color="var(--k-strong)" size="xl" />
+          <Spinner />
           <h1 className={css.title}>{say("screen.checking")}</h1>
         </div>
       );
     case "message":
       return (
         <div className={door.said}>
-          <IconAlertTriangle aria-hidden className={css.emblem} data-tone="needs" />
+          <WarningEmblem />
           <div role="alert">
             <h1 className={css.quietTitle}>
               <ProblemText problem={screen.problem} />
@@ -93,9 +92,9 @@ function SignInPrompt({ screen }: { readonly screen: SignInState }) {
 
 function LoginButton({ label, act }: { readonly label: string; readonly act: () => void }) {
   return (
-    <UnstyledButton {...keepFocusProps} className={`${rail.act} ${door.login}`} onClick={act}>
+    <TouchButton className={`${rail.act} ${door.login}`} onClick={act}>
       <IconKeyboard aria-hidden /> {label}
-    </UnstyledButton>
+    </TouchButton>
   );
 }
 
@@ -109,7 +108,7 @@ function Invitation({
   const { say } = useWording();
   return (
     <div className={`${door.said} ${door.invites}`}>
-      <IconId aria-hidden className={css.emblem} data-tone="card" stroke={1.5} />
+      <Emblem icon={IconId} />
       <EstablishmentName />
       <h1 className={door.invitation}>
         {say("kiosk.card")} <small>{say("kiosk.card.or")}</small>

@@ -1,11 +1,11 @@
 // Text entry on the kiosk, by on-screen or physical keyboard: for a login, a password, or a document's
 // secret.
-import { TextInput, UnstyledButton } from "@mantine/core";
 import { IconArrowLeft, IconArrowRight, IconCheck } from "@tabler/icons-react";
 import { type ReactNode, type Ref, useState } from "react";
 import type { Fields } from "../shared/fields.ts";
+import { TextField } from "../shared/form.tsx";
 import { ProblemNotice } from "../shared/states.tsx";
-import { keepFocusProps } from "./controls.tsx";
+import { TouchButton } from "./controls.tsx";
 import { BackspaceKey, Keyboard } from "./keyboard.tsx";
 import css from "./login.module.css";
 import { useWording } from "./wording.ts";
@@ -50,19 +50,19 @@ export function TextEntry<N extends string>({
 }: TextEntryProps<N>) {
   const { say } = useWording();
   const texts = form.values;
-  const set = (name: N, text: string): void => form.setValues({ ...texts, [name]: text });
+
   const [inputs] = useState(() => new Map<N, HTMLInputElement>());
   const [activeField, setActiveField] = useState(fields[0]?.name as N);
   const [usesOnScreenKeyboard] = useState(() => !matchMedia(portraitQuery).matches);
   const [isCompact] = useState(() => matchMedia(smallestScreenQuery).matches);
   const nextEmptyField = fields.find(({ name }) => texts[name].trim() === "" && name !== activeField)?.name;
-  const type = (change: (text: string) => string): void => set(activeField, change(texts[activeField]));
+  const type = (change: (text: string) => string): void => form.set(activeField)(change(texts[activeField]));
   const advance = (): void => {
     if (nextEmptyField !== undefined) inputs.get(nextEmptyField)?.focus();
     else if (texts[activeField] !== "") send();
   };
   const renderField = ({ name, label, hidden, most }: TextEntryField<N>, index: number): ReactNode => (
-    <TextInput
+    <TextField
       key={name}
       ref={
         ((input: HTMLInputElement | null) => void (input && inputs.set(name, input))) as Ref<HTMLInputElement>
@@ -76,12 +76,10 @@ export function TextEntry<N extends string>({
       value={texts[name]}
       maxLength={most}
       inputMode={usesOnScreenKeyboard ? "none" : "text"}
-      onChange={({ currentTarget: { value } }) => set(name, value)}
+      change={form.set(name)}
       onFocus={() => setActiveField(name)}
       autoFocus={index === 0}
-      autoComplete="off"
-      autoCapitalize="none"
-      spellCheck={false}
+      isVerbatim
     />
   );
   return (
@@ -92,18 +90,12 @@ export function TextEntry<N extends string>({
     >
       <h1 className={css.unseen}>{title}</h1>
       <div className={css.line}>
-        <UnstyledButton
-          {...keepFocusProps}
-          className={css.step}
-          aria-label={say("kiosk.back")}
-          onClick={back}
-        >
+        <TouchButton className={css.step} aria-label={say("kiosk.back")} onClick={back}>
           <IconArrowLeft aria-hidden />
-        </UnstyledButton>
+        </TouchButton>
         {fields.map(renderField)}
         {usesOnScreenKeyboard && isCompact && <BackspaceKey type={type} className={css.step} />}
-        <UnstyledButton
-          {...keepFocusProps}
+        <TouchButton
           type="submit"
           className={css.step}
           data-kind="main"
@@ -111,7 +103,7 @@ export function TextEntry<N extends string>({
           disabled={busy}
         >
           {nextEmptyField === undefined ? <IconCheck aria-hidden /> : <IconArrowRight aria-hidden />}
-        </UnstyledButton>
+        </TouchButton>
       </div>
       <ProblemNotice error={error} />
       {usesOnScreenKeyboard && <Keyboard type={type} few={isCompact} />}

@@ -1,10 +1,9 @@
 // Screen on which the user types the password or PIN of a locked document.
-import { Loader } from "@mantine/core";
-import { IconArrowLeft, IconLockOpen } from "@tabler/icons-react";
+import { IconLockOpen } from "@tabler/icons-react";
 import { useApiAction } from "../shared/actions.ts";
 import { useFields } from "../shared/fields.ts";
 import { maxLengthOf } from "../shared/limits.ts";
-import { ButtonBar, Heading, KeyButton, ProblemBody, ScreenBody } from "./controls.tsx";
+import { BackButton, ButtonBar, Heading, KeyButton, ProblemBody, ScreenBody, Spinner } from "./controls.tsx";
 import { useJobWording } from "./job-wording.ts";
 import { usePress } from "./keys.ts";
 import type { ScreenOf } from "./screens.ts";
@@ -22,7 +21,7 @@ export default function SecretScreen({ screen }: { readonly screen: ScreenOf<"se
   if (isPending || screen.busy)
     return (
       <ScreenBody center>
-        <Loader aria-hidden color="var(--k-strong)" size="xl" />
+        <Spinner />
         <Heading>{say("screen.secret.busy", { title: title(screen.title) })}</Heading>
       </ScreenBody>
     );
@@ -32,7 +31,7 @@ export default function SecretScreen({ screen }: { readonly screen: ScreenOf<"se
       <>
         <ProblemBody>{problem(screen.problem)}</ProblemBody>
         <ButtonBar>
-          <KeyButton keys="*" icon={IconArrowLeft} label={say("kiosk.back")} />
+          <BackButton />
           <KeyButton keys="#" kind="main" icon={IconLockOpen} label={say(`lock.${screen.lock}.type`)} />
         </ButtonBar>
       </>
