@@ -50,7 +50,6 @@ export function TextEntry<N extends string>({
 }: TextEntryProps<N>) {
   const { say } = useWording();
   const texts = form.values;
-
   const [inputs] = useState(() => new Map<N, HTMLInputElement>());
   const [activeField, setActiveField] = useState(fields[0]?.name as N);
   const [usesOnScreenKeyboard] = useState(() => !matchMedia(portraitQuery).matches);

@@ -50,13 +50,13 @@ function RefundRequestForm({ job, printed }: { readonly job: string; readonly pr
     },
   );
   const { pages } = form.values;
-  const action = useApiAction("POST /api/v1/me/refund-requests", (reason: string) => ({
+  const ask = useApiAction("POST /api/v1/me/refund-requests", (reason: string) => ({
     body: { job, reason, ...(typeof pages === "number" ? { pages } : {}) },
   }));
   return (
     <Form
-      action={action}
-      onSubmit={form.onSubmit(({ reason }) => action.mutate(reason))}
+      action={ask}
+      onSubmit={form.onSubmit(({ reason }) => ask.mutate(reason))}
       style={{ width: "100%" }}
       gap="xs"
       mt="xs"
@@ -82,8 +82,8 @@ function RefundRequestForm({ job, printed }: { readonly job: string; readonly pr
             <Button
               key={reason}
               variant="default"
-              disabled={action.isPending}
-              onClick={() => action.mutate(say(`pay.refund.why.${reason}`))}
+              disabled={ask.isPending}
+              onClick={() => ask.mutate(say(`pay.refund.why.${reason}`))}
             >
               {say(`pay.refund.why.${reason}`)}
             </Button>
@@ -94,7 +94,7 @@ function RefundRequestForm({ job, printed }: { readonly job: string; readonly pr
         <TextField flex="1 1 160px" label={say("pay.refund.why.other")} {...form.bind("reason")} />
         <SubmitButton variant="default">{say("pay.refund.send")}</SubmitButton>
       </Group>
-      <ProblemNotice error={action.error} />
+      <ProblemNotice error={ask.error} />
     </Form>
   );
 }

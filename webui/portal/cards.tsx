@@ -42,7 +42,7 @@ export function MyCards() {
   });
   const form = useFields({ number: "" });
   const { number } = form.values;
-  const action = useAction(sendCardChange, {
+  const changeCards = useAction(sendCardChange, {
     onSuccess: () => form.setFieldValue("number", ""),
     refetch: "awaited",
   });
@@ -50,12 +50,12 @@ export function MyCards() {
     <CollapsibleSection title={say("portal.cards")}>
       <Hint>{say(data?.cards.length === 0 ? "portal.cards.none" : "portal.cards.hint")}</Hint>
       {data?.cards.map((card) => (
-        <CardRow key={card.id} card={card} remove={() => action.mutate({ remove: card.id })} />
+        <CardRow key={card.id} card={card} remove={() => changeCards.mutate({ remove: card.id })} />
       ))}
       <Form
-        action={action}
+        action={changeCards}
         isReady={number.trim().length >= minLengthOf("POST /api/v1/me/cards", "number")}
-        onSubmit={() => action.mutate({ add: number.trim() })}
+        onSubmit={() => changeCards.mutate({ add: number.trim() })}
       >
         <Group align="flex-end">
           <TextField
@@ -71,8 +71,8 @@ export function MyCards() {
           <SubmitButton variant="default">{say("portal.card.add-it")}</SubmitButton>
         </Group>
       </Form>
-      {data && data.terminals.length > 0 && <CardEnrolment data={data} act={action.mutate} />}
-      <ProblemNotice error={action.error} />
+      {data && data.terminals.length > 0 && <CardEnrolment data={data} act={changeCards.mutate} />}
+      <ProblemNotice error={changeCards.error} />
     </CollapsibleSection>
   );
 }

@@ -26,7 +26,7 @@ export function CodeAndPin({ me }: { readonly me: MeView }) {
 
 function CodeGenerator({ me }: { readonly me: MeView }) {
   const { say } = useWords();
-  const action = useApiAction("POST /api/v1/me/code", {}, { refetch: "awaited" });
+  const draw = useApiAction("POST /api/v1/me/code", {}, { refetch: "awaited" });
   return (
     <Stack gap="xs">
       <Group justify="space-between" wrap="nowrap">
@@ -38,21 +38,21 @@ function CodeGenerator({ me }: { readonly me: MeView }) {
             {say(me.code ? "portal.mine.code.there" : "portal.mine.code.none")}
           </Text>
         </div>
-        <ActionButton action={action} flex="none">
+        <ActionButton action={draw} flex="none">
           {say("portal.code.draw")}
         </ActionButton>
       </Group>
       <div role="status">
-        {action.data && (
+        {draw.data && (
           <Alert color="teal" icon={<IconKey aria-hidden />}>
             <Text fw={650} className="figures" size="lg">
-              {say("portal.code.drawn", { code: action.data.code })}
+              {say("portal.code.drawn", { code: draw.data.code })}
             </Text>
             {say("portal.code.drawn.hint")}
           </Alert>
         )}
       </div>
-      <ProblemNotice error={action.error} />
+      <ProblemNotice error={draw.error} />
     </Stack>
   );
 }

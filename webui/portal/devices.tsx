@@ -56,19 +56,19 @@ export function MyDevices({ queues }: { readonly queues: readonly Queue[] }) {
 
 function SystemSetup({ system, queue }: { readonly system: DeviceSystem; readonly queue: string }) {
   const { say } = useWords();
-  const action = useApiAction(
+  const prepare = useApiAction(
     "POST /api/v1/me/addresses",
     { body: { queue, device: say(`trust.${system}`) } },
     { refetch: "after-success" },
   );
-  const { data } = action;
+  const { data } = prepare;
   if (!data)
     return (
       <Stack gap="xs" align="flex-start">
-        <ActionButton action={action} variant="filled" leftSection={<IconKey size={18} aria-hidden />}>
+        <ActionButton action={prepare} variant="filled" leftSection={<IconKey size={18} aria-hidden />}>
           {say("adding.prepare")}
         </ActionButton>
-        <ProblemNotice error={action.error} />
+        <ProblemNotice error={prepare.error} />
       </Stack>
     );
   return (

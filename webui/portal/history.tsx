@@ -99,7 +99,7 @@ function JobHistory() {
           w={136}
           aria-label={say("portal.history.which")}
           value={outcome}
-          change={(chosen) => setOutcome(chosen as typeof outcome)}
+          change={setOutcome}
           data={(["all", "printed", "not"] as const).map((value) => ({
             value,
             label: say(`portal.history.which.${value}`),

@@ -1,22 +1,20 @@
 // Print options of a waiting job. Each change is saved and repriced immediately.
-import { Input, NumberInput, SegmentedControl, Select, SimpleGrid, Stack } from "@mantine/core";
+import { Input, NumberInput, SegmentedControl, SimpleGrid, Stack } from "@mantine/core";
 import { useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { useApiAction } from "../shared/actions.ts";
+import type { Body } from "../shared/api.ts";
 import { SwitchField } from "../shared/choices.tsx";
+import type { Bound } from "../shared/form.tsx";
 import { maximumOf } from "../shared/limits.ts";
+import { SelectField } from "../shared/select-field.tsx";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { JobFields } from "./job-fields.tsx";
 import { PagePicker } from "./page-picker.tsx";
-import { hasFinishPositions, type OptionValues, PrintOptions } from "./print-options.tsx";
+import { hasFinishPositions, PrintOptions } from "./print-options.tsx";
 
-type JobChange = Partial<Pick<MyJobView, "color" | "sides" | "layout" | "finishing" | "pages">> & {
-  copies?: number;
-  options?: OptionValues;
-  confidential?: boolean;
-  paper?: Exclude<MyJobView["paper"], "other">;
-};
+type JobChange = Body<"PATCH /api/v1/me/jobs/{job}">;
 
 export function JobOptions({ job }: { readonly job: MyJobView }) {
   const { say } = useWords();
@@ -49,8 +47,8 @@ export function JobOptions({ job }: { readonly job: MyJobView }) {
           }}
           onBlur={() => setTyped(undefined)}
         />
-        {job.colored && <ColorSwitch job={job} choose={(color) => mutate({ color })} />}
-        <SidesSelect job={job} choose={(sides) => mutate({ sides })} />
+        {job.colored && <ColorSwitch job={job} change={(color) => mutate({ color })} />}
+        <SidesSelect job={job} change={(sides) => mutate({ sides })} />
         {(job.documentPages ?? 1) > 1 && (
           <ValueSelect
             label={say("ticket.layout")}
@@ -64,14 +62,14 @@ export function JobOptions({ job }: { readonly job: MyJobView }) {
               16: "16",
               booklet: say("ticket.layout.booklet"),
             }}
-            choose={(layout) => mutate({ layout })}
+            change={(layout) => mutate({ layout })}
           />
         )}
         {job.papers.length > 1 && (
-          <PaperSelect job={job} choose={(paper) => paper !== "other" && mutate({ paper })} />
+          <PaperSelect job={job} change={(paper) => paper !== "other" && mutate({ paper })} />
         )}
         {job.finishings.length > 1 && !hasFinishPositions(job) && (
-          <FinishingSelect job={job} choose={(finishing) => mutate({ finishing })} />
+          <FinishingSelect job={job} change={(finishing) => mutate({ finishing })} />
         )}
       </SimpleGrid>
       <PrintOptions job={job} onChange={(options) => mutate({ options })} />
@@ -87,13 +85,12 @@ export function JobOptions({ job }: { readonly job: MyJobView }) {
   );
 }
 
-function SidesSelect({
-  job,
-  choose,
-}: {
+interface OptionProps<Value> {
   readonly job: MyJobView;
-  readonly choose: (sides: MyJobView["sides"]) => void;
-}) {
+  readonly change: (value: Value) => void;
+}
+
+function SidesSelect({ job, change }: OptionProps<MyJobView["sides"]>) {
   const { say } = useWords();
   const options = {
     "one-sided": say("portal.one-sided"),
@@ -106,18 +103,12 @@ function SidesSelect({
       value={job.sides}
       disabled={job.layout === "booklet"}
       options={options}
-      choose={choose}
+      change={change}
     />
   );
 }
 
-function FinishingSelect({
-  job,
-  choose,
-}: {
-  readonly job: MyJobView;
-  readonly choose: (finishing: MyJobView["finishing"]) => void;
-}) {
+function FinishingSelect({ job, change }: OptionProps<MyJobView["finishing"]>) {
   const { say } = useWords();
   const options = {
     none: say("ticket.finishing.none"),
@@ -131,43 +122,28 @@ function FinishingSelect({
       value={job.finishing}
       options={options}
       offered={job.finishings}
-      choose={choose}
+      change={change}
     />
   );
 }
 
-interface ValueSelectProps<Value extends string> {
+interface ValueSelectProps<Value extends string> extends Bound<Value> {
   readonly label: string;
-  readonly value: Value;
   readonly options: Readonly<Record<Value, string>>;
   /** The values to offer. Defaults to all of `options`. */
   readonly offered?: readonly Value[];
   readonly disabled?: boolean;
-  choose(value: Value): void;
 }
 
-function ValueSelect<Value extends string>({ options, offered, choose, ...props }: ValueSelectProps<Value>) {
+function ValueSelect<Value extends string>({ options, offered, ...props }: ValueSelectProps<Value>) {
   const data = Object.entries<string>(options)
     .filter(([value]) => offered?.includes(value as Value) ?? true)
     .map(([value, label]) => ({ value, label }));
-  return (
-    <Select
-      {...props}
-      data={data}
-      allowDeselect={false}
-      onChange={(value) => value !== null && choose(value as Value)}
-    />
-  );
+  return <SelectField {...props} data={data} />;
 }
 
 /** Colour or black. With only two choices, a segmented control needs one tap where a select needs two. */
-function ColorSwitch({
-  job,
-  choose,
-}: {
-  readonly job: MyJobView;
-  readonly choose: (color: "auto" | "monochrome") => void;
-}) {
+function ColorSwitch({ job, change }: OptionProps<"auto" | "monochrome">) {
   const { say } = useWords();
   return (
     <Input.Wrapper size="md" label={say("portal.color")} labelElement="div">
@@ -179,19 +155,13 @@ function ColorSwitch({
           { value: "auto", label: say("portal.in-color") },
           { value: "monochrome", label: say("portal.in-black") },
         ]}
-        onChange={(color) => choose(color as "auto" | "monochrome")}
+        onChange={(color) => change(color as "auto" | "monochrome")}
       />
     </Input.Wrapper>
   );
 }
 
-function PaperSelect({
-  job,
-  choose,
-}: {
-  readonly job: MyJobView;
-  readonly choose: (paper: MyJobView["paper"]) => void;
-}) {
+function PaperSelect({ job, change }: OptionProps<MyJobView["paper"]>) {
   const { say } = useWords();
   const names = { a5: "A5", a4: "A4", a3: "A3", letter: "Letter", legal: "Legal", ledger: "Tabloid" };
   const options = { own: say("portal.paper.own"), ...names, other: say("portal.paper.other") };
@@ -201,7 +171,7 @@ function PaperSelect({
       value={job.paper}
       options={options}
       offered={job.papers}
-      choose={choose}
+      change={change}
     />
   );
 }

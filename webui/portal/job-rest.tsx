@@ -16,11 +16,11 @@ const requestRest = ({ id }: MyJobView, body: { page?: number; copy?: number }) 
 /** Cancels a job at its stopped printer. Its rest then takes its place in the list. */
 export function FinishElsewhereButton({ job }: { readonly job: MyJobView }) {
   const { say } = useWords();
-  const action = useAction(() => requestRest(job, {}));
+  const finish = useAction(() => requestRest(job, {}));
   return (
     <>
-      <ProblemNotice error={action.error} />
-      <ActionButton action={action} variant="filled" size="lg">
+      <ProblemNotice error={finish.error} />
+      <ActionButton action={finish} variant="filled" size="lg">
         {say("rest.finish")}
       </ActionButton>
     </>

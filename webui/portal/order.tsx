@@ -62,12 +62,12 @@ function OrderForm({ job, papers, bindings, cancel }: OrderFormProps) {
   const filledFields = Object.fromEntries(
     Object.entries({ paper, binding, due, note: note.trim() }).filter(([, text]) => text !== ""),
   );
-  const action = useApiAction("POST /api/v1/me/orders", {
+  const placeOrder = useApiAction("POST /api/v1/me/orders", {
     body: { job: job.id, copies: Number(copies), ...filledFields },
   });
   const refusal = useOrderRefusal(job, Number(copies));
   return (
-    <Form action={action} isReady={Number(copies) >= 1 && refusal === undefined} gap="xs">
+    <Form action={placeOrder} isReady={Number(copies) >= 1 && refusal === undefined} gap="xs">
       <Group grow align="flex-end">
         <NumberInput
           label={say("portal.copies")}
@@ -99,7 +99,7 @@ function OrderForm({ job, papers, bindings, cancel }: OrderFormProps) {
         maxLength={maxLengthOf("POST /api/v1/me/orders", "note")}
         autosize
       />
-      {refusal ? <ErrorAlert>{refusal}</ErrorAlert> : <ProblemNotice error={action.error} />}
+      {refusal ? <ErrorAlert>{refusal}</ErrorAlert> : <ProblemNotice error={placeOrder.error} />}
       <Group>
         <SubmitButton>{say("order.place")}</SubmitButton>
         <Button variant="subtle" onClick={cancel}>

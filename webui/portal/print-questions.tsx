@@ -1,11 +1,12 @@
 // Questions that the user must answer before a job prints: its activity, required fields, or a print rule's
 // confirmation.
-import { Button, Select, Stack, Text } from "@mantine/core";
+import { Button, Stack, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { useApiAction } from "../shared/actions.ts";
 import { useApi } from "../shared/queries.ts";
+import { SelectField } from "../shared/select-field.tsx";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { JobFields } from "./job-fields.tsx";
@@ -55,7 +56,7 @@ function ActivitySelect({ choose, isChoosing }: ActivitySelectProps) {
     keepsPrevious: true,
   });
   return (
-    <Select
+    <SelectField
       size="md"
       label={say("job.activity.ask")}
       placeholder={say("job.activity.choose")}
@@ -72,7 +73,7 @@ function ActivitySelect({ choose, isChoosing }: ActivitySelectProps) {
       nothingFoundMessage={say("job.activity.none")}
       disabled={isChoosing}
       value={null}
-      onChange={(activity) => activity !== null && choose(activity)}
+      change={choose}
     />
   );
 }

@@ -4,6 +4,7 @@ import { useQueryClient } from "@tanstack/react-query";
 import type { MeView } from "../../daemon/features/people/routes/me.ts";
 import { type OwnField, ownFields, personFields } from "../../daemon/words/person-fields.ts";
 import { useApiAction } from "../shared/actions.ts";
+import type { Body } from "../shared/api.ts";
 import { SwitchField } from "../shared/choices.tsx";
 import { useFields } from "../shared/fields.ts";
 import { Form, SubmitButton, TextField } from "../shared/form.tsx";
@@ -17,15 +18,10 @@ import { CollapsibleSection } from "./collapsible-section.tsx";
 export function Profile({ me }: { readonly me: MeView }) {
   const { say } = useWords();
   const client = useQueryClient();
-  const change = useApiAction(
-    "PATCH /api/v1/me",
-    (
-      body: Partial<Pick<MeView, "release" | "titlesHidden" | "moreTime" | OwnField>> & {
-        language?: "fr" | "en";
-      },
-    ) => ({ body }),
-    { onSuccess: (updated: MeView) => setAnswer(client, "GET /api/v1/me", updated), refetch: false },
-  );
+  const change = useApiAction("PATCH /api/v1/me", (body: Body<"PATCH /api/v1/me">) => ({ body }), {
+    onSuccess: (updated) => setAnswer(client, "GET /api/v1/me", updated),
+    refetch: false,
+  });
   return (
     <CollapsibleSection title={say("portal.mine")}>
       <Hint dir="auto">
@@ -49,7 +45,7 @@ export function Profile({ me }: { readonly me: MeView }) {
           value,
           label: say(`portal.mine.release.${value}`),
         }))}
-        change={(release) => change.mutate({ release: release })}
+        change={(release) => change.mutate({ release })}
       />
       <SwitchField
         label={say("portal.mine.titles")}

@@ -10,7 +10,7 @@ type Kinds = NonNullable<MeView["untrusted"]>;
 
 export function MyRightsOnHold({ untrusted }: { readonly untrusted: Kinds }) {
   const { say } = useWords();
-  const action = useApiAction("POST /api/v1/me/confirmation", {});
+  const confirmRights = useApiAction("POST /api/v1/me/confirmation", {});
   const hasAny = (...kinds: Kinds): boolean => kinds.some((kind) => untrusted.includes(kind));
   // Whoever signs in with such a credential can vouch for nothing.
   const needsAdministrator = hasAny("password", "email", "logins");
@@ -28,12 +28,12 @@ export function MyRightsOnHold({ untrusted }: { readonly untrusted: Kinds }) {
         {!needsAdministrator && hasAny("cards", "addresses") && (
           <>
             <Text size="sm">{say("roles.untrusted.mine.confirm")}</Text>
-            <ActionButton action={action} size="md">
+            <ActionButton action={confirmRights} size="md">
               {say("roles.untrusted.confirm")}
             </ActionButton>
           </>
         )}
-        <ProblemNotice error={action.error} />
+        <ProblemNotice error={confirmRights.error} />
       </Stack>
     </Alert>
   );

@@ -38,12 +38,12 @@ export function PrintInBlackOffer({
   readonly price: number;
 }) {
   const words = useWords();
-  const action = useColorChange(job, { color: "monochrome" });
+  const inBlack = useColorChange(job, { color: "monochrome" });
   return (
     <Stack gap="sm">
       <Text size="sm">{sentence}</Text>
-      <ProblemNotice error={action.error} />
-      <ActionButton action={action} size="lg" className="figures">
+      <ProblemNotice error={inBlack.error} />
+      <ActionButton action={inBlack} size="lg" className="figures">
         {inBlackLabel(words, price)}
       </ActionButton>
     </Stack>

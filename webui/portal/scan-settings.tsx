@@ -1,10 +1,12 @@
 // What the user wants done with their scans: text recognition, blank and turned pages, and a cloud folder.
-import { Checkbox, Group, PasswordInput, SegmentedControl, Text, TextInput, Title } from "@mantine/core";
-import { type ChangeEvent, useState } from "react";
+import { Group, SegmentedControl, Text, Title } from "@mantine/core";
+import { useState } from "react";
 import { useApiAction } from "../shared/actions.ts";
 import type { Answer } from "../shared/api.ts";
 import { ActionButton } from "../shared/buttons.tsx";
-import { Form, FormFoot } from "../shared/form.tsx";
+import { CheckboxField } from "../shared/choices.tsx";
+import { useFields } from "../shared/fields.ts";
+import { Form, FormFoot, PasswordField, TextField } from "../shared/form.tsx";
 import { useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
@@ -27,21 +29,20 @@ export function ScanSettings() {
   if (recognition === "off" && !offersCloud) return null;
   const bindChoice = (choice: Choice) => ({
     label: say(`portal.scanning.${choice}`),
-    checked: data[choice],
-    onChange: (event: ChangeEvent<HTMLInputElement>) =>
-      choose.mutate({ [choice]: event.currentTarget.checked }),
+    value: data[choice],
+    change: (isOn: boolean) => choose.mutate({ [choice]: isOn }),
   });
   return (
     <CollapsibleSection title={say("portal.scanning")}>
       {recognition === "no-program" && <Text size="sm">{say("scan.recognition.no-program")}</Text>}
-      {recognition !== "off" && <Checkbox {...bindChoice("searchable")} />}
+      {recognition !== "off" && <CheckboxField {...bindChoice("searchable")} />}
       {recognition !== "off" && data.searchable && (
         <>
-          <Checkbox
+          <CheckboxField
             {...bindChoice("dropsBlankPages")}
             description={say("portal.scanning.dropsBlankPages.hint")}
           />
-          <Checkbox {...bindChoice("turnsPages")} />
+          <CheckboxField {...bindChoice("turnsPages")} />
         </>
       )}
       {offersCloud && (
@@ -56,7 +57,7 @@ export function ScanSettings() {
             {cloud.kind === "nextcloud" ? `Nextcloud · ${cloud.place}` : cloud.place}
           </Text>
           {cloud.kind === "nextcloud" && nextcloud === "signed-out" && <NextcloudSignIn />}
-          <Checkbox {...bindChoice("prefersCloud")} />
+          <CheckboxField {...bindChoice("prefersCloud")} />
           <Group>
             <ActionButton action={disconnect}>{say("portal.scanning.disconnect")}</ActionButton>
           </Group>
@@ -106,33 +107,31 @@ function FolderForm({
   readonly servers: readonly string[];
 }) {
   const { say } = useWords();
-  const [values, setValues] = useState({ path: "Scans", url: "", login: "", password: "" });
-  const { path, ...account } = values;
+  const form = useFields({ path: "Scans", url: "", login: "", password: "" });
+  const { path, ...account } = form.values;
   const save = useApiAction("PUT /api/v1/me/scanning/cloud", {
     body: { folder: isNextcloud ? { kind: "nextcloud", path } : { kind: "webdav", ...account } },
   });
-  const bindField = (field: keyof typeof values) => ({
+  const bindField = (field: keyof typeof form.values) => ({
     label: say(`portal.scanning.${field}`),
     required: true,
     withAsterisk: false,
-    value: values[field],
-    onChange: (event: ChangeEvent<HTMLInputElement>) =>
-      setValues({ ...values, [field]: event.currentTarget.value }),
+    ...form.bind(field),
   });
   return (
     <>
       <Form action={save}>
         {isNextcloud ? (
-          <TextInput {...bindField("path")} />
+          <TextField {...bindField("path")} />
         ) : (
           <>
-            <TextInput
+            <TextField
               {...bindField("url")}
               inputMode="url"
               description={say("portal.scans.allowed", { list: servers.join(", ") })}
             />
-            <TextInput {...bindField("login")} autoComplete="off" autoCapitalize="none" />
-            <PasswordInput
+            <TextField {...bindField("login")} autoComplete="off" autoCapitalize="none" />
+            <PasswordField
               {...bindField("password")}
               autoComplete="new-password"
               description={say("portal.scanning.password.hint")}

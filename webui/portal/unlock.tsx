@@ -11,15 +11,15 @@ export function UnlockForm({ job }: { readonly job: MyJobView & Required<Pick<My
   const { say } = useWords();
   const form = useFields({ secret: "" });
   const { secret } = form.values;
-  const action = useApiAction(
+  const unlock = useApiAction(
     "POST /api/v1/me/jobs/{job}/unlock",
     { params: { job: job.id }, body: { secret } },
     { onSettled: () => form.setFieldValue("secret", "") },
   );
   return (
-    <Form action={action} gap="sm">
+    <Form action={unlock} gap="sm">
       <Text size="sm">{say(`lock.${job.lock}.why`)}</Text>
-      <ProblemNotice error={action.error} />
+      <ProblemNotice error={unlock.error} />
       <Group align="flex-end" gap="sm">
         <PasswordField
           label={say(`lock.${job.lock}`)}

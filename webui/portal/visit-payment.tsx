@@ -3,7 +3,7 @@
 import { Button, Stack, Text } from "@mantine/core";
 import { useEffect, useState } from "react";
 import { useApiAction } from "../shared/actions.ts";
-import { callApi } from "../shared/api.ts";
+import { type Body, callApi } from "../shared/api.ts";
 import { useApi } from "../shared/queries.ts";
 import { ProblemNotice, SuccessAlert } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
@@ -19,7 +19,7 @@ export function VisitPayment({ missing }: { readonly missing: number }) {
   const { data } = useApi("GET /api/v1/me/payments", { refetchInterval: hasReturned ? pollMs : false });
   const pay = useApiAction(
     "POST /api/v1/me/payments",
-    (way: { readonly contract: string; readonly amount: number }) => ({ body: way }),
+    (body: Body<"POST /api/v1/me/payments">) => ({ body }),
     { onSuccess: ({ page }) => location.assign(page), refetch: false },
   );
   useEffect(() => {

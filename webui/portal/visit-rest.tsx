@@ -1,12 +1,13 @@
 // Lets a visitor turn the credit left after printing into a voucher.
-import { Button, Card, Stack, Text } from "@mantine/core";
+import { Card, Stack, Text } from "@mantine/core";
 import { useApiAction } from "../shared/actions.ts";
+import { ActionButton } from "../shared/buttons.tsx";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
 export function LeftoverCredit({ spendable }: { readonly spendable: number }) {
   const { say, money } = useWords();
-  const createVoucher = useApiAction("POST /api/v1/me/visit/voucher", (_: undefined) => ({}));
+  const createVoucher = useApiAction("POST /api/v1/me/visit/voucher", {});
   if (spendable === 0 && !createVoucher.data) return <Text ta="center">{say("visit.hint")}</Text>;
   return (
     <Card bg="var(--quoin-card)" shadow="sm" p="md" ta="center" component="section">
@@ -22,13 +23,9 @@ export function LeftoverCredit({ spendable }: { readonly spendable: number }) {
         ) : (
           <>
             <Text>{say("visit.left", { amount: money(spendable) })}</Text>
-            <Button
-              size="md"
-              loading={createVoucher.isPending}
-              onClick={() => createVoucher.mutate(undefined)}
-            >
+            <ActionButton action={createVoucher} variant="filled" size="md">
               {say("visit.left.keep")}
-            </Button>
+            </ActionButton>
           </>
         )}
         <ProblemNotice error={createVoucher.error} />

@@ -9,17 +9,17 @@ import { useWords } from "../shared/words.tsx";
 export function VoucherForm() {
   const { say, money } = useWords();
   const form = useFields({ code: "" });
-  const action = useApiAction(
+  const redeem = useApiAction(
     "POST /api/v1/me/vouchers",
     (typed: string) => ({ body: { code: typed } }),
     () => form.reset(),
   );
-  const { data } = action;
+  const { data } = redeem;
   return (
     <Form
-      action={action}
+      action={redeem}
       isReady={form.values.code.trim().length >= minLengthOf("POST /api/v1/me/vouchers", "code")}
-      onSubmit={form.onSubmit(({ code }) => action.mutate(code))}
+      onSubmit={form.onSubmit(({ code }) => redeem.mutate(code))}
       gap="sm"
     >
       <TextField
@@ -30,7 +30,7 @@ export function VoucherForm() {
         autoCapitalize="characters"
         {...form.bind("code")}
       />
-      <ProblemNotice error={action.error} />
+      <ProblemNotice error={redeem.error} />
       {data && (
         <SuccessAlert>
           {say("voucher.redeemed", { amount: money(data.amount), balance: money(data.balance) })}

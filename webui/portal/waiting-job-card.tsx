@@ -401,7 +401,7 @@ function OtherPrinterChoice({ job, wanted, place, choose }: OtherPrinterChoicePr
 function PrintingStatus({ job }: { readonly job: MyJobView }) {
   const { say, printerName } = useWords();
   // Report the outcome in a toast, because the job disappears from the list when it ends.
-  const action = useApiAction(
+  const stop = useApiAction(
     "POST /api/v1/me/jobs/{job}/stop",
     { params: { job: job.id } },
     { toast: ({ sentence = "" }) => sentence },
@@ -416,8 +416,8 @@ function PrintingStatus({ job }: { readonly job: MyJobView }) {
       </StatusBadge>
       {isStopped && job.sentence !== undefined && <Text size="sm">{job.sentence}</Text>}
       {isStopped && job.order === undefined && <FinishElsewhereButton job={job} />}
-      <ProblemNotice error={action.error} />
-      <ActionButton action={action} leftSection={<IconPlayerStop size={18} aria-hidden />}>
+      <ProblemNotice error={stop.error} />
+      <ActionButton action={stop} leftSection={<IconPlayerStop size={18} aria-hidden />}>
         {say("job.stop")}
       </ActionButton>
     </Stack>

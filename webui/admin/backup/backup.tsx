@@ -39,8 +39,8 @@ function BackupForm() {
   const { data: about } = useQuery(aboutQuery);
   const form = useFields({ passphrase: "" });
   const { passphrase } = form.values;
-  const action = useAction(() => downloadBackup(about?.name ?? "quoin", passphrase));
-  const { data: backup } = action;
+  const download = useAction(() => downloadBackup(about?.name ?? "quoin", passphrase));
+  const { data: backup } = download;
   return (
     <Section title={say("backup.take")}>
       <TitledList title={say("backup.holds")}>
@@ -58,7 +58,7 @@ function BackupForm() {
         {say("backup.keep.why")}
       </Alert>
       <Form
-        action={action}
+        action={download}
         isReady={about !== undefined && passphrase.trim().length >= minPassphraseLength}
         gap="xs"
         mih={72}
@@ -75,8 +75,8 @@ function BackupForm() {
           </SubmitButton>
         </Group>
         <div role="status">
-          {action.isPending && say("backup.making")}
-          {!action.isPending && backup && (
+          {download.isPending && say("backup.making")}
+          {!download.isPending && backup && (
             <Text span>
               <IconCircleCheck
                 size={18}
@@ -89,7 +89,7 @@ function BackupForm() {
           )}
         </div>
       </Form>
-      <ProblemNotice error={action.error} />
+      <ProblemNotice error={download.error} />
     </Section>
   );
 }

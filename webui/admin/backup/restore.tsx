@@ -63,7 +63,7 @@ function BackupUploadForm() {
   const { file, passphrase } = form.values;
   const [percent, setPercent] = useState(0);
   const [request, setRequest] = useState<XMLHttpRequest>();
-  const action = useAction(async (chosen: File) => {
+  const sendBackup = useAction(async (chosen: File) => {
     const xhr = new XMLHttpRequest();
     setPercent(0);
     setRequest(xhr);
@@ -71,7 +71,12 @@ function BackupUploadForm() {
     await sendFile(xhr, apiUrl("POST /api/v1/restore"), chosen, setPercent, passphraseHeader);
   });
   return (
-    <Form action={action} isReady={file !== null} onSubmit={() => file && action.mutate(file)} gap="sm">
+    <Form
+      action={sendBackup}
+      isReady={file !== null}
+      onSubmit={() => file && sendBackup.mutate(file)}
+      gap="sm"
+    >
       <Text>{say("backup.restore.what")}</Text>
       <FileInput
         clearable
@@ -82,16 +87,16 @@ function BackupUploadForm() {
         clearButtonProps={{ "aria-label": say("page.close") }}
         styles={{ placeholder: { color: "var(--mantine-color-dimmed)" } }}
         {...form.getInputProps("file")}
-        disabled={action.isPending}
+        disabled={sendBackup.isPending}
       />
       <PasswordField
         label={say("restore.passphrase")}
         description={say("restore.passphrase.hint")}
         {...form.bind("passphrase")}
         autoComplete="off"
-        disabled={action.isPending}
+        disabled={sendBackup.isPending}
       />
-      {action.isPending && (
+      {sendBackup.isPending && (
         <div role="status">
           <Progress value={percent} aria-label={say("restore.file")} mb={4} />
           <Text size="sm">
@@ -99,16 +104,16 @@ function BackupUploadForm() {
           </Text>
         </div>
       )}
-      {!action.isPending && action.error instanceof UnreachableError ? (
+      {!sendBackup.isPending && sendBackup.error instanceof UnreachableError ? (
         <Alert color="red" icon={<IconAlertTriangle aria-hidden />} role="alert">
           {say("restore.cut")}
         </Alert>
       ) : (
-        <ProblemNotice error={action.error} />
+        <ProblemNotice error={sendBackup.error} />
       )}
       <Group>
         <SubmitButton variant="default">{say("restore.bring")}</SubmitButton>
-        {action.isPending && percent < 100 && (
+        {sendBackup.isPending && percent < 100 && (
           <Button variant="default" onClick={() => request?.abort()}>
             {say("portal.send.cancel")}
           </Button>

@@ -2,9 +2,10 @@
 // is required and how long the action takes. The form is shown as a panel with its own URL, even on phones.
 import { Button, Group, List, Text } from "@mantine/core";
 import { IconClock, IconListCheck, IconRoute } from "@tabler/icons-react";
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
+import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
 import type { Action } from "../../shared/actions.ts";
-import { Form, FormFoot } from "../../shared/form.tsx";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 interface Props {
@@ -17,8 +18,8 @@ interface Props {
   readonly doing: Action;
   /** False while a required field is still to be filled in, which disables the button. */
   readonly ready?: boolean;
-  /** The action cannot be undone. */
-  readonly final?: boolean;
+  /** The action cannot be undone, so the administrator confirms it by typing this box's name. */
+  readonly confirmedBy?: ClusterBoxView;
   readonly children?: ReactNode;
 }
 
@@ -30,17 +31,27 @@ export function BoxActionForm({
   back,
   doing,
   ready = true,
-  final = false,
+  confirmedBy,
   children,
 }: Props) {
   const { say } = useWords();
+  const [typed, setTyped] = useState("");
+  const isConfirmed = !confirmedBy || matchesBoxName(typed, confirmedBy);
   return (
-    <Form action={doing} isReady={ready}>
+    <Form action={doing} isReady={ready && isConfirmed}>
       <Part Icon={IconRoute} title={say("boxes.what")} lines={what} />
       <Part Icon={IconListCheck} title={say("boxes.needs")} lines={needs} />
       <Part Icon={IconClock} title={say("boxes.takes")} lines={[takes]} />
       {children}
-      <FormFoot label={act} {...(final ? { variant: "default", c: "var(--quoin-danger)" } : {})}>
+      {confirmedBy && (
+        <TextField
+          label={say("boxes.remove.typed", { name: confirmedBy.name })}
+          value={typed}
+          change={setTyped}
+          isVerbatim
+        />
+      )}
+      <FormFoot label={act} {...(confirmedBy ? { variant: "default", c: "var(--quoin-danger)" } : {})}>
         <Button variant="subtle" color="gray" onClick={back} disabled={doing.isPending}>
           {say("boxes.back")}
         </Button>
@@ -48,6 +59,10 @@ export function BoxActionForm({
     </Form>
   );
 }
+
+/** Says whether a typed text is the name of a box, ignoring case and outer blanks. */
+const matchesBoxName = (typed: string, { name }: ClusterBoxView): boolean =>
+  typed.trim().toLowerCase() === name.trim().toLowerCase();
 
 function Part({
   Icon,

@@ -14,7 +14,7 @@ export function FreeCreditForm({ box, back }: BoxActionProps & { readonly box: C
   const form = useFields({ reason: "" });
   const { reason } = form.values;
   const { id, name } = box;
-  const mutation = useApiAction(
+  const free = useApiAction(
     "DELETE /api/v1/cluster/boxes/{box}/holdings",
     { params: { box: id }, query: { reason: reason.trim() } },
     { onSuccess: back, toast: ({ freed }) => say("boxes.free.done", { name, amount: money(freed) }) },
@@ -31,7 +31,7 @@ export function FreeCreditForm({ box, back }: BoxActionProps & { readonly box: C
       takes={say("boxes.free.takes")}
       act={say("boxes.free")}
       back={back}
-      doing={mutation}
+      doing={free}
       ready={reason.trim() !== ""}
     >
       <TextField label={say("boxes.remove.reason")} {...form.bind("reason")} />

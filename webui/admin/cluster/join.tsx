@@ -16,7 +16,7 @@ export function JoinClusterForm({ back, restarts, returns }: BoxActionProps & { 
   const { say } = useWords();
   const form = useFields({ text: "" });
   const { text } = form.values;
-  const mutation = useApiAction(
+  const join = useApiAction(
     "POST /api/v1/cluster/membership",
     () => ({ body: { token: extractToken(text) } }),
     ({ startedAt }) => restarts({ act: "join", since: startedAt }),
@@ -35,7 +35,7 @@ export function JoinClusterForm({ back, restarts, returns }: BoxActionProps & { 
       takes={say("boxes.join.takes")}
       act={say("boxes.join.act")}
       back={back}
-      doing={mutation}
+      doing={join}
       ready={text.trim() !== ""}
     >
       <TextareaField

@@ -8,7 +8,7 @@ import type { BoxActionProps } from "./action-props.ts";
 export function PassOverForm({ box, back }: BoxActionProps & { readonly box: ClusterBoxView }) {
   const { say } = useWords();
   const { id, name } = box;
-  const mutation = useApiAction(
+  const passOver = useApiAction(
     "POST /api/v1/cluster/boxes/{box}/passed-over",
     { params: { box: id } },
     { onSuccess: back, toast: () => say("boxes.pass-over.done", { name }) },
@@ -20,7 +20,7 @@ export function PassOverForm({ box, back }: BoxActionProps & { readonly box: Clu
       takes={say("boxes.pass-over.takes")}
       act={say("boxes.pass-over")}
       back={back}
-      doing={mutation}
+      doing={passOver}
     />
   );
 }

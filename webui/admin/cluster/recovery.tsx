@@ -9,7 +9,6 @@ import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
 import { BoxActionForm } from "./action-form.tsx";
 import type { BoxActionProps } from "./action-props.ts";
-import { BoxNameConfirmation, matchesBoxName } from "./found-and-leave.tsx";
 import type { BoxAction, BoxSelection } from "./selection.ts";
 
 type OwnBoxActionProps = BoxActionProps & { readonly box: ClusterBoxView };
@@ -55,10 +54,10 @@ export function RecoverySection({
 /** Form that permanently makes this box the cluster's only voting member. */
 export function TakeoverForm({ box, back, restarts }: OwnBoxActionProps) {
   const { say } = useWords();
-  const form = useFields({ typed: "" });
-  const { typed } = form.values;
-  const mutation = useApiAction("POST /api/v1/cluster/takeover", { body: { name: typed } }, ({ startedAt }) =>
-    restarts({ act: "recover", since: startedAt }),
+  const takeOver = useApiAction(
+    "POST /api/v1/cluster/takeover",
+    { body: { name: box.name } },
+    ({ startedAt }) => restarts({ act: "recover", since: startedAt }),
   );
   return (
     <BoxActionForm
@@ -67,12 +66,9 @@ export function TakeoverForm({ box, back, restarts }: OwnBoxActionProps) {
       takes={say("boxes.remove.takes")}
       act={say("boxes.recover.act")}
       back={back}
-      doing={mutation}
-      ready={matchesBoxName(typed, box)}
-      final
-    >
-      <BoxNameConfirmation box={box} typed={typed} type={form.set("typed")} />
-    </BoxActionForm>
+      doing={takeOver}
+      confirmedBy={box}
+    />
   );
 }
 
@@ -82,9 +78,9 @@ export function TakeoverForm({ box, back, restarts }: OwnBoxActionProps) {
  */
 export function ResumeForm({ box, back }: OwnBoxActionProps) {
   const { say } = useWords();
-  const form = useFields({ reason: "", typed: "" });
-  const { reason, typed } = form.values;
-  const mutation = useApiAction(
+  const form = useFields({ reason: "" });
+  const { reason } = form.values;
+  const resume = useApiAction(
     "POST /api/v1/cluster/resumption",
     { body: { reason: reason.trim() } },
     { onSuccess: back, toast: () => say("boxes.resume.done", { name: box.name }) },
@@ -96,12 +92,11 @@ export function ResumeForm({ box, back }: OwnBoxActionProps) {
       takes={say("boxes.remove.takes")}
       act={say("boxes.resume.act")}
       back={back}
-      doing={mutation}
-      ready={reason.trim() !== "" && matchesBoxName(typed, box)}
-      final
+      doing={resume}
+      ready={reason.trim() !== ""}
+      confirmedBy={box}
     >
       <TextField label={say("boxes.remove.reason")} {...form.bind("reason")} />
-      <BoxNameConfirmation box={box} typed={typed} type={form.set("typed")} />
     </BoxActionForm>
   );
 }
@@ -109,9 +104,7 @@ export function ResumeForm({ box, back }: OwnBoxActionProps) {
 /** Form that wipes this box and leaves the cluster without being able to tell the other boxes. */
 export function ForgetClusterForm({ box, back, restarts }: OwnBoxActionProps) {
   const { say } = useWords();
-  const form = useFields({ typed: "" });
-  const { typed } = form.values;
-  const mutation = useApiAction(
+  const forget = useApiAction(
     "DELETE /api/v1/cluster/membership",
     { query: { forget: true } },
     ({ startedAt }) => restarts({ act: "leave", since: startedAt }),
@@ -124,11 +117,8 @@ export function ForgetClusterForm({ box, back, restarts }: OwnBoxActionProps) {
       takes={say("boxes.leave.takes")}
       act={say("boxes.forget")}
       back={back}
-      doing={mutation}
-      ready={matchesBoxName(typed, box)}
-      final
-    >
-      <BoxNameConfirmation box={box} typed={typed} type={form.set("typed")} />
-    </BoxActionForm>
+      doing={forget}
+      confirmedBy={box}
+    />
   );
 }

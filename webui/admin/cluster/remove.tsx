@@ -6,7 +6,6 @@ import { TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { BoxActionForm } from "./action-form.tsx";
 import type { BoxActionProps } from "./action-props.ts";
-import { BoxNameConfirmation, matchesBoxName } from "./found-and-leave.tsx";
 import { heldCreditOf } from "./status.ts";
 
 export function RemoveBoxForm({
@@ -15,10 +14,10 @@ export function RemoveBoxForm({
   done,
 }: BoxActionProps & { readonly box: ClusterBoxView; readonly done: () => void }) {
   const { say, money } = useWords();
-  const form = useFields({ reason: "", typed: "" });
-  const { reason, typed } = form.values;
+  const form = useFields({ reason: "" });
+  const { reason } = form.values;
   const { id, name } = box;
-  const mutation = useApiAction(
+  const remove = useApiAction(
     "DELETE /api/v1/cluster/boxes/{box}",
     { params: { box: id }, query: { reason: reason.trim() } },
     { onSuccess: done, toast: () => say("boxes.remove.done", { name }) },
@@ -34,12 +33,11 @@ export function RemoveBoxForm({
       takes={say("boxes.remove.takes")}
       act={say("boxes.remove")}
       back={back}
-      doing={mutation}
-      ready={reason.trim() !== "" && matchesBoxName(typed, box)}
-      final
+      doing={remove}
+      ready={reason.trim() !== ""}
+      confirmedBy={box}
     >
       <TextField label={say("boxes.remove.reason")} {...form.bind("reason")} />
-      <BoxNameConfirmation box={box} typed={typed} type={form.set("typed")} />
     </BoxActionForm>
   );
 }

@@ -23,7 +23,7 @@ export function RoleChangeForm({
   const { name, here } = box;
   const act = promotes ? "promote" : "demote";
   const params = { box: box.id };
-  const mutation = useAction(
+  const changeRole = useAction(
     () =>
       promotes
         ? callApi("POST /api/v1/cluster/boxes/{box}/vote", { params })
@@ -50,7 +50,7 @@ export function RoleChangeForm({
       takes={say(`boxes.${act}.takes`, { name })}
       act={say(`boxes.${act}.of`, { name })}
       back={back}
-      doing={mutation}
+      doing={changeRole}
     />
   );
 }

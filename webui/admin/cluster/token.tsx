@@ -32,7 +32,7 @@ interface NewToken {
 export function JoinTokenForm({ replaces, cluster, back, show }: Props) {
   const { say, money } = useWords();
   const [newToken, setNewToken] = useState<NewToken>();
-  const mutation = useApiAction(
+  const createToken = useApiAction(
     "POST /api/v1/cluster/tokens",
     { body: replaces ? { replaces: replaces.id } : {} },
     (token) => setNewToken({ ...token, before: new Set(cluster.boxes.map(({ id }) => id)) }),
@@ -42,7 +42,7 @@ export function JoinTokenForm({ replaces, cluster, back, show }: Props) {
     return joinedBox ? (
       <JoinedNotice box={joinedBox} show={show} />
     ) : (
-      <TokenDisplay made={newToken} again={mutation} />
+      <TokenDisplay made={newToken} again={createToken} />
     );
   }
   const name = replaces?.name ?? "";
@@ -60,7 +60,7 @@ export function JoinTokenForm({ replaces, cluster, back, show }: Props) {
       takes={say("boxes.token.takes")}
       act={say("boxes.token.act")}
       back={back}
-      doing={mutation}
+      doing={createToken}
     />
   );
 }

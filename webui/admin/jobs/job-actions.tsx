@@ -5,7 +5,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import type { BulkResultView } from "../../../daemon/http/schemas/bulk-actions.ts";
-import { useApiAction } from "../../shared/actions.ts";
+import { type Action, useApiAction } from "../../shared/actions.ts";
 import { type Body, callApi, newIdempotencyKey, Problem } from "../../shared/api.ts";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
@@ -179,12 +179,7 @@ function buildReassignmentUndo(
 }
 
 interface JobActControls {
-  readonly act: {
-    mutate: (action: NamedJobAct) => void;
-    readonly error: Error | null;
-    readonly isPending: boolean;
-    readonly data?: BulkResultView | undefined;
-  };
+  readonly act: Action<NamedJobAct, BulkResultView>;
 }
 
 function BulkReleaseForm({ chosen, act }: JobActControls & Pick<Props, "chosen">) {

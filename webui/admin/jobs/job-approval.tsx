@@ -14,21 +14,21 @@ const approve = ({ id }: JobView) => callApi("PUT /api/v1/jobs/{job}/approval", 
 /** Button that approves one job's charge. Renders nothing if the job needs no review. */
 export function ApproveChargeButton({ job }: { readonly job: JobView }) {
   const { say } = useWords();
-  const action = useAction(() => approve(job));
+  const approval = useAction(() => approve(job));
   // Show the success message at once, without waiting for the job to update. The job is read from the ledger,
   // which may lag a moment behind.
-  if (action.isSuccess) return <Text role="status">{say("admin.review.approved")}</Text>;
+  if (approval.isSuccess) return <Text role="status">{say("admin.review.approved")}</Text>;
   if (job.review === undefined) return null;
   return (
     <>
       <ActionButton
-        action={action}
+        action={approval}
         leftSection={<IconCheck size={18} aria-hidden />}
         style={{ alignSelf: "flex-start" }}
       >
         {say("admin.review.approve")}
       </ActionButton>
-      <ProblemNotice error={action.error} />
+      <ProblemNotice error={approval.error} />
     </>
   );
 }
@@ -45,13 +45,13 @@ export function ApproveChargesButton({
   readonly done: () => void;
 }) {
   const { say } = useWords();
-  const action = useAction(async () => {
+  const approval = useAction(async () => {
     for (const job of chosen) await approve(job);
   }, done);
   return (
     <>
       <ActionButton
-        action={action}
+        action={approval}
         leftSection={<IconCheck size={18} aria-hidden />}
         disabled={chosen.length === 0}
       >
@@ -59,7 +59,7 @@ export function ApproveChargesButton({
           ? say("admin.review.approve")
           : say("admin.review.approve.several", { n: chosen.length })}
       </ActionButton>
-      <ProblemNotice error={action.error} />
+      <ProblemNotice error={approval.error} />
     </>
   );
 }

@@ -27,7 +27,7 @@ export function AssignJobForm({ job }: { readonly job: JobView }) {
       params: { job: job.id },
       body: { login: to, reason: assignmentReason },
     });
-  const action = useAction(
+  const give = useAction(
     (to: string) => assign(to, reason),
     (assignedJob, to) => {
       const { login: previousOwner } = job;
@@ -44,7 +44,7 @@ export function AssignJobForm({ job }: { readonly job: JobView }) {
   );
   const ready = login !== undefined && login !== job.login && reason.trim() !== "";
   return (
-    <Form action={action} isReady={ready} onSubmit={() => ready && action.mutate(login)} gap="xs">
+    <Form action={give} isReady={ready} onSubmit={() => ready && give.mutate(login)} gap="xs">
       <PersonSelect label={say("admin.job.assign.to")} chosen={login} choose={form.set("login")} />
       {login !== undefined && <NewOwnerCredit login={login} price={job.price} />}
       <TextField

@@ -252,7 +252,7 @@ function PrinterPrices({ places }: { readonly places: readonly JobPlace[] }) {
 /** Button that stops a job at its printer, whichever box drives that printer. */
 function StopJobButton({ job }: { readonly job: JobView }) {
   const { say } = useWords();
-  const action = useApiAction(
+  const stop = useApiAction(
     "POST /api/v1/jobs/{job}/stop",
     { params: { job: job.id } },
     { toast: ({ sentence = "" }) => sentence },
@@ -260,8 +260,8 @@ function StopJobButton({ job }: { readonly job: JobView }) {
   return (
     <Stack gap="xs" align="flex-start">
       <Hint>{say("job.stop.hint")}</Hint>
-      <ProblemNotice error={action.error} />
-      <ActionButton action={action} leftSection={<IconPlayerStop size={18} aria-hidden />}>
+      <ProblemNotice error={stop.error} />
+      <ActionButton action={stop} leftSection={<IconPlayerStop size={18} aria-hidden />}>
         {say("job.stop")}
       </ActionButton>
     </Stack>

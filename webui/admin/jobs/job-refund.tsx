@@ -112,12 +112,7 @@ function RefundForm({
       <Text role="status">{`${say("admin.job.given-back")}: ${formatRefund(words, data.givenBack, data.pages)}`}</Text>
     );
   return (
-    <Form
-      action={save}
-      isReady={ready}
-      onSubmit={() => ready && save.mutate({ ...size.body, reason })}
-      gap="xs"
-    >
+    <Form action={save} isReady={ready} onSubmit={() => save.mutate({ ...size.body, reason })} gap="xs">
       <Divider mb="xs" />
       {whole.pages > 0 && (
         <NumberInput

@@ -16,7 +16,7 @@ export function CertificateUploadForm() {
   const form = useFields({ files: [] as File[], passphrase: "" });
   const { files, passphrase } = form.values;
   const isTooLarge = files.reduce((sum, { size }) => sum + size, 0) > maxBytes;
-  const action = useAction(
+  const upload = useAction(
     async () =>
       callApi("PUT /api/v1/certificate", {
         body: { files: await Promise.all(files.map(readAsBase64)), passphrase },
@@ -27,7 +27,7 @@ export function CertificateUploadForm() {
     },
   );
   return (
-    <Form action={action} isReady={files.length > 0 && !isTooLarge}>
+    <Form action={upload} isReady={files.length > 0 && !isTooLarge}>
       <Text>{say("admin.certificate.bring.what")}</Text>
       <FileInput
         multiple
@@ -46,8 +46,8 @@ export function CertificateUploadForm() {
         {...form.bind("passphrase")}
         autoComplete="off"
       />
-      <ProblemNotice error={action.error} />
-      {action.isSuccess && files.length === 0 && (
+      <ProblemNotice error={upload.error} />
+      {upload.isSuccess && files.length === 0 && (
         <SuccessAlert>{say("admin.certificate.bring.done")}</SuccessAlert>
       )}
       <Group>

@@ -99,7 +99,7 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
   const fixed = { address, prefix, ...(gateway.trim() === "" ? {} : { gateway }) };
   const hostCheck = useHostCheck(isFixed && address !== currentAddress ? address : "");
   const link = { ...(isFixed && { fixed }), ...(vlan !== undefined && { vlan }) };
-  const action = useAction(async () => {
+  const apply = useAction(async () => {
     // Set the proxy first, while the box is still reachable at its old address.
     if (proxy.trim() !== (network.proxy ?? "")) await saveProxy(proxy.trim());
     const applied = await callApi("PUT /api/v1/network", {
@@ -107,10 +107,10 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
     });
     return { ...applied, isFixed };
   });
-  const { data } = action;
+  const { data } = apply;
   return (
-    <Form action={action} onSubmit={() => hostCheck.submit(() => action.mutate())}>
-      {unconfirmed !== undefined && !data && !action.isPending && <UnconfirmedNotice token={unconfirmed} />}
+    <Form action={apply} onSubmit={() => hostCheck.submit(() => apply.mutate())}>
+      {unconfirmed !== undefined && !data && !apply.isPending && <UnconfirmedNotice token={unconfirmed} />}
       <SegmentedControl
         aria-label={say("network.how")}
         value={isFixed ? "fixed" : "automatic"}
@@ -128,10 +128,10 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
       />
       <ServerFields form={form} />
       {hostCheck.notice}
-      <ProblemNotice error={action.error} />
+      <ProblemNotice error={apply.error} />
       {data && <AppliedNotice page={data.confirm?.page} isFixed={data.isFixed} />}
       <Group>
-        <SubmitButton variant="default" loading={action.isPending || hostCheck.isChecking}>
+        <SubmitButton variant="default" loading={apply.isPending || hostCheck.isChecking}>
           {say(hostCheck.isWarning ? "admin.certificate.outside.save" : "network.apply")}
         </SubmitButton>
       </Group>

@@ -25,7 +25,7 @@ export function MailTrial({ server, onSent }: Props) {
   const { say } = useWords();
   const form = useFields({ to: "" });
   const { to } = form.values;
-  const action = useAction(async () => {
+  const send = useAction(async () => {
     await callApi("POST /api/v1/mail/trial", { body: { to: to.trim(), server } });
     await onSent?.(to.trim());
     return to.trim();
@@ -39,7 +39,7 @@ export function MailTrial({ server, onSent }: Props) {
   if (server !== 1 && !mail?.servers.some(({ number }) => number === server)) return null;
   return (
     <Stack gap="sm">
-      <Form action={action} isReady={to.includes("@")}>
+      <Form action={send} isReady={to.includes("@")}>
         <Group align="flex-end" gap="xs">
           <TextField
             flex="0 1 320px"
@@ -53,14 +53,14 @@ export function MailTrial({ server, onSent }: Props) {
           </SubmitButton>
         </Group>
       </Form>
-      <ProblemNotice error={action.error} />
-      {problem !== undefined && !action.error && (
+      <ProblemNotice error={send.error} />
+      {problem !== undefined && !send.error && (
         <Text role="status" style={{ overflowWrap: "anywhere" }}>
           {problem}
         </Text>
       )}
-      {action.data !== undefined && !action.error && (
-        <Text role="status">{say("mail.trial.done", { to: action.data })}</Text>
+      {send.data !== undefined && !send.error && (
+        <Text role="status">{say("mail.trial.done", { to: send.data })}</Text>
       )}
       {failed.length > 0 && (
         <>

@@ -68,8 +68,8 @@ function QueueSelection({ preview: { queues, lpdPort } }: { readonly preview: Pr
   const trustedComputers = server.split(/[\s,;]+/).filter((address) => address !== "");
   const areAddressesValid = trustedComputers.every(isIpAddress);
   const selectedQueues = queues.filter(({ name, uri }) => uri !== undefined && selected.has(name));
-  const action = useAction(() => importQueues(selectedQueues, { mode, trustedComputers }));
-  const { data: scripts } = action;
+  const addQueues = useAction(() => importQueues(selectedQueues, { mode, trustedComputers }));
+  const { data: scripts } = addQueues;
   return (
     <>
       <DataTable
@@ -105,14 +105,14 @@ function QueueSelection({ preview: { queues, lpdPort } }: { readonly preview: Pr
           data={queueModes.map((value) => ({ value, label: say(`mode.${value}`) }))}
         />
         <ActionButton
-          action={action}
+          action={addQueues}
           variant="filled"
           disabled={selectedQueues.length === 0 || lpdPort === undefined || !areAddressesValid}
         >
           {say("print-servers.windows.go", { n: selectedQueues.length })}
         </ActionButton>
       </Group>
-      <ProblemNotice error={action.error} />
+      <ProblemNotice error={addQueues.error} />
       {scripts && <ScriptDownloads {...scripts} />}
     </>
   );

@@ -111,7 +111,7 @@ function AddressLookup({ found }: { readonly found: (printers: readonly FoundPri
   const { say } = useWords();
   const form = useFields({ address: "" });
   const { address } = form.values;
-  const action = useApiAction(
+  const probe = useApiAction(
     "POST /api/v1/discovery/printers",
     { body: { address } },
     { onSuccess: ({ printers }) => found(printers), refetch: false },
@@ -127,17 +127,17 @@ function AddressLookup({ found }: { readonly found: (printers: readonly FoundPri
           onKeyDown={(event) => {
             if (event.key !== "Enter" || address.trim() === "") return;
             event.preventDefault();
-            action.mutate();
+            probe.mutate();
           }}
           maxLength={maxLengthOf("POST /api/v1/discovery/printers", "address")}
           isVerbatim
         />
-        <ActionButton action={action} disabled={address.trim() === ""}>
+        <ActionButton action={probe} disabled={address.trim() === ""}>
           {say("discovery.ask")}
         </ActionButton>
       </Group>
-      {action.data?.sentence && <Text role="status">{action.data.sentence}</Text>}
-      <ProblemNotice error={action.error} />
+      {probe.data?.sentence && <Text role="status">{probe.data.sentence}</Text>}
+      <ProblemNotice error={probe.error} />
     </>
   );
 }

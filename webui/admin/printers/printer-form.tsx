@@ -71,7 +71,7 @@ export function PrinterForm({ done }: { readonly done: (name: string) => void })
   });
   const { naming, uri, price, comment, usage, site = defaultSite, snmp, accounting, version } = form.values;
   const queueChoice = useQueueToJoin(form.values.queue, form.set("queue"));
-  const action = useAction(
+  const add = useAction(
     async () => {
       const response = await callApi("PUT /api/v1/printers/{printer}", {
         params: { printer: naming.name },
@@ -96,7 +96,7 @@ export function PrinterForm({ done }: { readonly done: (name: string) => void })
     },
   );
   return (
-    <Form action={action}>
+    <Form action={add}>
       <PrinterSearch
         chosen={uri}
         choose={(found) =>
@@ -123,12 +123,12 @@ export function PrinterForm({ done }: { readonly done: (name: string) => void })
         <PrinterAccounting saved={undefined} fields={accounting} change={form.set("accounting")} />
         <PrinterSnmp known={undefined} typed={snmp} type={form.set("snmp")} />
       </AdvancedSection>
-      {action.error instanceof Problem && action.error.code === "changed-meanwhile" ? (
+      {add.error instanceof Problem && add.error.code === "changed-meanwhile" ? (
         <ErrorAlert role="alert">{say("printer.name-taken")}</ErrorAlert>
       ) : (
-        <ProblemNotice error={action.error} />
+        <ProblemNotice error={add.error} />
       )}
-      {action.data && <PrinterContactNotice {...action.data} />}
+      {add.data && <PrinterContactNotice {...add.data} />}
       <Group>
         <SubmitButton>{say("admin.printers.add")}</SubmitButton>
       </Group>

@@ -93,7 +93,7 @@ export function DriverFields({ value: { kind, driver }, change, printers }: Prop
             label={say("admin.queue.driver.language")}
             data={Object.entries(languageNames).map(([language, label]) => ({ value: language, label }))}
             value={driver.language}
-            change={(language) => edit({ language: language })}
+            change={(language) => edit({ language })}
           />
           <MultiSelect
             label={say("admin.queue.driver.printers")}
@@ -116,12 +116,10 @@ export function DriverFields({ value: { kind, driver }, change, printers }: Prop
  */
 export function Overruns() {
   const { say, printerName } = useWords();
-  const { data, refetch } = useApi("GET /api/v1/overruns");
-  const { mutate, error } = useApiAction(
-    "DELETE /api/v1/overruns/{job}",
-    (job: string) => ({ params: { job } }),
-    () => void refetch(),
-  );
+  const { data } = useApi("GET /api/v1/overruns");
+  const { mutate, error } = useApiAction("DELETE /api/v1/overruns/{job}", (job: string) => ({
+    params: { job },
+  }));
   if (!data?.overruns.length) return null;
   return (
     <Alert

@@ -8,7 +8,7 @@ import { callApi } from "../../shared/api.ts";
 import { SwitchField } from "../../shared/choices.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { useFields } from "../../shared/fields.ts";
-import { FormFoot } from "../../shared/form.tsx";
+import { type Bound, FormFoot } from "../../shared/form.tsx";
 import { maxItemsOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { SelectField } from "../../shared/select-field.tsx";
@@ -77,19 +77,14 @@ export const putQueue = (
  * Switch that makes this the default queue, which receives the jobs that name no queue. The switch cannot be
  * turned off; the administrator makes another queue the default instead.
  */
-function DefaultQueueSwitch(props: {
-  readonly checked: boolean;
-  readonly change: (checked: boolean) => void;
-  readonly isAlready: boolean;
-}) {
+function DefaultQueueSwitch({ isAlready, ...props }: Bound<boolean> & { readonly isAlready: boolean }) {
   const { say } = useWords();
   return (
     <SwitchField
       label={say("admin.queue.default.make")}
       description={say("admin.queue.default.hint")}
-      value={props.checked}
-      disabled={props.isAlready}
-      change={props.change}
+      disabled={isAlready}
+      {...props}
     />
   );
 }
@@ -160,7 +155,7 @@ export function QueueForm({ queue, first = false, done }: Props) {
       <ModeField
         mode={mode}
         change={form.set("mode")}
-        atCard={<ReleaseModeSelect release={release} change={form.set("release")} />}
+        atCard={<ReleaseModeSelect {...form.bind("release")} />}
       />
       <PrintersSelect
         hint={say(mode === "pull" ? "admin.queue.printers.hint" : "admin.queue.printers.pool")}
@@ -176,21 +171,10 @@ export function QueueForm({ queue, first = false, done }: Props) {
       />
       <QueueDefaults printers={printers} defaults={defaults} onChange={form.set("defaults")} />
       <AdvancedSection>
-        <DefaultQueueSwitch
-          checked={isDefault}
-          change={form.set("isDefault")}
-          isAlready={queue?.default ?? false}
-        />
+        <DefaultQueueSwitch {...form.bind("isDefault")} isAlready={queue?.default ?? false} />
         <DriverFields {...form.bind("driverChoice")} printers={printers} />
       </AdvancedSection>
-      {queue && (
-        <QueueStateSwitches
-          closed={closed}
-          setClosed={form.set("closed")}
-          paused={paused}
-          setPaused={form.set("paused")}
-        />
-      )}
+      {queue && <QueueStateSwitches closed={form.bind("closed")} paused={form.bind("paused")} />}
       <FormFoot label={say(queue ? "page.save" : "admin.queues.add")} row={{ justify: "space-between" }}>
         {queue && <RemoveQueueButton queue={queue} done={done} />}
       </FormFoot>
@@ -226,23 +210,20 @@ function compareQueues(
   ];
 }
 
-interface QueueStateProps {
-  readonly closed: boolean;
-  readonly setClosed: (closed: boolean) => void;
-  readonly paused: boolean;
-  readonly setPaused: (paused: boolean) => void;
-}
-
-function QueueStateSwitches({ closed, setClosed, paused, setPaused }: QueueStateProps) {
+function QueueStateSwitches({ closed, paused }: Readonly<Record<"closed" | "paused", Bound<boolean>>>) {
   const { say } = useWords();
   return (
     <>
-      <SwitchField label={say("admin.queue.takes")} value={!closed} change={(isOn) => setClosed(!isOn)} />
+      <SwitchField
+        label={say("admin.queue.takes")}
+        value={!closed.value}
+        change={(isOn) => closed.change(!isOn)}
+      />
       <SwitchField
         label={say("admin.queue.prints")}
         description={say("admin.queue.prints.hint")}
-        value={!paused}
-        change={(isOn) => setPaused(!isOn)}
+        value={!paused.value}
+        change={(isOn) => paused.change(!isOn)}
       />
     </>
   );
@@ -286,23 +267,16 @@ function ModeField({ mode, change, atCard }: ModeFieldProps) {
  * Chooses whether a user's waiting jobs print automatically when the user presents a card, or must be
  * released by hand. It applies to users who have no preference of their own.
  */
-function ReleaseModeSelect({
-  release,
-  change,
-}: {
-  readonly release: QueueView["release"];
-  readonly change: (release: QueueView["release"]) => void;
-}) {
+function ReleaseModeSelect(props: Bound<QueueView["release"]>) {
   const { say } = useWords();
   return (
     <SelectField
       label={say("queue.release")}
-      value={release}
+      {...props}
       data={(["manual", "automatic"] as const).map((value) => ({
         value,
         label: say(`queue.release.${value}`),
       }))}
-      change={(value) => change(value === "automatic" ? "automatic" : "manual")}
     />
   );
 }

@@ -100,9 +100,9 @@ function ZoneCheck() {
   const { say } = useWords();
   const form = useFields({ domain: "" });
   const { domain } = form.values;
-  const action = useApiAction("POST /api/v1/queues/zone/check", { body: { domain } }, { refetch: false });
+  const check = useApiAction("POST /api/v1/queues/zone/check", { body: { domain } }, { refetch: false });
   return (
-    <Form action={action} isReady={domain.trim() !== ""} gap="sm">
+    <Form action={check} isReady={domain.trim() !== ""} gap="sm">
       <Group align="flex-end">
         <TextField
           flex={1}
@@ -114,9 +114,9 @@ function ZoneCheck() {
         />
         <SubmitButton variant="default">{say("admin.queues.zone.check")}</SubmitButton>
       </Group>
-      <ProblemNotice error={action.error} />
+      <ProblemNotice error={check.error} />
       <Stack gap={4} role="status">
-        {action.data?.lines.map(({ ok, sentence }) => (
+        {check.data?.lines.map(({ ok, sentence }) => (
           <Group key={sentence} gap="xs" wrap="nowrap" align="flex-start">
             {ok ? (
               <IconCircleCheck size={20} color="green" aria-hidden />

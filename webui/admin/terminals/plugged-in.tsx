@@ -120,17 +120,17 @@ interface AssignDeviceButtonProps {
 function AssignDeviceButton({ device, terminal, done }: AssignDeviceButtonProps) {
   const { say } = useWords();
   const params = { terminal };
-  const action = useApiAction(
+  const attach = useApiAction(
     "POST /api/v1/terminals/{terminal}/devices",
     () => ({ params, body: toDeviceSettings(device) }),
     () => done?.(),
   );
   return (
     <>
-      <ActionButton action={action} variant={device.known ? "filled" : "default"}>
+      <ActionButton action={attach} variant={device.known ? "filled" : "default"}>
         {say("admin.plugged-in.use.at", { terminal })}
       </ActionButton>
-      <ProblemNotice error={action.error} />
+      <ProblemNotice error={attach.error} />
     </>
   );
 }

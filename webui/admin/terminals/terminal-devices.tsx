@@ -91,7 +91,7 @@ function NetworkReaderForm({ terminal }: { readonly terminal: string }) {
   const { say } = useWords();
   const form = useFields({ address: undefined as string | undefined });
   const { address } = form.values;
-  const action = useApiAction(
+  const add = useApiAction(
     "POST /api/v1/terminals/{terminal}/devices",
     (readerAddress: string) => ({ params: { terminal }, body: { address: readerAddress.trim() } }),
     () => form.setValues({ address: undefined }),
@@ -105,7 +105,7 @@ function NetworkReaderForm({ terminal }: { readonly terminal: string }) {
       </Group>
     );
   return (
-    <Form action={action} onSubmit={() => action.mutate(address)} gap="xs">
+    <Form action={add} onSubmit={() => add.mutate(address)} gap="xs">
       <TextField
         label={say("admin.reader.address")}
         description={say("admin.reader.address.hint")}
