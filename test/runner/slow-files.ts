@@ -68,8 +68,8 @@ export const slowFiles: ReadonlySet<string> = new Set([
   "test/daemon/printing/documents/inspect/annotations.test.ts",
   "test/daemon/printing/documents/inspect/golden.test.ts",
   "test/daemon/printing/documents/inspect/jpeg.test.ts",
-  "test/daemon/printing/printers/drivers/ipp-nonsense.test.ts",
   "test/daemon/printing/golden-set.test.ts",
+  "test/daemon/printing/printers/drivers/ipp-nonsense.test.ts",
   "test/daemon/runtime/sheet-limits.test.ts",
   "test/fuzz/fuzz.test.ts",
   // Mostly tests with real peers, which the rest would run again.
@@ -138,8 +138,12 @@ export const slowFiles: ReadonlySet<string> = new Set([
   "test/released/interface.test.ts",
   "test/webui/api-page.test.ts",
   "test/webui/console-addresses.test.ts",
+  "test/webui/fixes.test.ts",
+  "test/webui/help.test.ts",
+  "test/webui/setting-places.test.ts",
   // Pages and visits beside the main acts of money, printing and rights.
   "test/e2e/accounting-codes.test.ts",
+  "test/e2e/admin-acts.test.ts",
   "test/e2e/admin-conflict.test.ts",
   "test/e2e/admin-integrations.test.ts",
   "test/e2e/admin-printers.test.ts",
@@ -147,6 +151,7 @@ export const slowFiles: ReadonlySet<string> = new Set([
   "test/e2e/admin-settings.test.ts",
   "test/e2e/admin-units.test.ts",
   "test/e2e/audit.test.ts",
+  "test/e2e/budget-doors.test.ts",
   "test/e2e/erasure.test.ts",
   "test/e2e/finish-elsewhere.test.ts",
   "test/e2e/kiosk-outlook.test.ts",
@@ -160,4 +165,6 @@ export const slowFiles: ReadonlySet<string> = new Set([
   "test/e2e/senders.test.ts",
   "test/e2e/services.test.ts",
   "test/e2e/stop.test.ts",
+  "test/e2e/titles.test.ts",
+  "test/e2e/who-may-what.test.ts",
 ]);

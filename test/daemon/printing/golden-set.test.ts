@@ -118,7 +118,9 @@ const skipReasonFor = (name: string): string | false => tools[name.slice(name.la
 const inspection = createInspection({ clock: systemClock, log: quietLog });
 after(() => inspection.close());
 
-test(`${goldenSet.length} option sets for ${new Set(goldenSet.map(([name]) => name)).size} documents give the expected sides, colour, sizes and sheets`, async (t) => {
+test(`${goldenSet.length} option sets for ${new Set(goldenSet.map(([name]) => name)).size} documents give the expected sides, colour, sizes and sheets`, {
+  skip: needs("pdftoppm", "truetype/dejavu/DejaVuSansMono.ttf"),
+}, async (t) => {
   const found = new Map<string, ReturnType<typeof inspectFixture>>();
   for (const [name] of goldenSet)
     if (!skipReasonFor(name) && !found.has(name))
