@@ -163,7 +163,7 @@ describe("a replica of an embedded store", () => {
     assert.equal(cutOff.state().linked, false);
   });
 
-  test("when the cluster database is recreated, a box's replica announces one change, even if revision numbers go back", async () => {
+  test("when the cluster database is recreated, a box's replica reloads it and reports the changes, even at a lower revision", async () => {
     const directory = folder();
     const first = openReplica(directory, storeFeed(store));
     await waitUntilEqual(first, store);

@@ -20,7 +20,7 @@ import { type Census, findGrownKinds, takeCensus } from "../rig/years/store-cens
 const plan = { days: 4, people: 2 };
 const firstYear = 2030;
 
-test("nothing in the store grows from the second school year to the third", async (t) => {
+test("over three simulated school years, nothing in the database grows from the second year to the third", async (t) => {
   const running = createFastClock(1);
   let aheadMs = startOfDay(firstYear, 1, 0, plan) - running.now();
   const clock: Clock = {

@@ -48,7 +48,7 @@ test("a card number format learned from one card works for another", () => {
   });
 });
 
-test("no format is detected if the known number belongs to a different card", () => {
+test("a card reader's number format is not detected if the number typed for comparison belongs to a different card", () => {
   assert.deepEqual(
     findCardForms("04A1B2C3", (number) => number === "99887766"),
     [],

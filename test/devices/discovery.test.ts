@@ -17,7 +17,7 @@ const pad = { path: "/dev/hidraw2", vendorId: 0x046d, productId: 0xc31c };
 const fault = (code: string, detail: RegExp) => (error: unknown) =>
   error instanceof DeviceFault && error.code === code && detail.test(error.detail);
 
-test("a device is matched by driver ids, configured ids, serial number or port", () => {
+test("a plugged-in device is recognised by its driver's USB ids, configured USB ids, serial number or port", () => {
   assert.equal(chooseDevice([pad, firstReader], {}, fits), firstReader);
   assert.equal(chooseDevice([pad, firstReader], { vendorId: 0x046d }, fits), pad);
   assert.equal(chooseDevice([firstReader, secondReader], { serialNumber: "B" }, fits), secondReader);
@@ -73,7 +73,7 @@ test("a stable device path resolves to the current device and detects replugging
   assert.notEqual(await deviceIdentityOf(first), before);
 });
 
-test("unconfigured devices are suggested once with their likely type, unless they might be a configured one", async () => {
+test("plugged-in devices not yet set up are suggested once with their likely type, unless they might be a configured one", async () => {
   const named = watchDevices({ "hall/keyboard-wedge": hidSettings("keyboard-wedge", { serialNumber: "A" }) });
   named.bus.plug("/dev/hidraw0", { serialNumber: "A" });
   named.bus.plug("/dev/hidraw1", { serialNumber: "B" });

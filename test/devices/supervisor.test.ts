@@ -80,7 +80,7 @@ test("a reader replugged at another path works within three seconds, and a parti
   assert.deepEqual(reported.cards, [["hall/reader", "04A1B2C3"]]);
 });
 
-test("the supervisor does not scan for devices while all are open", async () => {
+test("the box does not scan for card readers and other devices while all configured ones are connected", async () => {
   const { bus, pass } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   await pass(1000);
@@ -89,7 +89,7 @@ test("the supervisor does not scan for devices while all are open", async () => 
   assert.equal(bus.looks, looks);
 });
 
-test("a reader's keyboard interface is opened, but of two matching readers neither until configured", async () => {
+test("only a card reader's keyboard interface is opened, and of two identical readers neither until settings tell them apart", async () => {
   const one = watchDevices({ ...reader });
   one.bus.plug("/dev/hidraw0", { keyboard: false });
   one.bus.plug("/dev/hidraw1");

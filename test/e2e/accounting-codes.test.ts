@@ -42,7 +42,7 @@ test("a Xerox gets its accounting code over IPP, and no response, ledger row or 
   assert.doesNotMatch(JSON.stringify([changed, await box.rows(), box.log()]), /Zq7/);
 });
 
-test("a Ricoh gets the payer's accounting code by PJL, and its counter file charges no print twice", async (t) => {
+test("a Ricoh gets the payer's accounting code by PJL, and importing its counters charges no print twice", async (t) => {
   const ricoh = await startPjlPrinter();
   t.after(() => ricoh.close());
   const { box } = await startHall(t, { box: configFor(ricoh.port) });

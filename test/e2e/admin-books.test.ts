@@ -73,7 +73,10 @@ test("a user's timeline uses the site's dates, even in a browser that is a day b
   assert.equal(Number(query.get("to")), Date.parse("2026-03-11T00:00+14:00"));
 });
 
-test("searching the log for the name of the default log level works", { skip, timeout }, async () => {
+test("the console's log search works when the search word is the name of the default log level", {
+  skip,
+  timeout,
+}, async () => {
   const { page } = await consoleOn("/admin/log?level=warn");
   await page.getByLabel("Mots").fill("info");
   await page.getByRole("combobox", { name: "À partir de" }).selectOption("info");

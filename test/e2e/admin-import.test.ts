@@ -128,7 +128,7 @@ test("prices are imported from another product's list, and one click undoes that
   assert.deepEqual(await prices(), []);
 });
 
-test("PaperCut's shared accounts become activities with a budget, at the page and by the command line", {
+test("PaperCut's shared accounts are imported as billing codes with a budget, in the console and from the CLI", {
   skip,
   timeout,
 }, async () => {

@@ -58,7 +58,7 @@ test("a quota, a right and a print rule set in the console apply to the next pri
   assert.equal(loads, 0, "a rule opens without reloading the page");
 });
 
-test("a student sees their remaining quota, chooses an activity and prints", {
+test("a student sees their remaining quota, chooses a billing code and prints", {
   skip,
   timeout,
 }, async (t) => {

@@ -45,7 +45,7 @@ test("the console searches a long list of rules, and removing one keeps the othe
   assert.equal(await page.getByRole("switch").count(), 24);
 });
 
-test("a change affecting many printers is collapsed until the user expands it", {
+test("in the console, a change affecting many printers is shown collapsed until the user expands it", {
   skip,
   timeout,
 }, async () => {
@@ -58,7 +58,10 @@ test("a change affecting many printers is collapsed until the user expands it", 
   await entry.getByText("room-20").waitFor();
 });
 
-test("a copier's printer can be searched in a long list, and unset", { skip, timeout }, async () => {
+test("the console's copier form lets the linked printer be searched in a long list, and unset", {
+  skip,
+  timeout,
+}, async () => {
   const { page } = await consoleOn("/admin/copiers?add=1");
   const field = page.getByLabel(words("admin.copier.machine")).and(page.locator("input"));
   for (const name of ["room-44", words("admin.copier.machine.none")]) {
@@ -102,7 +105,7 @@ test("the home page combines many uncalibrated printers into one task", { skip, 
   await assertAccessible();
 });
 
-test("a conflict between groups can be resolved even when the winning group is not displayed", {
+test("the console can resolve a permission conflict between two groups even if the search hides the overriding group", {
   skip,
   timeout,
 }, async () => {

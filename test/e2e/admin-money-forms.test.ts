@@ -21,7 +21,7 @@ async function readTotal(report: "costs" | "savings", ...heads: readonly string[
   return heads.map((wanted) => total.values[columns.findIndex(({ head }) => head === wanted) - 1]);
 }
 
-test("reports show a moved charge under its budget, and saved sheets by cause", {
+test("reports show a charge moved to a budget under that budget, and sheets saved by the cause of the saving", {
   skip,
   timeout,
 }, async () => {
@@ -74,7 +74,7 @@ test("the console can make VAT due on payments, at a decimal rate", { skip, time
   assert.equal(rule.permille, 55);
 });
 
-test("a leaver's credit is recorded as paid out", { skip, timeout }, async () => {
+test("the console records a former user's remaining credit as paid out", { skip, timeout }, async () => {
   const { box } = await shared();
   await addPerson(box, { login: "hugo", name: "Hugo Petit", card: "04A1B2" });
   await box.client.call("DELETE /api/v1/users/{login}", { params: { login: "hugo" }, query: {} });

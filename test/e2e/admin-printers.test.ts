@@ -90,7 +90,7 @@ test("the console shows toner, ink and paper levels, and flags low ones on the h
   await picture("admin-printers-supplies");
 });
 
-test("a printer's page says that the box makes the copies after calibration found a copy missing", {
+test("a printer's console page says that the box duplicates pages itself once calibration found a requested copy missing", {
   skip,
   timeout,
 }, async (t) => {

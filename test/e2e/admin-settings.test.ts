@@ -142,7 +142,10 @@ test("the old status URL leads to the box's page, which still works after a rena
   await picture("admin-services-phone");
 });
 
-test("a disabled service has no tab, but its URL still opens it", { skip, timeout }, async () => {
+test("a disabled service has no tab in the console, but its URL still opens it", {
+  skip,
+  timeout,
+}, async () => {
   const { page } = await consoleOn("/admin/scans");
   const tab = page.getByRole("link", { name: "Numérisations", exact: true });
   await tab.waitFor();

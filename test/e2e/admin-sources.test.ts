@@ -134,7 +134,7 @@ test("the console sets up an LDAP client certificate and a fallback server, whic
   assert.doesNotMatch(JSON.stringify(await box.quoin("sources", "list")), /PRIVATE KEY|sealedKey/);
 });
 
-test("commands connect a directory and register a user list as a source", {
+test("CLI commands connect an LDAP directory and register a user list file for syncing", {
   skip: needs("slapd", "openssl"),
 }, async (t) => {
   const { box } = await startHall(t);

@@ -15,7 +15,7 @@ const skip = needs("window");
 const shared = shareHall();
 const consoleOn = shareConsole(shared);
 
-test("a group named on a user's record gets a page with its title, members, prices and prints", {
+test("a group named on a user's record gets a console page with its display name, members, prices and prints", {
   skip,
   timeout,
 }, async () => {
@@ -83,7 +83,7 @@ test("a group named on a user's record gets a page with its title, members, pric
   );
 });
 
-test("the console edits a user's fields in place, lends a card and issues a working guest slip", {
+test("the console edits a user's fields in place, lends a card and issues a guest a login and code that work", {
   skip,
   timeout,
 }, async () => {

@@ -169,7 +169,7 @@ test("the console adds a user, gives credit, a card and a code, and closes the a
   await page.getByRole("link", { name: "Karim Benali" }).waitFor();
 });
 
-test("the console retries a top-up whose response was lost, and it is booked once", {
+test("the console retries a top-up whose response was lost, and it is credited once", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async () => {

@@ -61,7 +61,10 @@ test("unknown import columns are mapped by hand, and next year's import asks abo
   await pictures("any-list-year");
 });
 
-test("a user source previews how its file is read before importing it", { skip, timeout }, async () => {
+test("the console previews how a synced user list is read before importing it", {
+  skip,
+  timeout,
+}, async () => {
   const { box } = await shared();
   const { page, picture } = await consoleOn("/admin/sources");
   await page.getByRole("button", { name: "Ajouter un annuaire" }).click();

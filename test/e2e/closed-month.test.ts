@@ -69,7 +69,7 @@ function sumJournal(csv: string): Record<string, number> {
   return sums;
 }
 
-test("a closed month has a numbered statement for each budget, and a journal with the ledger's sums", {
+test("a closed accounting month has a numbered statement for each budget, and an accounting export with the ledger's sums", {
   skip,
   timeout,
 }, async (t) => {

@@ -13,7 +13,7 @@ const skip = needs("etcd");
 const credit = async (box: BoxProcess): Promise<number> =>
   (await box.client.call("GET /api/v1/users/{login}", { params: { login: "amelie" } })).balance;
 
-test("a destroyed cluster is restored on a new box, and a survivor's offline activity is booked once", {
+test("a destroyed cluster is restored on a new box, and a surviving box's offline transactions are recorded once", {
   skip,
   timeout: 240_000,
 }, async (t) => {

@@ -179,7 +179,7 @@ async function checkCutOffNotice(apps: Awaited<ReturnType<typeof openWebApps>>):
   }
 }
 
-test("a non-voting box cannot create money, and when offline says so everywhere and keeps the ledger", {
+test("a non-voting box cannot create money, keeps a copy of the ledger, and shows a notice in its web apps when offline", {
   skip: skip || needs("chromium-headless-shell"),
   timeout: timeoutMs,
 }, async (t) => {

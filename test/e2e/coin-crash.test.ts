@@ -148,27 +148,31 @@ async function startCoinSite(t: TestContext): Promise<CoinSite> {
   return corridor;
 }
 
-test("killing the box or pulling the cable loses no coin and leaves none to review", options, async (t) => {
-  const hall = await startCoinSite(t);
-  for (let round = 0; hall.count < coinsInAll; round++) {
-    const chance = new Chance(7, round);
-    await hall.visit(chance, async () => {
-      if (shouldKill(chance, round)) {
-        await hall.box.kill();
-        await systemClock.sleep(chance.below(1_500));
-        await hall.start();
-      } else {
-        await hall.unplug();
-        await systemClock.sleep(chance.below(1_500));
-        await hall.plugIn();
-      }
-    });
-    await hall.settled();
-  }
-  assert.deepEqual(await hall.unclaimed(), []);
-  assert.equal((await hall.box.quoin("ledger", "verify"))["ok"], true);
-  t.diagnostic(`${hall.count} coins`);
-});
+test(
+  "killing the box or unplugging the coin acceptor loses no inserted coin and leaves none for manual review",
+  options,
+  async (t) => {
+    const hall = await startCoinSite(t);
+    for (let round = 0; hall.count < coinsInAll; round++) {
+      const chance = new Chance(7, round);
+      await hall.visit(chance, async () => {
+        if (shouldKill(chance, round)) {
+          await hall.box.kill();
+          await systemClock.sleep(chance.below(1_500));
+          await hall.start();
+        } else {
+          await hall.unplug();
+          await systemClock.sleep(chance.below(1_500));
+          await hall.plugIn();
+        }
+      });
+      await hall.settled();
+    }
+    assert.deepEqual(await hall.unclaimed(), []);
+    assert.equal((await hall.box.quoin("ledger", "verify"))["ok"], true);
+    t.diagnostic(`${hall.count} coins`);
+  },
+);
 
 test(
   "the number of coins that an acceptor forgets in a power loss is listed for review",

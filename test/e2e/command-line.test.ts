@@ -169,7 +169,7 @@ test("a terminal session driven through a pipe prints a whole job", async () => 
   assert.deepEqual(states.slice(0, 3), ["idle", "list", "list"]);
 });
 
-test("doctor finds no problem on a healthy box, and reports a printer that goes offline", async () => {
+test("`quoin doctor` finds no problem on a healthy box, and reports a printer that goes offline", async () => {
   const well = await runInChildProcess("doctor", "--json");
   assert.equal(well.code, 0, well.stdout);
   assert.equal(

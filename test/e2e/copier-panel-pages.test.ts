@@ -16,7 +16,7 @@ const words = (key: Key): string => fill("fr", key, {});
 /** The box reads the counters once before the operator begins. */
 const walkMs = 3_000;
 
-test("an administrator enables panel sign-in, gets the settings for a Ricoh and sees its requests", {
+test("an administrator enables sign-in on a copier's panel, gets the settings for a Ricoh and sees the copier's requests", {
   skip,
   timeout,
 }, async (t) => {

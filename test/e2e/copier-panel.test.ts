@@ -309,7 +309,7 @@ test("a copier reader's different number format is detected, and works once it i
   }
 });
 
-test("a copier's panel accepts a card without PIN, but not without quota, right or open account", {
+test("a copier's panel accepts a card without a PIN, but refuses a user with no quota, no permission or a closed account", {
   skip,
 }, async () => {
   const { box, panel } = await freshPanel();

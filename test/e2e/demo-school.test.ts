@@ -224,7 +224,7 @@ test("a printer's page shows its days of toner left and the meter reading of any
   await page.getByRole("cell", { name: first.total.toLocaleString("fr"), exact: true }).waitFor();
 });
 
-test("the demo switches user with one click, which the box itself does not allow", {
+test("the demo switches user with one click, which a real box does not allow", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
@@ -357,7 +357,7 @@ test("in the demo, a card at the copier's panel unlocks it and the copy is charg
   await until("the charge", async () => (await balance()) < before || undefined);
 });
 
-test("in the demo, a guest pays on the simulated checkout and gets a code", {
+test("in the demo, a guest pays on the simulated checkout and gets a code for printing", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {

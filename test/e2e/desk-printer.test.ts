@@ -23,7 +23,7 @@ import {
 
 const run = promisify(execFile);
 
-test("a desk printer's pages are counted, and a cheaper printer is offered for a long document", {
+test("pages on a printer attached to a workstation are counted, and a cheaper printer is offered for a long document", {
   skip: needsCupsd(),
 }, async (t) => {
   const inkjet: Buffer[] = [];
@@ -154,7 +154,7 @@ test("a desk printer's pages are counted, and a cheaper printer is offered for a
   assert.equal(await readSavedQueues(computer), before);
 });
 
-test("the desk printer script detects duplex from the driver's option, `sides` or the driver's default", {
+test("the script that tracks a workstation's own printer detects duplex from the driver's option, `sides` or the driver's default", {
   skip: needsCupsd(),
 }, async (t) => {
   const sink = createServer((socket) => void socket.resume().on("error", () => undefined));

@@ -23,7 +23,7 @@ const svg = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 60 40" onload=
 </svg>`;
 const logo = ["establishment/logo", 1] as const;
 
-test("the establishment's name and logo appear on sign-in, portal, terminal, slips, vouchers and reports", {
+test("the establishment's name and logo appear on sign-in, portal, terminal, password handouts, vouchers and reports", {
   skip,
   timeout,
 }, async (t) => {

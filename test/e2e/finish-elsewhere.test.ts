@@ -90,7 +90,7 @@ test("`quoin job continue` finishes three duplex copies, and each part can be re
   await box.quoin("ledger", "verify");
 });
 
-test("a command that waits at a stopped printer says why, and how to finish elsewhere", {
+test("a CLI command that waits at a stopped printer says why, and how to finish the job on another printer", {
   timeout,
 }, async (t) => {
   const { box, printer: hall } = await startHall(t);

@@ -14,7 +14,7 @@ import { takesPictures } from "./shared-browser.ts";
 
 const words = (key: Key): string => fill("fr", key, {});
 
-test("after an hour the console asks for the password again before a download or an API key takeover", {
+test("after an hour the console asks for the password again before a download or taking ownership of an API key", {
   skip: needs("chromium-headless-shell", "faketime"),
   timeout,
 }, async (t) => {

@@ -38,7 +38,7 @@ async function twoPrinters(t: TestContext): Promise<TestBox> {
   return box;
 }
 
-test("the touch screen warns of a jam before confirmation, and suggests the next printer with its limits", {
+test("the touch screen warns of a jam before confirmation, and suggests a nearby printer, saying what that one cannot do", {
   skip,
   timeout,
 }, async (t) => {

@@ -12,7 +12,7 @@ import { isInSight } from "./in-page.mjs";
 
 const words = (key: Key, values = {}): string => fill("fr", key, values);
 
-test("the console takes a lease, checks an uploaded invoice and produces a PDF reply", {
+test("the console records a printer lease, checks an uploaded invoice against it and produces a PDF letter to the lessor", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {

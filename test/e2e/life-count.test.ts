@@ -61,7 +61,7 @@ test("SNMP alone reveals low toner, a job's page count and twenty pages that byp
   assert.deepEqual([days.length, days[0]?.pages, days[0]?.amount], [1, 20, 20 * 500]);
 });
 
-test("a counter that claims sheets but counts sides still shows exactly twenty unexplained pages", {
+test("twenty pages that bypassed the box are reported exactly, even if the printer's counter claims sheets but counts sides", {
   skip: needs("snmpd"),
 }, async (t) => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-paper-"));

@@ -117,7 +117,7 @@ test("where colour is refused, the same document is offered in black", { skip, t
   assert.deepEqual([row?.impressions, row?.impressionsColor], [3, 0]);
 });
 
-test("at the terminal a permitted user restores colour and searches a long list of activities", {
+test("at the terminal a permitted user undoes a rule's switch to black and searches a long list of billing codes", {
   skip,
   timeout,
 }, async (t) => {

@@ -37,7 +37,7 @@ const send = async (title: string, pages: number): Promise<string> => {
 const usedPages = async (who: string): Promise<number> =>
   (await runCommand("quota", "show", who, "--json")).json.pages.used;
 
-test("a print is debited from all three quotas, or refused by the exhausted one without touching any", async () => {
+test("a print counts against all three quotas that apply to it, or, if one is exhausted, is refused and counts against none", async () => {
   const owners = ["user:amelie", "department:Physics", "activity:P-2026"] as const;
   assert.equal(
     (await runCommand("user", "change", "amelie", "--department", "Physics", "--activities", "P-2026,P-2027"))
@@ -108,7 +108,7 @@ test("free credit is spent first, shown separately and refunded as free credit",
   assert.equal((await runCommand("ledger", "verify", "--json")).json.ok, true);
 });
 
-test("a group's recurring grant is paid at once, shows its next date and can be stopped", async () => {
+test("a group's recurring free credit is given at once, shows its next date and can be stopped", async () => {
   assert.equal((await runCommand("user", "change", "amelie", "--groups", "pupils")).code, 0);
   assert.equal((await runCommand("grant", "set", "pupils", "2.00", "--period", "month")).code, 0);
   const user = (await runCommand("user", "show", "amelie", "--json")).json;

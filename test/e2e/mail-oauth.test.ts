@@ -22,7 +22,7 @@ const automaticMail = (id: string): Buffer =>
     `From: a@school.example\r\nMessage-ID: <${id}@x>\r\nAuto-Submitted: auto-replied\r\n\r\nAway.\r\n`,
   );
 
-test("mail is sent and received after connecting Microsoft 365 in the console, or Google by command", {
+test("mail is sent and received after connecting Microsoft 365 in the console, or Google from the CLI", {
   skip,
   timeout,
 }, async (t) => {

@@ -16,7 +16,7 @@ const stateOf = (count: number, level: number, serial = "CN4711") => ({
   supplies: [{ name: "Yellow", color: "yellow", level }],
 });
 
-test("low toner is forecast and ordered by one mail, and daily readings survive a board replacement", {
+test("low toner is forecast and ordered by one mail, and daily page counts survive replacing the printer's board", {
   skip: needs("snmpd", "faketime"),
 }, async (t) => {
   // Begin at noon, so that no midnight passes by itself.

@@ -6,7 +6,7 @@ import { ApiBrowser } from "./api-browser.ts";
 import { password } from "./console.ts";
 import { startHall } from "./hall.ts";
 
-test("authors and transfer parties are shown by name, unless erased or outside the viewer's scope", async (t) => {
+test("people who made a change or a credit transfer are shown by name, unless erased or outside the viewer's scope", async (t) => {
   const { box } = await startHall(t);
   const signIn = async (login: string, name: string, change: object) => {
     const params = { login };

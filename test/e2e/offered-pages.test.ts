@@ -22,7 +22,7 @@ async function send(box: TestBox, title: string, pages: number, held = 1): Promi
   return String((await waitForPricedJobs(box, held)).find((job) => job.title === title)?.number);
 }
 
-test("100 pages a month cost the pupil nothing; page 101 is refused, or paid", async (t) => {
+test("with 100 free pages a month a pupil pays nothing for them, and page 101 is refused or charged, as configured", async (t) => {
   const { box } = await startHall(t);
   const quoin = (...args: string[]) => runQuoinInProcess([...args, "--data", box.data, "--json"]);
   const offer = ["quota", "set", "group:pupils", "--pages", "100", "--period", "month", "--offered"];

@@ -21,7 +21,7 @@ const fetchHaltedBoxes = async (box: TestBox): Promise<readonly string[]> =>
 const release = (box: TestBox, job: string, once: string): Promise<unknown> =>
   box.client.call("POST /api/v1/jobs/{job}/release", { params: { job }, once, body: { printer: "hall" } });
 
-test("a box restored from an old disk copy is detected and spends nothing until it is resumed", {
+test("a box restored from an old disk copy is detected and spends nothing until an operator lets it resume", {
   skip: needs("etcd", "chromium-headless-shell"),
   timeout: 600_000,
 }, async (t) => {

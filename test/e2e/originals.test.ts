@@ -54,7 +54,7 @@ async function tiedBox(
   return { box, send };
 }
 
-test("a 2-page driver file that prints 500 is canceled and flagged, and its sender loses pass-through", {
+test("driver output priced at 2 pages that prints 500 is canceled and flagged, and its sender's later jobs are converted", {
   skip,
 }, async (t) => {
   const printer = await startFakePrinter({ pages: 500, pageMs: 20 });
@@ -78,7 +78,7 @@ test("a 2-page driver file that prints 500 is canceled and flagged, and its send
   assert.deepEqual(await box.quoin("queue", "overruns"), { overruns: [] });
 });
 
-test("the console explains driver pass-through and clears an overrun, and users see what conversion loses", {
+test("the console reports and clears a driver job that printed more than was priced, and users see what conversion loses", {
   skip: skip || needs("chromium-headless-shell"),
   timeout: browserTestMs,
 }, async (t) => {
@@ -158,7 +158,7 @@ test("a locked print that an IPP printer holds for its PIN is charged, and is no
   );
 });
 
-test("a driver file sent by LPD loses its harmful commands and gets the accounting code if it has none", {
+test("a vendor driver's output sent by LPD loses its harmful commands and gets the accounting code if it has none", {
   skip,
 }, async (t) => {
   const server = await startLpdServer();

@@ -96,7 +96,7 @@ test("a card payment on a phone is spendable at once, even if the provider canno
   await desk.picture("refund-requests");
 });
 
-test("the console sets up a payment contract, lists its payments and pays out former users", {
+test("the console sets up a payment provider, lists its payments and pays out former users", {
   skip,
   timeout,
 }, async (t) => {
@@ -199,7 +199,7 @@ test("a cluster credits a payment once despite duplicate and forged notification
   assert.equal((await boxes.at(1).client.call("GET /api/v1/ledger/verification", {})).ok, true);
 });
 
-test("from the home page, an administrator credits a payment that the box did not know", {
+test("from the home page, an administrator credits an online payment that the box had no record of", {
   skip,
   timeout,
 }, async (t) => {

@@ -23,7 +23,7 @@ const params = { terminal: "hall" };
 const devicesOf = async (box: TestBox) =>
   (await box.client.call("GET /api/v1/terminals", {})).terminals[0]?.devices ?? [];
 
-test("an ACR122U, a WAVE ID in SDK mode and a TWN4 are taken into use, and each releases a job", {
+test("ACR122U, WAVE ID (in SDK mode) and TWN4 card readers are set up, and a card tap on each releases a job", {
   skip: needsPcscd(),
 }, async (t) => {
   const usb = await newDirectory();

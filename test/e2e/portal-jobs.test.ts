@@ -117,7 +117,7 @@ test("the copy button works on plain HTTP, where the browser withholds the clipb
   assert.equal(await page.getByLabel("Titre, imprimante").inputValue(), address);
 });
 
-test("a user claims a phone's anonymous job in the portal, and its next job is theirs at once", {
+test("a user claims a phone's anonymous job in the portal, and that phone's next job is assigned to them automatically", {
   skip,
   timeout,
 }, async (t) => {

@@ -23,7 +23,7 @@ async function addTeacher(box: TestBox): Promise<void> {
   await box.quoin("group", "add", "6A", "amelie");
 }
 
-test("a teacher declines and approves colour from her phone, and a direct queue then prints", {
+test("a teacher declines and approves colour jobs from her phone, and a direct queue then prints the approved one", {
   skip,
   timeout,
 }, async (t) => {

@@ -62,7 +62,7 @@ const namesAt = async (box: TestBox): Promise<readonly string[]> => {
   return [...queues, ...printers].map(({ name }) => name);
 };
 
-test("a redirected CUPS class skips a printer without paper, keeps its users and can be restored", {
+test("a CUPS printer class redirected through the box skips a printer without paper, keeps its users and can be restored", {
   skip,
 }, async (t) => {
   const place = await startHall(t);
@@ -114,7 +114,7 @@ test("a redirected CUPS class skips a printer without paper, keeps its users and
   assert.deepEqual(await namesAt(box), ["school", "hall"]);
 });
 
-test("an interrupted redirection of a CUPS class can be resumed, and undone while the box is off", {
+test("an interrupted redirection of a CUPS printer class through the box can be resumed, and undone while the box is off", {
   skip,
 }, async (t) => {
   const place = await startHallInOwnProcess(t);

@@ -14,7 +14,7 @@ import { startHallInOwnProcess } from "./hall.ts";
 
 const run = promisify(execFile);
 
-test("undoing a redirection while the box is off restores the CUPS queues, and their jobs print", {
+test("CUPS queues redirected through the box can be restored while the box is off, and their jobs print", {
   skip: needsCupsd(),
 }, async (t) => {
   const { box, printer } = await startHallInOwnProcess(t);

@@ -200,7 +200,7 @@ test("twenty CUPS queues are redirected through the box, and restored with their
 const endedTitles = async (box: TestBox): Promise<readonly string[]> =>
   (await box.rows()).flatMap((row) => (row.kind === "job" ? [row.title] : []));
 
-test("redirecting a queue whose name is taken needs a prefix, and held jobs survive the undo", {
+test("redirecting a CUPS queue through the box needs a prefix if its name is taken, and held jobs survive undoing it", {
   skip,
 }, async (t) => {
   const place = await startSite(t, (printer) => [{ name: "school", device: printer }]);
@@ -246,7 +246,9 @@ const firstQueues = (box: TestBox): Promise<true> =>
     async () => (await box.client.call("GET /api/v1/queues", {})).queues.length > 2 || undefined,
   );
 
-test("an interrupted queue redirection can be run again or fully undone", { skip }, async (t) => {
+test("an interrupted redirection of CUPS queues through the box can be run again or fully undone", {
+  skip,
+}, async (t) => {
   const { box, server, quoin } = await startSite(t, classrooms);
   const before = await readSavedQueues(server);
   const places = ["--cups", server.at("etc"), "--socket", server.at("socket"), "--data", box.data];
@@ -269,7 +271,7 @@ test("an interrupted queue redirection can be run again or fully undone", { skip
   assert.deepEqual((await fetchHeldJobs(box)).length, 0);
 });
 
-test("a queue redirected without its driver sends readable documents, and undo restores the driver", {
+test("a CUPS queue redirected through the box without its driver sends readable documents, and undo restores the driver", {
   skip,
 }, async (t) => {
   const place = await startSite(t, (printer, port) => [
@@ -340,7 +342,7 @@ test("a queue redirected without its driver sends readable documents, and undo r
   );
 });
 
-test("if CUPS stops during a redirection each queue gets an error, and all can be restored later", {
+test("if CUPS stops while its queues are being redirected through the box, each queue gets an error, and all can be restored later", {
   skip,
 }, async (t) => {
   const { box, server, quoin } = await startSite(t, classrooms);
@@ -364,7 +366,7 @@ test("if CUPS stops during a redirection each queue gets an error, and all can b
   );
 });
 
-test("redirection from another machine over TLS is idempotent, and undo works without the box", {
+test("redirecting another machine's CUPS queues to the box over TLS is idempotent, and undo works without the box", {
   skip,
 }, async (t) => {
   const { box, printer } = await startHallInOwnProcess(t, { box: { args: ["--https", "127.0.0.1:0"] } });
@@ -408,7 +410,9 @@ test("redirection from another machine over TLS is idempotent, and undo works wi
   assert.equal(await readSavedQueues(server), before);
 });
 
-test("redirection lets a printing job finish, or restarts it on request", { skip }, async (t) => {
+test("redirecting a CUPS queue through the box lets a printing job finish, or restarts it on request", {
+  skip,
+}, async (t) => {
   // This printer accepts the connection but never responds, so CUPS keeps the job in progress.
   const place = await startSite(t, (_, port) => [
     { name: "busy", device: `lpd://127.0.0.1:${port}/lp?reserve=none` },

@@ -275,7 +275,7 @@ test("if a printer sends garbage after it gets the document, the job times out a
   assert.deepEqual([(await fetchUser(box)).balance, (await fetchUser(box)).reserved], [50_000, 0]);
 });
 
-test("after a crash mid-print with a silent printer, the reservation is freed in 15 minutes and flagged", {
+test("after a crash mid-print with a silent printer, the reserved credit is freed in 15 minutes and the job flagged for review", {
   skip,
 }, async (t) => {
   const { box, printer } = await startHallInOwnProcess(t, { printer: { pageMs: 2_000 } });

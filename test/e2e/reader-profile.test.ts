@@ -70,7 +70,7 @@ test("a network reader's reversed byte order is learned from a known card, whose
   assert.deepEqual(await client.call("GET /api/v1/reader-profiles", {}), { profiles: [] });
 });
 
-test("in the console, a reader's profile is learnt from a card and put to use", {
+test("in the console, a card reader's number format is learnt from a card and put to use", {
   skip: needs("chromium-headless-shell"),
   timeout: browserTestMs,
 }, async (t) => {

@@ -10,7 +10,7 @@ import { pagesOn, sendThesis } from "./finish-fixture.ts";
 import { fetchUser, waitForEndedJobs } from "./hall.ts";
 import { startTwoPrinters } from "./rerouting-fixture.ts";
 
-test("a jammed printer's page reroutes two jobs to another printer, and lists the confidential one", {
+test("a jammed printer's console page moves two jobs to another printer, and lists a confidential one as not movable", {
   skip: needs("window"),
   timeout,
 }, async (t) => {

@@ -8,7 +8,7 @@ import { openConsole } from "./console.ts";
 import { startHall } from "./hall.ts";
 import { openPortalAsAmelie } from "./portal-person.ts";
 
-test("a card added by an API key suspends a role granted later until the card is confirmed", {
+test("if an API key added a card to a user, a role granted to that user later is suspended until the card is confirmed", {
   skip: needs("window"),
   timeout,
 }, async (t) => {

@@ -328,7 +328,7 @@ const systems = [
   },
 ] as const;
 
-test("from any operating system, a three-page duplex job is two sheets for the personal URL's owner", async (t) => {
+test("a three-page duplex job sent to a personal print URL from any operating system counts as two sheets for the URL's owner", async (t) => {
   const { box } = await startHall(t);
   const params = { login: "amelie" };
   const { token } = await box.client.call("POST /api/v1/users/{login}/queue-tokens", {

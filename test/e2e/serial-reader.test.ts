@@ -113,7 +113,7 @@ test("a card at a serial reader starts a session, also after the reader is replu
   assert.equal(await box.stop(), 0);
 });
 
-test("cards sent by command need a simulated reader", {
+test("simulating a card tap through the API is refused if the terminal is unknown or has no simulated card reader", {
   skip: needs("socat"),
 }, async (t) => {
   const data = await newDirectory();

@@ -35,7 +35,9 @@ async function run(box: TestBox, name: ServiceName): Promise<string> {
   return `${result?.passed ? "passed" : "failed"}: ${result?.sentence}`;
 }
 
-test("the directory connection check binds and reads", { skip: needs("slapd", "openssl") }, async () => {
+test("the connection test for an LDAP directory signs in to the server and reads from it", {
+  skip: needs("slapd", "openssl"),
+}, async () => {
   const { box } = await shared();
   const save = async (address: string, password: string) => {
     const directory = {
@@ -94,7 +96,7 @@ test("the sign-in check contacts every enabled provider and names the one that i
   assert.match(results.join("\n"), /^passed.*\nfailed: The cas.*\nfailed: The oidc.*\nfailed: The saml.*$/);
 });
 
-test("the payment check creates a checkout with the contract's key", async () => {
+test("the payment provider's connection test creates a checkout with the configured API key", async () => {
   const { box } = await shared();
   // Without a name the box expects no notifications, so the provider need not list an address for them.
   await set(box, { names: "[]" });

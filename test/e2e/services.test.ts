@@ -18,7 +18,7 @@ const run = async (name: ServiceName) =>
 const set = async (values: Record<string, string>) =>
   (await call()).call("PATCH /api/v1/settings", { body: { values } });
 
-test("a service that is not configured is shown as off and has no check", async () => {
+test("a service that is not configured is shown as off and has no connection test", async () => {
   const { names } = await (await call()).call("GET /api/v1/unused-services", {});
   for (const name of ["directory", "payment", "scans", "print-room", "vouchers", "copiers"] as const) {
     assert.ok(names.includes(name), name);
@@ -27,7 +27,7 @@ test("a service that is not configured is shown as off and has no check", async 
   }
 });
 
-test("the voucher service is shown as on once a batch exists", async () => {
+test("the list of services shows vouchers as enabled once a batch of vouchers exists", async () => {
   await (await call()).call("POST /api/v1/vouchers", {
     body: { title: "Prize", amount: 20_000, count: 3 },
   });

@@ -57,7 +57,7 @@ test(`a list of ${pupils} names becomes accounts and password slips, and a pupil
   assert.deepEqual(await box.quoin("import", "--undo", String(id)), { undone: pupils, kept: 0 });
 });
 
-test("the console issues password slips after an import, and a phone signs in with a slip's QR code", {
+test("the console prints password handouts after a user import, and a phone signs in with a handout's QR code", {
   skip: needs("chromium-headless-shell", "pdftoppm", "zbarimg"),
   timeout,
 }, async (t) => {

@@ -12,7 +12,7 @@ const faultsMs = 45_000;
 /** Fewer people than in `npm run soak`, because other tests run at the same time. */
 const places = 12;
 
-test("the auditor finds no violation after 45 seconds of cuts and kills at three boxes", {
+test("a 45-second stress test with network cuts and killed processes on three boxes breaks no accounting rule", {
   skip: needs("etcd"),
   timeout: 600_000,
 }, async () => {

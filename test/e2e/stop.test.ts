@@ -14,7 +14,7 @@ import { openPortalAsAmelie } from "./portal-person.ts";
 
 const skip = needs("window");
 
-test("commands stop, delete and refund jobs, and the ledger reflects each immediately", {
+test("CLI commands stop, delete and refund jobs, and the ledger reflects each immediately", {
   timeout: 120_000,
 }, async (t) => {
   const { box, printer } = await startHall(t);

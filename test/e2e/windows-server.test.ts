@@ -37,7 +37,7 @@ const event307 = (at: number): string =>
   "<UserData><Param1>7</Param1><Param2>Lettre</Param2><Param3>LYCEE\\amelie</Param3><Param5>Bureau</Param5><Param6>USB001</Param6>" +
   "<Param8>14</Param8></UserData></Event></Events>";
 
-test("a Windows server's queues are set up in the console and charged, and its log counts the rest", {
+test("a Windows print server's queues are set up in the console and charged, and other prints are counted from its event log", {
   skip: needs("chromium-headless-shell") || needs("cupsd"),
   timeout,
 }, async (t) => {

@@ -36,7 +36,7 @@ async function lockCard(boxes: Boxes): Promise<void> {
   }, "the other box refuses the card");
 }
 
-test("an unattended cluster shares PIN lockouts, works after 400 days and prints offline by network reader", {
+test("an unattended cluster shares PIN lockouts, works after 400 days, and prints offline for a card at a network reader", {
   skip: needs("etcd", "faketime"),
   timeout: 600_000,
 }, async (t) => {

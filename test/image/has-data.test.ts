@@ -16,7 +16,7 @@ function header(magic: "LUKS" | "SKUL" | "\0\0\0\0", label: string): Buffer {
   return bytes;
 }
 
-test("the data partition is formatted only if it is readable and holds no completed data", async (t) => {
+test("the data partition is formatted only if it is readable and is blank or was never fully set up", async (t) => {
   const folder = await mkdtemp(join(tmpdir(), "quoin-partition-"));
   t.after(() => rm(folder, { recursive: true }));
   const file = join(folder, "partition");

@@ -10,13 +10,13 @@ import { explore } from "./explore.ts";
 import { handOverModel } from "./hand-over.ts";
 import { pocketsModel, quotaModel } from "./quota.ts";
 
-test("in the model, a job handed to another box prints once and its result is reported", (t) => {
+test("model checking shows that a job handed to another box prints once and its result is reported", (t) => {
   const { states, violation } = explore(handOverModel());
   assert.equal(violation, undefined, JSON.stringify(violation));
   t.diagnostic(`${states} states`);
 });
 
-test("in the model, a replicated job prints once when connected, and each offline print is paid", (t) => {
+test("model checking shows that a replicated job prints once when connected, and each offline print is paid", (t) => {
   const { states, violation } = explore(handOverModel({ copied: true }));
   assert.equal(violation, undefined, JSON.stringify(violation));
   t.diagnostic(`${states} states`);
@@ -35,7 +35,7 @@ for (const [weakness, what, copied] of [
     t.diagnostic((violation?.way ?? []).join("; "));
   });
 
-test("in the model, each journal entry is booked once and in order, or its box is quarantined", (t) => {
+test("model checking shows that each offline transaction is recorded once and in order, or its box is quarantined", (t) => {
   const { states, violation } = explore(drainModel(isSweep ? 3 : 2));
   assert.equal(violation, undefined, JSON.stringify(violation));
   t.diagnostic(`${states} states`);
@@ -53,7 +53,7 @@ for (const [weakness, what, entries] of [
     t.diagnostic((violation?.way ?? []).join("; "));
   });
 
-test("in the model, credit set aside for an offline box is never spent twice", (t) => {
+test("model checking shows that credit set aside for an offline box is never spent twice", (t) => {
   const { states, violation } = explore(allowanceModel());
   assert.equal(violation, undefined, JSON.stringify(violation));
   t.diagnostic(`${states} states`);
@@ -69,7 +69,7 @@ for (const weakness of [
     t.diagnostic((violation?.way ?? []).join("; "));
   });
 
-test("in the model, three quotas stay within their limits and agree with each other", (t) => {
+test("model checking shows that three quotas charged for the same prints stay within their limits and agree with each other", (t) => {
   const { states, violation } = explore(quotaModel());
   assert.equal(violation, undefined, JSON.stringify(violation));
   t.diagnostic(`${states} states`);
@@ -86,7 +86,7 @@ for (const [weakness, what] of [
     t.diagnostic((violation?.way ?? []).join("; "));
   });
 
-test("in the model, refunded free credit never becomes own money", () => {
+test("model checking shows that refunded free credit never becomes paid-in credit", () => {
   assert.equal(explore(pocketsModel()).violation, undefined);
   assert.match(
     explore(pocketsModel("a refund is one's own money")).violation?.what ?? "nothing",
@@ -94,7 +94,7 @@ test("in the model, refunded free credit never becomes own money", () => {
   );
 });
 
-test("in the model, offline boxes never overspend a shared budget or touch users' own money", (t) => {
+test("model checking shows that offline boxes never overspend a shared budget or touch users' own money", (t) => {
   const { states, violation } = explore(budgetModel());
   assert.equal(violation, undefined, JSON.stringify(violation));
   t.diagnostic(`${states} states`);

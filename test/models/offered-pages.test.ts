@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { explore } from "./explore.ts";
 import { offeredPagesModel } from "./offered-pages.ts";
 
-test("in the model, free pages never exceed the quota, and nobody pays unasked while another box holds some", (t) => {
+test("model checking shows that free pages never exceed the quota, and nobody pays unasked while another box reserves some", (t) => {
   const { states, violation } = explore(offeredPagesModel());
   assert.equal(violation, undefined, JSON.stringify(violation));
   t.diagnostic(`${states} states`);

@@ -81,7 +81,7 @@ const without = (schema: Schema, field: string): Schema => {
   return { ...schema, properties };
 };
 
-test("the compatibility check accepts pure additions", () => {
+test("the backward-compatibility check accepts an interface that only adds to the released one", () => {
   const grown = sample({
     answer: withField(user, "name", { type: "string" }),
     asked: withField(

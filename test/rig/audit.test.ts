@@ -134,7 +134,7 @@ class SampleRun {
   }
 }
 
-test("the soak audit accepts a correct history", () => {
+test("the soak test's accounting check accepts a correct history of transactions", () => {
   assert.deepEqual(new SampleRun().audit(), []);
 });
 
@@ -159,9 +159,9 @@ function auditUnbookedCharge(shownAt: string): string[] {
   return sample.audit();
 }
 
-test("the soak audit allows a box to show its own charge before it is booked", () =>
+test("the soak test's accounting check allows a box to show its own offline charge before the cluster has recorded it", () =>
   assert.deepEqual(auditUnbookedCharge("box1"), []));
-test("the soak audit detects another box showing a charge before it is booked", () =>
+test("the soak test's accounting check flags a box that shows another box's charge before the cluster has recorded it", () =>
   assert.match(auditUnbookedCharge("box2").join(), /ann was shown 1000 at box2/));
 
 const violationCases: Readonly<

@@ -20,7 +20,7 @@ const buildMovement = (
   reported: responses.map((answer) => ({ ...answer, balance: 100 })),
 });
 
-test("an outage is measured until another box answers a request sent after the leader was killed", () => {
+test("cluster failover time is measured until another box answers a request sent after the leader was killed", () => {
   const before = buildMovement(900, { box: "box2", at: 1_010 });
   const byTheDead = buildMovement(1_000, { box: "box1", at: 1_020 });
   const alone = buildMovement(1_100, { box: "box2", at: 1_900, alone: true });

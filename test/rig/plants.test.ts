@@ -8,7 +8,7 @@ import { plants } from "./plants.ts";
 
 const root = join(import.meta.dirname, "../..");
 
-test("the source line that each planted bug replaces occurs exactly once in the product", async () => {
+test("the source line that each deliberately injected bug replaces occurs exactly once in the product", async () => {
   for (const [name, { file, line }] of Object.entries(plants)) {
     const text = await readFile(join(root, file), "utf8");
     assert.equal(text.split(line).length - 1, 1, `${name}: ${file}`);

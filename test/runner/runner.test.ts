@@ -71,7 +71,7 @@ test("a test file that leaves a handle open neither hangs nor fails the run", as
   });
 });
 
-test("the runner starts no file after its deadline, and reports that", async (t) => {
+test("the test runner starts no file after its deadline, and reports that", async (t) => {
   const { passed, failures } = await runAndTotal(createScratchTree(t, files), ["test/passes.test.ts"], {
     endAt: 0,
   });
@@ -214,7 +214,7 @@ test("a program that times out is killed along with its children", async (t) => 
   assert.equal(alive(), false);
 });
 
-test("a test process that starts later picks up the waiting files", async (t) => {
+test("a test process that starts later picks up the test files not yet run", async (t) => {
   const root = createScratchTree(t, { "a.test.ts": recordsProcess, "b.test.ts": recordsProcess });
   const leave = Promise.withResolvers<void>();
   const options = { filesTogether: 2, concurrency: 0, oneMoreAfter: leave.promise };

@@ -11,7 +11,7 @@ import { isInRest, loadQuickRun, saveQuickRun, withoutCounted } from "./split.ts
 
 const root = join(import.meta.dirname, "../..");
 
-test("the rest is every file that npm test did not run in full, and no test is counted twice", async (t) => {
+test("the full suite's second stage runs every file that `npm test` did not run in full, and counts no test twice", async (t) => {
   const quick = `import { test } from "node:test";
     import { needs } from "${import.meta.resolve("../setup/tools.ts")}";
     test("quick", () => {});`;

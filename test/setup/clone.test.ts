@@ -123,7 +123,7 @@ test("if npm fails, setup prints one message and exits without running the scrip
   );
 });
 
-test("setup acts as the command line when it is invoked as quoin, as npx does", (t) => {
+test("the setup script runs the product's CLI when it is invoked under the name quoin, as npx does", (t) => {
   const { directory, run } = clone(t, { has: product });
   symlinkSync("../setup.mjs", join(directory, "fake/quoin"));
   const { status, stdout } = run(join(directory, "fake/quoin"), "user", "list", "--json");

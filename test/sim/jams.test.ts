@@ -17,7 +17,7 @@ async function assertSound(plan: JamPlan): Promise<number> {
   return steps;
 }
 
-test("three duplex copies print fully and are paid once, wherever they and their remainder jam", async () => {
+test("three duplex copies print fully and are paid once, at whichever pages the print and its resumption jam", async () => {
   for (const ticket of [collated, uncollated])
     for (const jam of upTo(15)) await assertSound({ pages, ticket, jams: [jam, 3] });
 });

@@ -24,7 +24,7 @@ import { Chance } from "./random.ts";
 import { queueName } from "./sent.ts";
 import { emptyKeys } from "./store.ts";
 
-test("a job's remainder gets a new hold time, and its document lasts exactly that long", async (t) => {
+test("a jammed job's unprinted part gets a fresh expiry time, and its document is kept exactly that long", async (t) => {
   const [time, chance, clock] = [new SimTime(), new Chance(1), new ManualClock()];
   const disk = { keys: emptyKeys(), spool: new Map(), deliveries: new Map(), lastNumber: 0, unsynced: [] };
   const box = new SimBox({

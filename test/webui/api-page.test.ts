@@ -59,7 +59,7 @@ test("every API field description and summary has a French translation", () => {
     assert.doesNotMatch(summary, /\.$|^\p{Ll}/u, name);
 });
 
-test("API calls are found by words in any order, ignoring accents", () => {
+test("the API reference's search finds calls by words in any order, ignoring accents", () => {
   const found = (search: string): string[] =>
     findCallsBySubject(french, search, ({ summary }) => summary).flatMap(({ calls }) =>
       calls.map(({ name }) => name),

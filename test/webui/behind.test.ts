@@ -29,7 +29,7 @@ test("a report's lines and total link to their jobs, keeping the report's filter
   });
 });
 
-test("savings, and the line without a department, link to their jobs", () => {
+test("in a report, savings figures and the row for users without a department link to the jobs behind them", () => {
   const column = { saved: "black" } as const;
   assert.deepEqual(queryOf(buildDrillDownUrl(report("department"), {}, row(""), column)), {
     department: "",
@@ -42,7 +42,7 @@ test("savings, and the line without a department, link to their jobs", () => {
   });
 });
 
-test("a report's line for all others has no link, and a money movement links to the ledger", () => {
+test("a report's catch-all `others` row has no link, and a row of money transactions links to the ledger", () => {
   assert.equal(buildDrillDownUrl(report("department"), {}, row("", { isRest: true })), undefined);
   assert.equal(buildDrillDownUrl(report("user"), {}, row("")), undefined);
   assert.match(

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { findAllImports, findStaticImports } from "../../webui/catalogue-parts.ts";
 
-test("the build follows value imports and re-exports, on one line or several", () => {
+test("the web build's import scanner follows value imports and re-exports, on one line or several", () => {
   const source = [
     'import { a } from "./a.ts";',
     'import {\n  b,\n  type B,\n} from "../b.tsx";',
@@ -15,7 +15,7 @@ test("the build follows value imports and re-exports, on one line or several", (
   assert.deepEqual(findStaticImports(source), ["./a.ts", "../b.tsx", "./c.ts", "./d.ts"]);
 });
 
-test("the build does not follow type imports, on one line or several", () => {
+test("the web build's import scanner does not follow type imports, on one line or several", () => {
   const source = [
     'import type { A } from "./a.ts";',
     'import type {\n  B,\n  C,\n} from "./b.ts";',

@@ -26,7 +26,7 @@ const topUp = (who: string, amount: number, reason = ""): ParsedCommand => ({
   reason,
 });
 
-test("a command typed in the search box is parsed into an amount and a reason", () => {
+test("a top-up command typed in the console's search box is parsed into an amount and a reason", () => {
   const cases: Record<string, ParsedCommand> = {
     "recharger amelie 5": topUp("amelie", 50_000),
     "recharger amelie 5,50": topUp("amelie", 55_000),
@@ -43,7 +43,7 @@ test("a command typed in the search box is parsed into an amount and a reason", 
   assert.deepEqual(parseCommand(english, "top up amelie 5 cash desk"), topUp("amelie", 50_000, "cash desk"));
 });
 
-test("typed commands to release or delete a job are parsed with its number and optional printer", () => {
+test("commands typed in the console's search box to release or delete a job are parsed with its number and optional printer", () => {
   assert.deepEqual(parseCommand(french, "libérer 1042"), { act: "release", number: "1042", printer: "" });
   assert.deepEqual(parseCommand(french, "liberer 1042 hall"), {
     act: "release",
@@ -65,7 +65,7 @@ test("typed commands to release or delete a job are parsed with its number and o
   assert.deepEqual(parseCommand(english, "release 1042"), { act: "release", number: "1042", printer: "" });
 });
 
-test("an incomplete typed command reports its missing or invalid part", () => {
+test("an incomplete command typed in the console's search box reports its missing or invalid part", () => {
   const lacks: Record<string, string> = {
     "recharger ": "who",
     "recharger amelie": "amount",
@@ -85,7 +85,7 @@ test("an incomplete typed command reports its missing or invalid part", () => {
   }
 });
 
-test("a name that starts like a command word is not parsed as a command", () => {
+test("in the console's search box, a name that starts like a command word is not parsed as a command", () => {
   for (const typed of ["", "recharger", "rechargerie 5", "libérateur 3", "amelie 5", "5"])
     assert.equal(parseCommand(french, typed), undefined, typed);
 });

@@ -29,7 +29,7 @@ async function codes(): Promise<string[]> {
   return [...new Set([...found, "time-unset", "time-stepped", "time-back"])];
 }
 
-test("every reported problem links to a console page or offers a command", async () => {
+test("every problem that the box's health check can report links to a console page or suggests a CLI command", async () => {
   await using it = await startTestApi((box) => {
     const device = {
       name: "hall/reader",

@@ -68,7 +68,7 @@ test("every page's help link and every link in the manual has an existing target
   );
 });
 
-test("the console's help link depends on the URL: a page, a record or an unknown one", () => {
+test("the console's help link picks the manual section by URL, for a list page, a detail page and an unknown URL", () => {
   assert.equal(findHelp("/admin/accounts"), "people");
   assert.equal(findHelp("/admin/accounts/amelie"), "people#record");
   assert.equal(findHelp("/admin/groups/teachers"), "people#units");
@@ -113,7 +113,7 @@ test("the built manual lists the commands with their options, and every setting"
   }
 });
 
-test("every label that the manual quotes is a text of the product", () => {
+test("every interface label that the manual quotes exists among the product's texts", () => {
   for (const book of [fr, en]) {
     const labels = [...book.chapters.values()].flatMap((chapter) => chapter.labels);
     assert.deepEqual(findUnknownLabels(book.language, labels), []);
@@ -123,7 +123,7 @@ test("every label that the manual quotes is a text of the product", () => {
   assert.deepEqual(findUnknownLabels("en", labels), ["Add a plotter"]);
 });
 
-test("the contents pages for git hosts list every chapter", async () => {
+test("the manual's tables of contents for reading in a git web viewer list every chapter", async () => {
   for (const book of [fr, en])
     assert.equal(
       await readFile(contentsFileOf(book.language), "utf8"),
@@ -132,7 +132,7 @@ test("the contents pages for git hosts list every chapter", async () => {
     );
 });
 
-test("a chapter cannot carry HTML or scripts, and a bad link, picture or heading stops the build", () => {
+test("a chapter of the manual cannot carry HTML or scripts, and a bad link, picture or heading stops the build", () => {
   const render = (text: string) =>
     renderChapter("print", "en", text, () => ({ url: "/x.webp", width: 1, height: 1 })).html;
   assert.doesNotMatch(render("# A\n<script>alert(1)</script>\n\n<img src=x onerror=y>"), /<script|<img/);

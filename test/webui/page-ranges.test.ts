@@ -16,7 +16,7 @@ test("typed page ranges select the matching pages", () => {
     assert.deepEqual([...parsePageRanges(text, 6)], pages, text);
 });
 
-test("tapped pages become the shortest range text, which is empty for all pages", () => {
+test("pages selected by tapping are written as the shortest page-range text, which is empty if all are selected", () => {
   assert.equal(formatPageRanges(new Set([5, 1, 2, 3]), 6), "1-3, 5");
   assert.equal(formatPageRanges(new Set([2]), 6), "2");
   assert.equal(formatPageRanges(new Set([1, 2, 3]), 3), "");

@@ -6,7 +6,7 @@ import { buildRouteTable } from "../../webui/route-facts.ts";
 
 const fieldsOf = (route: string) => buildRouteTable(`"${route}"`)[route]?.fields ?? {};
 
-test("the table holds only the routes that a page names, and says which take an idempotency key", () => {
+test("the API route table built into a web app holds only the routes it uses, and says which take an idempotency key", () => {
   const table = buildRouteTable('useApiAction("POST /api/v1/me/transfers", request)');
   assert.deepEqual(
     Object.entries(table).map(([route, { subject, repeat }]) => [route, subject, repeat]),
@@ -14,7 +14,7 @@ test("the table holds only the routes that a page names, and says which take an 
   );
 });
 
-test("limits are read from plain fields, patterns, named schemas and the variants of a union", () => {
+test("length limits for form fields are read from the API schema's plain fields, patterns, named schemas and unions", () => {
   assert.deepEqual(fieldsOf("PUT /api/v1/me/password")["password"], { minLength: 8, maxLength: 256 });
   assert.deepEqual(fieldsOf("PUT /api/v1/me/pin")["pin"], { minLength: 4, maxLength: 16 });
   assert.equal(fieldsOf("PUT /api/v1/printers/{printer}")["printer"]?.maxLength, 63);
@@ -24,10 +24,10 @@ test("limits are read from plain fields, patterns, named schemas and the variant
   assert.equal(rules["rules.action(watermark).message"]?.maxLength, 80);
 });
 
-test("the build fails if a page asks for a limit that the schema does not set", () => {
+test("the web build fails if a form asks for a field limit that the API schema does not set", () => {
   assert.throws(() => buildRouteTable('maxLengthOf("PUT /api/v1/me/pin", "pim")'), /maxLength of "pim"/);
 });
 
-test("every limit that the pages ask for is in the contract", () => {
+test("every field limit that the web forms ask for is defined in the API schema", () => {
   for (const app of ["admin", "portal", "kiosk"]) buildRouteTable(readAppSources(app).join("\n"));
 });

@@ -29,7 +29,7 @@ const vocabulary = await loadConsoleModule<{ otherNames: Record<string, string>;
 );
 const names = settings.map(({ name }) => name);
 
-test("every setting is in exactly one group", () => {
+test("every setting appears in exactly one section of the console's settings pages", () => {
   const placed = Object.values(settingGroups).flatMap((group) => group.names);
   assert.deepEqual(placed.toSorted(), names.toSorted());
 });
@@ -91,7 +91,7 @@ test("a warning about a setting links to exactly that setting", () => {
   assert.match(findFix("snmp-anywhere", "")?.at ?? "", /setting=snmp\.networks$/);
 });
 
-test("errors link to a setting by code or detail, and hints by the page that shows them", () => {
+test("an error links to the relevant setting by its code or detail, and each hint with such a link is shown on some page", () => {
   assert.equal(findRefusalLink("slip-needs-mail", {}), "/admin/mail");
   assert.match(findRefusalLink("bad-input", { detail: "other-port" }) ?? "", /setting=printers\.ports$/);
   assert.equal(findRefusalLink("bad-input", { detail: "missing" }), undefined);
@@ -162,12 +162,12 @@ test("everyday search words rank the right page, setting or action first, in bot
   assert.deepEqual(wrong, []);
 });
 
-test("searching for an action on a user also offers its settings pages", () => {
+test("searching the console for `badge` also finds the terminals page, and for `mot de passe` the sign-in and lockout pages", () => {
   assert.ok(find("badge").includes("terminals"));
   for (const page of ["sign-in", "locks"]) assert.ok(find("mot de passe").includes(page), page);
 });
 
-test("the search treats the text after an action as a user's name", () => {
+test("the console's search reads the text after an action such as `Change a password:` as a user's name", () => {
   const read = (text: string, may = true) => {
     const question = findPersonQuestion(text, "en", () => may);
     return question && [question.act.opens, question.who];

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { findYoungestClasses } from "../../webui/admin/first-run/youngest-classes.ts";
 
-test("the youngest classes are recognised by French and English names only", () => {
+test("a school's lowest-grade classes are recognised from French or English class names, and not guessed from other names", () => {
   assert.deepEqual(findYoungestClasses(["3e A", "6e A", "6B", "5e A", "Tle D"]), ["6e A", "6B"]);
   assert.deepEqual(findYoungestClasses(["301", "601", "602"]), ["601", "602"]);
   assert.deepEqual(findYoungestClasses(["CM2", "CP A", "CE1"]), ["CP A"]);

@@ -52,7 +52,7 @@ test("credit that a box reserved for outages is returned to the cluster after ha
   assertNoBreaches(cluster);
 });
 
-test("a restart resets the timer for returning credit reserved for outages, and unlimited users need no such reserve", async (t) => {
+test("after a restart, a box returns the credit that it reserved for outages for a user who now has unlimited credit", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.showPresence();

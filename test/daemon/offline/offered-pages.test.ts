@@ -117,7 +117,7 @@ test("an offline box holds a direct-print job whose free pages it cannot reach, 
   assert.deepEqual(paidAndUsed(cluster), [0, 12]);
 });
 
-test("an offline box records a job printed by a print server without charging for free pages that it could not reach", async (t) => {
+test("an offline box records a tracking-only queue's job without charging for free pages that it could not reach", async (t) => {
   const { cluster, south } = await setUp(t, "credit", "tracked");
   await south.cut();
   await send(south, "s1", 12);

@@ -102,7 +102,7 @@ test("unused quota pages held by one box are recalled by the box that needs them
   assert.deepEqual(cluster.breaches(), []);
 });
 
-test("an offline box also asks for a job's billing code, counts the job against that code's quota and remembers the choice", async (t) => {
+test("an offline box also asks for a job's billing code, and the choice is recorded and remembered after reconnection", async (t) => {
   const cluster = await new Cluster().found(500_000, false);
   for (const name of ["P-1", "P-2"])
     await cluster.must({ name: "set-unit", by, unit: { kind: "activity", name } });

@@ -17,7 +17,7 @@ import { assertAccepted, randomDocument, readAll, sha256 } from "./spool-fixture
 
 const seconds = 1000;
 
-test("after a restart, complete spooled jobs are recovered, open ones stay open and the rest are deleted", async (t) => {
+test("after a restart, complete spooled jobs are recovered, those awaiting documents keep waiting, and the rest are deleted", async (t) => {
   const before = await createIntakeFixture(t);
   const submit = async (): Promise<Job> =>
     assertAccepted(

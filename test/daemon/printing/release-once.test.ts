@@ -53,7 +53,7 @@ const spool = partial<Spool>({
   clearDelivery: async () => undefined,
 });
 
-test("a release happens once per idempotency key, even if repeated concurrently or after a restart", async () => {
+test("a job is released once per idempotency key, even if repeated concurrently or after a restart", async () => {
   const { deps, job } = setUp();
   const { accounting, clock } = deps;
   let delivered = 0;
@@ -78,7 +78,7 @@ test("a release happens once per idempotency key, even if repeated concurrently 
   assert.equal(accounting.query({ name: "user-credit", user: ann })?.balance, 49_000);
 });
 
-test("a release reserved before a restart is left to crash recovery, not started again", async () => {
+test("a print whose credit was reserved before a restart is left to crash recovery, not started again", async () => {
   const { deps, job } = setUp();
   const { accounting, clock } = deps;
   const never: Deliver = async () => assert.fail("recovery knows what was sent");
@@ -146,7 +146,7 @@ function setUpPausedCleanup(
   };
 }
 
-test("a new release waits for the previous attempt's cleanup, is not voided by it, and is charged", async () => {
+test("a job released again waits for the previous print attempt's cleanup, is not canceled by it, and is charged", async () => {
   const { deps, job } = setUp();
   const { accounting, clock } = deps;
   const { releases, recovery, clearing, letClear, print, log } = setUpPausedCleanup(
@@ -218,7 +218,7 @@ test("an ending print attempt holds the printer until it has cleaned up, even if
   assert.equal(accounting.query({ name: "user-credit", user: ann })?.balance, 49_000);
 });
 
-test("what a failed attempt learned about the document is recorded before credit is reserved again", async () => {
+test("a document found damaged in one print attempt is refused at the next release, before credit is reserved again", async () => {
   const { deps, job } = setUp();
   const { accounting, clock } = deps;
   const reads = async (order: PrintOrder): Promise<Evidence> => {
@@ -274,7 +274,7 @@ test("crash recovery finishes its cleanup before the job can be released again",
   assert.deepEqual(log, ["cleared", "attempt 2"]);
 });
 
-test("the idempotency key of a failed release is refused while the job exists", async () => {
+test("reusing the idempotency key of a failed job release is refused while the job exists", async () => {
   const { deps, job } = setUp();
   const { accounting, clock } = deps;
   const started = (deliver: Deliver): Releases =>

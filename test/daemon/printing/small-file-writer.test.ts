@@ -54,7 +54,7 @@ test("documents written in one batch get separate files, and one failure does no
   );
 });
 
-test("documents that come one at a time each get their own hash and key, also after one has failed", async (t) => {
+test("documents spooled one at a time each get their own hash and encryption key, also after one has failed", async (t) => {
   const directory = await createTempDirectory(t);
   const keys = deriveSpoolKeys(randomBytes(32));
   const writer = new SmallFileWriter(directory, keys, systemClock);

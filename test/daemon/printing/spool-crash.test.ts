@@ -98,7 +98,7 @@ async function assertRecovered(t: TestContext, directory: string, reported: Ackn
   await spool.close();
 }
 
-test("acknowledged and open jobs survive SIGKILL during submissions", async (t) => {
+test("acknowledged and still incomplete jobs survive SIGKILL during submissions", async (t) => {
   const directory = join(await createTempDirectory(t), "spool");
   const reported = emptyAcknowledgements();
   for (let life = 1; life <= 3; life++) {
@@ -190,7 +190,7 @@ test("a full disk refuses documents cleanly, and accepts them again once space i
   assert.equal(spool.usage().files, 2);
 });
 
-test("the spool refuses documents that would use the keepFree reserve, and rechecks free space", {
+test("the spool refuses documents that would leave less disk space than the keepFree setting, and rechecks free space", {
   skip: needs("root"),
 }, async (t) => {
   const mount = await smallDisk(t);

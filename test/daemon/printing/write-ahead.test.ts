@@ -67,7 +67,7 @@ async function recoverAfterCut(
 const hashesOf = (...files: JobFile[]): Map<string, string> =>
   new Map(files.map(({ id, pieces }) => [id, sha256(Buffer.concat(pieces))]));
 
-test("the write-ahead log restores every file except those of a torn batch", async (t) => {
+test("the write-ahead log restores every file except those of a half-written batch", async (t) => {
   const { directory, add } = await openTestLog(t);
   const a = buildJobFile("a");
   const b = buildJobFile("b", 1);

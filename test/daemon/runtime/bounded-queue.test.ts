@@ -106,7 +106,7 @@ test("a heavy task waits for capacity, and one heavier than the total runs alone
   await Promise.all(results);
 });
 
-test("a paused queue starts nothing until a timeout, and then one task at a time", async () => {
+test("a paused task queue starts nothing until the pause times out, and then runs one task at a time", async () => {
   const clock = new ManualClock();
   const queue = queueOf(clock, { maxRunning: 2 });
   const resume = queue.pause();

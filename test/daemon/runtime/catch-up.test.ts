@@ -9,7 +9,7 @@ import { ManualClock } from "../../fakes/clock.ts";
 const isResolved = (promise: Promise<void>): Promise<boolean> =>
   Promise.race([promise.then(() => true), yieldToEventLoop().then(() => false)]);
 
-test("a request waits for every component to catch up, and leaves no timer behind", async () => {
+test("a request waits until recent jobs and ledger rows have been written, and leaves no timer behind", async () => {
   const clock = new ManualClock();
   const jobs = Promise.withResolvers<void>();
   const ledger = Promise.withResolvers<void>();
@@ -21,7 +21,7 @@ test("a request waits for every component to catch up, and leaves no timer behin
   assert.equal(clock.waiting, 0);
 });
 
-test("a stuck component delays requests only once, until it has caught up again", async () => {
+test("a stuck background writer makes requests wait only once, and is not waited for again until it has caught up", async () => {
   const clock = new ManualClock();
   let ledger = Promise.withResolvers<void>();
   const catchUp = createCatchUp([() => ledger.promise], clock);

@@ -27,7 +27,7 @@ test("a passphrase is accepted even if it contains a name or a common word", asy
     assert.ok(!(await isEasyToGuess(password, owner)), password);
 });
 
-test("the list has far more than 3,000 passwords that are long enough, up to its last line", async () => {
+test("the list of common passwords has far more than 3,000 entries of allowed length, and is read to its last line", async () => {
   const list = dictionary["passwords-common"].filter((password) => password.length >= 8);
   assert.ok(list.length > 10_000);
   assert.ok(await isEasyToGuess(list.at(-1) ?? assert.fail(), owner));

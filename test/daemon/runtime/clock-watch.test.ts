@@ -71,7 +71,7 @@ test("after a reboot only a hardware clock that has moved forward is trusted", a
   assert.equal(!back.trusted && back.why, "back");
 });
 
-test("an operator can confirm the clock, unless their own time differs", async (t) => {
+test("an operator can confirm that the box's clock is right, unless it differs from the time on their own computer", async (t) => {
   const { wall, watch } = await machine(t);
   const watching = await watch();
   assert.deepEqual(await watching.confirm(wall.now() - 2 * hour), { refused: "time-differs" });

@@ -24,7 +24,7 @@ test("JSON written in steps is ordinary JSON, and is read back one item at a tim
   assert.deepEqual(finishAtOnce(parseLongJson(encode({}))), {});
 });
 
-test("JSON on one line, as older versions wrote it, is read too", () => {
+test("the incremental JSON reader also accepts single-line JSON, as older versions wrote it", () => {
   assert.deepEqual(finishAtOnce(parseLongJson(Buffer.from(JSON.stringify(record)))), expected);
 });
 

@@ -19,7 +19,7 @@ async function createTempDirectory(t: TestContext): Promise<string> {
 const openAt = (directory: string): Promise<Secrets> =>
   openSecrets({ directory, random: systemRandom, clock: systemClock });
 
-test("keys are made at the first start, kept at the next, and readable by the daemon alone", async (t) => {
+test("encryption keys are made at the first start, kept at the next, and readable by the daemon alone", async (t) => {
   const directory = await createTempDirectory(t);
   const first = await openAt(directory);
   assert.equal(first.made, true);
@@ -67,7 +67,7 @@ test("a card's lookup hash is the same for every reader format and does not reve
   assert.notEqual(codeIndex("04A1B2C3"), index, "cards and codes have keys of their own");
 });
 
-test("after a key rotation new lookup hashes use the new key, and old ones still match", async (t) => {
+test("after a key rotation new card lookup hashes use the new key, and old ones still match", async (t) => {
   const directory = await createTempDirectory(t);
   const before = (await openAt(directory)).cardIndex("04A1B2C3");
   await writeFile(join(directory, "card-index-2.key"), systemRandom.bytes(32));
@@ -108,7 +108,7 @@ test("at most two passwords are hashed at once, and an overload is refused", asy
   assert.equal(await secrets.verifySecret("guess", undefined), false, "and the next is served again");
 });
 
-test("tokens are long, never alike, and kept as hashes", async (t) => {
+test("generated access tokens are long, unique, and stored only as hashes", async (t) => {
   const { newToken, tokenHash, bucket } = await openAt(await createTempDirectory(t));
   const tokens = new Set(Array.from({ length: 100 }, newToken));
   assert.equal(tokens.size, 100);

@@ -21,7 +21,7 @@ function setUp() {
 const countEvents = (lines: readonly Line[]): number =>
   lines.reduce((sum, { count = 1 }) => sum + Number(count), 0);
 
-test("a security event stores only a user's id and login", () => {
+test("a security event stores nothing about its user except the id and login", () => {
   const { record, lines } = setUp();
   const user = { id: "u-1", login: "amelie", password: "hash", name: "Amélie Brunel" };
   record({ kind: "sign-in", way: "web", proof: "password", user, address: "192.0.2.7" });

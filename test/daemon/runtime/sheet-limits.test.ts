@@ -16,7 +16,7 @@ test("a workbook is limited by its declared size, and refused if it unpacks to a
   assert.equal(await readSheetRows(workbook.subarray(0, 200)), "damaged");
 });
 
-test("a stray value far outside the table is reported, but a merely formatted cell is ignored", async () => {
+test("the spreadsheet reader reports a stray value far outside the table, but ignores a cell that is merely formatted", async () => {
   const withRow = (row: string) => readSheetRows(buildWorkbook(sharedTextRow(1) + row));
   assert.equal(await withRow(sharedTextRow(1_048_576, "XFD")), "far-cell");
   assert.equal(await withRow('<row r="4000000000"/>'), "far-cell");

@@ -20,7 +20,7 @@ test("background work waits only while it is paused", async () => {
   assert.equal(await measureWait(clock, pause), 20);
 });
 
-test("a pause of background work times out, and the next may start only after an equal interval", async () => {
+test("a pause of background work ends at a time limit, and the work then runs equally long before it can be paused again", async () => {
   const clock = new ManualClock();
   const pause = new WorkPause(clock);
   const endFirst = pause.begin();

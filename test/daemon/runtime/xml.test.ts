@@ -18,7 +18,7 @@ test("XML names may be non-ASCII, and namespace prefixes are dropped", () => {
   );
 });
 
-test("text is joined across comments and CDATA, decoded once, and never turned into a number", () => {
+test("XML text is joined across comments and CDATA, decoded once, and never turned into a number", () => {
   const root = readXml(
     "<a><user>admin<!-- -->.guest<![CDATA[ <&amp;> ]]>&amp;lt;&#x1F600;</user><id>007</id></a>",
   );

@@ -204,7 +204,7 @@ test("settings that prevent start-up are replaced by the last working ones", asy
   assert.equal((await readSettings(inputs)).config.box.name, "quoin");
 });
 
-test("a failed restart reverts only the settings that were waiting for it", async () => {
+test("if the box fails to restart, only the settings changes that needed that restart are reverted", async () => {
   const inputs = createSources();
   const running = await readSettings(inputs);
   await running.change({ values: { "spool.holdHours": "7 d" }, ...by });
@@ -236,7 +236,7 @@ test("exactly the existing settings and sections have labels, in both languages"
     );
 });
 
-test("changing the mailbox server ends trust in its sender checks, or is refused", async () => {
+test("changing the print-by-mail server clears the trust in its sender checks, or is refused if that setting is locked", async () => {
   const [server, trust] = ["mailToPrint.server", "mailToPrint.trustedService"];
   const mailbox = { "mailToPrint.address": "print@school.example", "mailToPrint.user": "print" };
   const box = await readSettings(createSources());

@@ -38,7 +38,7 @@ const isRecord = (value: unknown): value is Record<string, unknown> =>
 const hasFields = (key: string, value: unknown): value is Record<string, unknown> =>
   key.startsWith("/q/") && key !== "/q/levels" && !isTablePage(key) && isRecord(value);
 
-test("fields that a newer box wrote survive every command of an older one", () => {
+test("record fields written by a newer version are preserved by every command that an older box runs", () => {
   const accepted = new Set<CommandName>();
   const life = fc.array(fc.record({ kind: fc.constantFrom(...kinds), n: fc.nat(1_000) }), {
     minLength: 150,

@@ -51,7 +51,7 @@ test("a queue can have 5,000 printers, and leaves no orphaned records when it sh
   assert.deepEqual([...world.scan("/q/page/part/")], []);
 });
 
-test("in a cluster with an older box a long record is not split, and is refused when full", () => {
+test("in a cluster with an older box a large database record is not split across keys, and is refused when full", () => {
   const world = createSchool();
   const printers = addPrinters(world, maxQueuePrinters);
   setFeatureLevel(world, 2);
@@ -63,7 +63,7 @@ test("in a cluster with an older box a long record is not split, and is refused 
   });
 });
 
-test("the maximum number of scanners can be stored, even with a character split across records", () => {
+test("the largest allowed list of scanners is stored intact, even if a character straddles two database records", () => {
   const world = createSchool();
   const scanners = range(maxScanners).map((n) => ({
     name: `scanner-${n}` as ScannerName,

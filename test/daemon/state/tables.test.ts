@@ -36,7 +36,7 @@ const release = { name: "reserve", by: asAmelie, job: "j1" as JobId, printer: ha
 const rightsOf = (world: World) =>
   Object.entries(readAllRights(readerOf(world))).map(([group, { isOnlyNever: _, ...row }]) => [group, row]);
 
-test("a release by a user in 1,000 groups needs only a few transaction conditions", () => {
+test("a job release by a user in 1,000 groups needs only a few conflict checks in its database transaction", () => {
   const world = acceptTestJob(createSchool());
   const groups = range(1_000).map((n) => `group ${n}`);
   for (const [n, group] of groups.entries()) {

@@ -70,7 +70,7 @@ async function setUpTerminal({ price = money(15_000), paid = money(0) } = {}) {
   return { terminal, devices, acts, settle, key, text };
 }
 
-test("enough coins and a key press buy a card, and a card tapped meanwhile gets none of the money", async () => {
+test("at a card dispenser, enough coins and a key press buy a card, and another card tapped meanwhile gets none of the money", async () => {
   const { terminal, devices, acts, settle, key, text } = await setUpTerminal();
   assert.match(text(), /# buy a card/);
   await key("#");
@@ -120,7 +120,7 @@ test("a card buyer who cancels or walks away is refunded", async () => {
   }
 });
 
-test("a free card still requires a coin, and money inserted before a crash is kept", async () => {
+test("a card dispenser asks for a coin even if cards cost nothing, and counts money inserted before a crash", async () => {
   const free = await setUpTerminal({ price: money(0) });
   await free.key("##");
   assert.match(free.text(), /Put in your coins/);

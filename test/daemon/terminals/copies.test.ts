@@ -28,7 +28,7 @@ function signIn(documents: number): TerminalSimulation {
 const screenText = (simulation: TerminalSimulation): string =>
   drawTextScreen(buildScreen(simulation.session, simulation.now), reader).join(" ");
 
-test("a digit key chooses the activity for copies and opens the job list", () => {
+test("at a terminal, a digit key chooses the billing code for copies and opens the job list", () => {
   const simulation = signIn(1);
   assert.match(screenText(simulation), /What are your copies for\?/);
   simulation.receive({
@@ -50,7 +50,7 @@ test("a digit key chooses the activity for copies and opens the job list", () =>
   assert.equal(simulation.session.state.name, "list");
 });
 
-test("the * key skips the activity prompt for copies, and the prompt does not return", () => {
+test("a terminal's * key skips the billing code prompt for copies, and the prompt does not return", () => {
   const simulation = signIn(1);
   const effects = simulation.receive({ name: "key", key: "back" });
   assert.equal(simulation.session.state.name, "list");

@@ -185,7 +185,7 @@ test("with several jobs listed, the # key alone prints none and explains how to 
   }
 });
 
-test("after a print, the same key sequence prints the next job", () => {
+test("after a print at a terminal, pressing the same keys again prints the next job", () => {
   const visitor = new Visitor().card().press("1##").ends();
   assert.equal(visitor.at, "result");
   visitor.press("1##").ends();
@@ -209,7 +209,7 @@ test("only the # key accepts a changed price, and a digit selects from the job l
   assert.deepEqual(other.press("##").ordered, ["amelie-job-4", "amelie-job-3"]);
 });
 
-test("on a keypad, # confirms a rule's prompt, a digit picks an activity and * leaves the job held", () => {
+test("on a keypad, # confirms a rule's prompt, a digit picks a billing code and * leaves the job held", () => {
   const request = (problem: Refusal): Visitor =>
     afterWaiting(new Visitor().card().press("1##").ends(problem), readingMs);
   const rule = refuse("rule-asks", { message: "More than ten pages?" });

@@ -90,7 +90,7 @@ test("at a reader without a keypad, only a second tap of the same card confirms 
   assert.equal(asked().length, 1, "each price is asked about once more");
 });
 
-test("the hint to confirm by card appears on screen and display only while that is possible", async () => {
+test("a terminal shows the hint to confirm by tapping the card again only while such a tap would work", async () => {
   const { card, key, text, terminal } = await startSession({ elsewhere: 500 });
   const pad = (): string =>
     drawTwoLinePages(terminal.screen(), { language: "en", currency: "EUR" }).flat().join(" ");
@@ -133,7 +133,7 @@ test("automatic release skips a stopped printer", async () => {
   assert.deepEqual(asked(), [["beside", undefined]]);
 });
 
-test("a card tap confirms only what is on screen, so changing printer asks again", async () => {
+test("a card tap confirms only the price on the terminal's screen, so choosing another printer needs a new confirmation", async () => {
   const { card, key, asked, text } = await startSession({ elsewhere: 500 });
   await card();
   await key("5");
@@ -144,7 +144,7 @@ test("a card tap confirms only what is on screen, so changing printer asks again
   assert.deepEqual(asked(), [["colour", 800]]);
 });
 
-test("a double tap before the price appears does not confirm it", async () => {
+test("tapping a card twice before the terminal shows the price does not confirm that price", async () => {
   const { card, asked, settle, terminal } = await startSession({ elsewhere: 500 });
   const [first] = [terminal.card("H1"), await settle(1_600)];
   await first;

@@ -62,7 +62,7 @@ const text = (language: Language): string =>
   drawTextScreen(terminal.screen(), { language, currency: "EUR" }).join(" ").replaceAll(/\s+/g, " ");
 const remainingMessages = (): string[] => service.messages(hugo).map(({ id }) => id);
 
-test("messages appear only after the PIN, where * goes to the next and # confirms one", async () => {
+test("a terminal shows a user's messages only after the PIN, and * skips to the next while # acknowledges one", async () => {
   service.messagesByUser.set(hugo, [message("lost", "info"), message("Essay", "confirm")]);
   service.job({ owner: "hugo", title: "b.pdf", pages: "a" });
   await terminal.card("H1");
@@ -107,7 +107,7 @@ test("if a message's confirmation cannot be saved, the user continues and sees i
   assert.deepEqual([shownMessage(), remainingMessages()], ["list", ["Essay"]]);
 });
 
-test("an informational message about a print is not repeated after its result screen", async () => {
+test("a terminal does not show a notification about a print whose result it has just displayed", async () => {
   service.messagesByUser.set(hugo, [
     message("a", "info", { event: "printed" }),
     message("b", "confirm", { event: "printed" }),

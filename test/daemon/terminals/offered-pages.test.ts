@@ -100,7 +100,7 @@ test("a partly free job shows its free pages and the amount to pay", async () =>
   for (const shown of [text(), pad()]) assert.match(shown, /2 pages offertes · 0,05 € à payer/);
 });
 
-test("jobs that are free separately but not together are not shown as all free", async () => {
+test("jobs that each fit the remaining free pages, but not together, are not shown as all free", async () => {
   const { keys, text } = await startSession({ use: blackPages(3), left: { pages: 4 } }, "manual", ["a", "b"]);
   await keys("0#");
   assert.match(text(), /Ensemble, ces documents dépassent vos pages offertes/);

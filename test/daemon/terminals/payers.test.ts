@@ -54,7 +54,7 @@ test("a user with more budgets than a terminal can list is told how to choose th
   assert.doesNotMatch(ask(payers, 0, "9"), /Not every budget/);
 });
 
-test("the terminal reports a refused payer, and does not ask users who have only one", () => {
+test("the terminal says when the chosen paying account is refused, and offers no choice to users who have only one", () => {
   const simulation = signIn(1, payers);
   press(simulation, "enter", "9", "2");
   simulation.receive({

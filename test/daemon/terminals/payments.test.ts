@@ -125,7 +125,7 @@ test("canceling a bank card payment leaves the job held", async () => {
   assert.equal(service.printing.length, 0);
 });
 
-test("without a bank card reader low credit is refused, and inserting a coin returns to the job", async () => {
+test("a terminal with no bank card reader refuses a job for low credit, and returns to the job when a coin is inserted", async () => {
   const { payments, key, text, settle } = await setUpTerminal({ cards: false });
   await key("##");
   assert.match(text(), /Not enough credit. You need €0\.08 more\. .*back/);

@@ -23,7 +23,7 @@ function setUp() {
   return { clock, terminal };
 }
 
-test("a rate-limited reader treats known and unknown cards alike until the right PIN is typed", async () => {
+test("a card reader locked after too many wrong tries treats known and unknown cards alike until the right PIN is typed", async () => {
   const listScreens = async (card: string) => {
     const { clock, terminal } = setUp();
     const screens = [];
@@ -47,7 +47,7 @@ test("a rate-limited reader treats known and unknown cards alike until the right
   );
 });
 
-test("at a rate-limited reader a card signs in with a keypad PIN or a secret typed on screen", async () => {
+test("at a reader locked after too many wrong tries, a card signs in with a keypad PIN or a secret typed on screen", async () => {
   const onKeypad = setUp().terminal;
   await onKeypad.card("A1");
   for (const key of ["2", "5", "8", "0", "enter"] as const) await onKeypad.key(key);

@@ -33,7 +33,7 @@ test("finishing a jammed print elsewhere closes the job list at the first termin
   assert.deepEqual([screen.sealed, screen.person, screen.ended[0]?.rest], [true, "", settled.rest]);
 });
 
-test("a card tap prints a job's remainder only on another printer, and only from a confirmed page", () => {
+test("a card tap resumes a jammed job automatically only on another printer, and only if the page to resume from is certain", () => {
   const annex = "annex" as PrinterName;
   const person = {
     id: amelie,

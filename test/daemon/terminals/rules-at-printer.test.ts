@@ -88,7 +88,7 @@ test("a printer suggested by a rule is offered before a cheaper one, with the sa
   );
 });
 
-test("an activity is chosen at a terminal by digit, paging or search, and saved with the job", async () => {
+test("a billing code is chosen at a terminal by digit, paging or search, and saved with the job", async () => {
   const codes = Array.from({ length: 5_000 }, (_, i) => `P-${String(i).padStart(4, "0")}`);
   const { service, terminal, keys, text, pad, answered } = await startSession({}, codes);
   service.refuseNext.push(refuse("activity-needed", { activities: "" }));

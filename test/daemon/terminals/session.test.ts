@@ -134,7 +134,7 @@ test("when a printer resumes long after its user left, the user is signed out an
   assert.equal(life.session.background.length, 1);
 });
 
-test("Identify-Printer signals an idle terminal for a few seconds, and does not disturb one in use", () => {
+test("IPP Identify-Printer shows a signal on an idle terminal for a few seconds, and does not disturb one in use", () => {
   const identify = { name: "identify", queue: "school" as QueueName } as const;
   const at = (life: TerminalSimulation): string => life.session.state.name;
   const resting = new TerminalSimulation();

@@ -143,7 +143,7 @@ test("a burst of changes refreshes the terminal's job list once", async () => {
   assert.equal(lists, 1);
 });
 
-test("signing out before a print's reservation commits still counts as leaving", async () => {
+test("a user who signs out of a terminal just as a print is starting is marked as having left, and the print is charged", async () => {
   service.job({ owner: "amelie", title: "a.pdf", pages: "a" });
   const release = service.release.bind(service);
   const gate = Promise.withResolvers<void>();

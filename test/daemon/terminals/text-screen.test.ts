@@ -41,7 +41,7 @@ test("every terminal screen fits 80 columns and ends with its key hints", () => 
   }
 });
 
-test("every display page fits two lines of 16 characters without truncating built-in text", () => {
+test("every text on a terminal's small display fits two lines of 16 characters without truncating built-in text", () => {
   for (const reader of readers) {
     for (const screen of screens) {
       const pages = drawTwoLinePages(screen, reader);
@@ -116,7 +116,7 @@ test("double-width characters count as two columns, and combining marks as none"
   assert.deepEqual(wrapToCells("anticonstitutionnellement", 10), ["anticonsti", "tutionnell", "ement"]);
 });
 
-test("a job shows pages per copy and its copies, or only the total if it does not divide evenly", () => {
+test("a terminal shows a job as pages × copies, or only as total pages if they do not divide evenly", () => {
   const line = (impressions: number, copies: number): string => {
     const job: Screen = {
       state: "job",

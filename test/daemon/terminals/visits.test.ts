@@ -8,7 +8,7 @@ import { playScript } from "./play.ts";
 const folder = new URL("visits/", import.meta.url);
 const files = readdirSync(folder).filter((file) => file.endsWith(".txt"));
 
-test("recorded terminal sessions exist in both languages", () => {
+test("the sample terminal sessions that the tests replay exist in both English and French", () => {
   assert.ok(files.some((file) => file.endsWith(".fr.txt")) && files.some((file) => file.endsWith(".en.txt")));
 });
 

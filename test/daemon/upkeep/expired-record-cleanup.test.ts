@@ -192,7 +192,7 @@ describe("idempotency records", () => {
   });
 });
 
-test("failed attempts are kept for two days, so moving the clock by one day does not clear them", async () => {
+test("failed sign-in attempts are kept for two days, so moving the clock by one day does not clear them", async () => {
   const place = await openBooksFixture(join(root, "tries"));
   const subject = "place.hall";
   await place.accounting.execute({
@@ -313,7 +313,7 @@ test("a release's idempotency record outlives its job by a day, and a later repe
   await place.close();
 });
 
-test("the cleanup yields to other work every thousand records", async () => {
+test("the cleanup of expired records yields to other work every thousand records", async () => {
   const place = await openBooksFixture(join(root, "many"));
   const receipt = (at: number) =>
     JSON.stringify({ fingerprint: JSON.stringify(topUp("x")), outcome: { balance: 1 }, at });
@@ -429,7 +429,7 @@ describe("stored results of commands that write no ledger row", () => {
   });
 });
 
-test("pages reserved on a deleted quota account count as an inconsistency only until cleanup is due", () => {
+test("the consistency check reports pages that a box reserved from a deleted quota only until their cleanup is due", () => {
   const findAfter = (hours: number, account: string): readonly string[] => {
     const allowance = { ...openAllowance("box" as BoxId, account as AccountId, 1, start), granted: 100 };
     const record = { key: `/q/allowance/box/${account}`, value: JSON.stringify(allowance) };

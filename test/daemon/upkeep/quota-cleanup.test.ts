@@ -46,15 +46,15 @@ async function trim(t: TestContext, ...records: (readonly [string, object])[]): 
   return [...stored.keys()];
 }
 
-test("a past quota period is deleted with its offline share, unless this box still holds pages of it", async (t) => {
+test("cleanup deletes a past quota period's records, unless the box still has pages reserved from it for outages", async (t) => {
   assert.deepEqual(await trim(t, accountOf(september, "2029-10-01", 0), allowanceOf(september, 100)), []);
   assert.equal((await trim(t, accountOf(september, "2029-10-01", 100), allowanceOf(september, 0))).length, 2);
 });
 
-test("a returned offline quota share is kept until its period ends", async (t) => {
+test("the record of quota pages that a box reserved for outages and gave back is kept until the quota's period ends", async (t) => {
   assert.equal((await trim(t, accountOf(year, "2030-09-01", 0), allowanceOf(year, 100))).length, 2);
 });
 
-test("an offline quota share orphaned by an earlier release is deleted", async (t) => {
+test("cleanup deletes a box's reservation of quota pages that an earlier version left behind without its quota", async (t) => {
   assert.deepEqual(await trim(t, allowanceOf(september, 0)), []);
 });

@@ -64,7 +64,7 @@ async function findFault(
   );
 }
 
-test("every command quoted in a mail or a remedy exists, with its arguments and options", async () => {
+test("every CLI command quoted in a mail or in troubleshooting advice exists, with its arguments and options", async () => {
   const values = new Proxy({}, { get: () => "1", getOwnPropertyDescriptor: () => ({ configurable: true }) });
   const commands = languages.flatMap((language) =>
     Object.keys(catalogues[language])

@@ -35,7 +35,7 @@ test("a refusal's message uses only declared placeholders that the refusal alway
   }
 });
 
-test("a quota refusal has a singular form, and suggests fewer pages only if some remain", () => {
+test("the over-quota message has a singular form, and suggests printing fewer pages only if some quota remains", () => {
   const sentenceFor = (pages: number) => refusalSentence("en", refuse("quota-reached", { pages }), "EUR");
   assert.deepEqual([2, 1, 0].map(sentenceFor), [
     "You have 2 pages left. Print fewer pages.",

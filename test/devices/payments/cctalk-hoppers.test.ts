@@ -115,7 +115,7 @@ test("a coin payout is retried after BUSY, but not after a lost reply", async ()
   assert.deepEqual([await give(desk, 1), orders, desk.fault], [1, 2, undefined]);
 });
 
-test("a coin hopper's payout key is not probed if it is configured", async () => {
+test("the box does not probe for a coin hopper's payout security code if the settings say which kind it uses", async () => {
   const desk = await startWithHopper(flow, { hoppers: [{ address: 3, coin: 0.5, key: "serial" }] });
   assert.ok(!desk.machine.requests.some(([, header]) => header === 167));
   assert.equal(await give(desk, 1), 1);

@@ -101,7 +101,7 @@ for (const [name, acceptor, options, fault] of [
     assert.deepEqual([desk.fault, desk.controls], [fault, undefined]);
   });
 
-test("unnamed coins get their values from the settings, also on a PIN-protected acceptor", async () => {
+test("coins that a coin acceptor does not identify get their values from the settings, also on a PIN-protected acceptor", async () => {
   const acceptor = { ...sr5, lacks: [184], pin: [1, 2, 3, 4] };
   const desk = await new CoinDesk({ acceptor }, { coins: [0, 0.1, 0.2], sitePin: "1234" }).start();
   await desk.admit(true);

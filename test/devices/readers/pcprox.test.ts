@@ -41,7 +41,7 @@ test("a reader in SDK mode is polled: each tap counts once, and its configuratio
   assert.deepEqual([states().at(-1), reader.changes], ["ready", 0]);
 });
 
-test("a reader profile extracts the number printed on the card", async () => {
+test("a card reader's format profile extracts the number printed on the card from the raw data", async () => {
   const [form] = findCardForms("7BB26E", (number) => number === "12345678");
   const { tap, numbers } = await plugInReader(undefined, { ...form });
   await tap(h10301(123, 45_678));
@@ -92,7 +92,7 @@ test("a reader that stops answering is not ready until it answers again; unplugg
   assert.deepEqual(states(), ["ready", "failed:reader-silent", "ready", "absent:gone"]);
 });
 
-test("with the protocol `keys`, a reader that does not report its mode is read as a keyboard", async () => {
+test("a card reader configured with the protocol `keys` is read as a keyboard even if it does not report its mode", async () => {
   const { bus, numbers } = await plugInReader((reader) => Object.assign(reader, { stalls: true }), {
     protocol: "keys",
   });

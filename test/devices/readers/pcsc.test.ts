@@ -84,7 +84,7 @@ test("two identical readers without serial numbers are distinguished by their US
   assert.deepEqual((await boxWith(usb, slots, [{}])).states, ["failed:ambiguous"]);
 });
 
-test("a two-slot reader is listed once, and preferred to a signing token", async () => {
+test("a two-slot card reader is listed once, and is chosen over a USB signing token that also appears as a reader", async () => {
   const omnikey = usbReader(2, { vendorId: 0x076b, productId: 0x5422 });
   const token = usbReader(3, { vendorId: 0x1050, productId: 0x0407, maker: "Yubico", product: "YubiKey" });
   const slots = [

@@ -21,7 +21,7 @@ async function plugInReader(differences: Partial<Twn4> = {}) {
   return { ...box, reader, usb, tap, numbers: () => box.reported.cards.map(([, number]) => number) };
 }
 
-test("a reader with the Simple Protocol is polled: each tap counts once, with a beep", async () => {
+test("a TWN4 card reader using the Simple Protocol is polled: each tap counts once, with a beep", async () => {
   const { reader, tap, numbers, states } = await plugInReader();
   await tap([mifare("04A1B2C3")]);
   await tap([mifare("04A1B2C3")], 20_000);
@@ -57,7 +57,7 @@ test("a phone is reported once as not a card, and a card with random ids is not 
   assert.equal(numbers().length, 4);
 });
 
-test("a profile matches an HID Prox card with the number that an rf IDEAS reader gives it", async () => {
+test("a format profile makes a TWN4 reader give an HID Prox card the same number as an rf IDEAS reader does", async () => {
   const { tap, numbers } = await plugInReader();
   // A 26-bit card id that encodes facility code 123 and card number 45678 between two parity bits.
   await tap([{ type: 0x49, bits: 26, id: "BDD93740" }]);
@@ -76,7 +76,7 @@ test("a partial command left in a TWN4 reader does not break protocol detection"
   assert.deepEqual(numbers(), ["04A1B2C3"]);
 });
 
-test("a TWN4 with no card types enabled is set to read all, and is not ready if that fails", async () => {
+test("a TWN4 card reader with no card types enabled is set to read all, and is not ready if that fails", async () => {
   const none = "0".repeat(16);
   const { tap, numbers } = await plugInReader({ enabled: none });
   await tap([mifare("04A1B2C3")]);
@@ -86,7 +86,7 @@ test("a TWN4 with no card types enabled is set to read all, and is not ready if 
   ]);
 });
 
-test("a TWN4 in binary or CRC mode is not ready, and its error replies are not read as cards", async () => {
+test("a TWN4 card reader in binary or CRC mode is not ready, and its error replies are not read as cards", async () => {
   for (const differences of [
     { mode: "silent" },
     { mode: "ascii-crc" },
@@ -107,7 +107,7 @@ test("a reader that falls silent is not ready until it answers again", async () 
   assert.equal(states().at(-1), "ready");
 });
 
-test("a TWN4 whose firmware sends text lines is read without polling", async () => {
+test("a TWN4 card reader whose firmware sends text lines is read without polling", async () => {
   const { usb, numbers, states } = await plugInReader({
     mode: "silent",
     version: "TWN4/B1.06/CCF4.51/STD2.03/P",
@@ -116,7 +116,7 @@ test("a TWN4 whose firmware sends text lines is read without polling", async () 
   assert.deepEqual([numbers(), states()], [["04A1B2C3"], ["ready"]]);
 });
 
-test("a reader of another make is sent nothing, unless its options say that it is a TWN4", async () => {
+test("a card reader of another make is sent no TWN4 commands, unless its settings say that it is a TWN4", async () => {
   for (const options of [{}, { protocol: "twn4" }]) {
     const reader = new Twn4();
     const adapter = {

@@ -18,7 +18,7 @@ import {
 } from "../drawer.ts";
 import { createJumpingClock } from "../jumping-clock.ts";
 
-test("a box on the second release can renew its certificate, but once expired must upgrade to rejoin", {
+test("a box still running version 2 can renew its certificate, but once that has expired must upgrade to rejoin", {
   skip: needs("etcd", "faketime", "tar") || needsSecondRelease(),
   timeout: 900_000,
 }, async (t) => {

@@ -43,7 +43,7 @@ async function checkScreen(window: Window, name: string): Promise<void> {
 }
 
 test(
-  "a removed box rejoins by token in the console, where its payments are booked or dismissed",
+  "a removed box rejoins by token in the console, where its offline payments are credited or dismissed",
   options,
   async (t) => {
     const { boxes } = await startSchool(t, 2, 1);
@@ -135,52 +135,60 @@ test(
   },
 );
 
-test("a voter that was declared dead comes back by token, as an observer", options, async (t) => {
-  const { clock, boxes } = await startSchool(t, 3, 3);
-  await putAwayWithPayments(boxes, 2, [0, 1], [10_000]);
-  await clock.jump(400 * dayS);
-  await startAgain(boxes, 0, 1);
-  const holdings = { params: { box: "box3" }, query: { reason: "in repair" } };
-  await until(
-    () => boxes.at(0).client.call("DELETE /api/v1/cluster/boxes/{box}/holdings", holdings),
-    "it is declared dead",
-  );
-  await startAgain(boxes, 2);
-  assert.match(await waitForFinding(boxes.at(2), "box-dead"), /box3/);
+test(
+  "a voting box that was declared dead rejoins its cluster with a join token, as a non-voting member",
+  options,
+  async (t) => {
+    const { clock, boxes } = await startSchool(t, 3, 3);
+    await putAwayWithPayments(boxes, 2, [0, 1], [10_000]);
+    await clock.jump(400 * dayS);
+    await startAgain(boxes, 0, 1);
+    const holdings = { params: { box: "box3" }, query: { reason: "in repair" } };
+    await until(
+      () => boxes.at(0).client.call("DELETE /api/v1/cluster/boxes/{box}/holdings", holdings),
+      "it is declared dead",
+    );
+    await startAgain(boxes, 2);
+    assert.match(await waitForFinding(boxes.at(2), "box-dead"), /box3/);
 
-  const { token } = await boxes.at(0).client.call("POST /api/v1/cluster/tokens", { body: {} });
-  await boxes.at(2).client.call("POST /api/v1/cluster/membership", { body: { token } });
-  const [payment] = await waitForPayments(boxes.at(0), 1);
-  await boxes.at(0).quoin("cluster", "book", payment?.id ?? "");
-  for (const i of [2, 0]) {
-    await waitUntilBack(boxes, i, 60_000);
-    await assertBookedOnce(boxes.at(i), [10_000]);
-  }
-  assert.equal((await boxes.view(2)).role, "observer");
-});
+    const { token } = await boxes.at(0).client.call("POST /api/v1/cluster/tokens", { body: {} });
+    await boxes.at(2).client.call("POST /api/v1/cluster/membership", { body: { token } });
+    const [payment] = await waitForPayments(boxes.at(0), 1);
+    await boxes.at(0).quoin("cluster", "book", payment?.id ?? "");
+    for (const i of [2, 0]) {
+      await waitUntilBack(boxes, i, 60_000);
+      await assertBookedOnce(boxes.at(i), [10_000]);
+    }
+    assert.equal((await boxes.view(2)).role, "observer");
+  },
+);
 
-test("a join token cannot replace a voter that is merely switched off", options, async (t) => {
-  const { boxes } = await startSchool(t, 3, 3);
-  const applicant = {
-    node: boxes.at(2).ready.box,
-    name: "box3",
-    version: "1",
-    level: ownFeatureLevel,
-    addresses: [],
-    returns: true,
-    journalEnd: 0,
-  };
-  await stopBoxes(boxes, 2);
-  await boxes.waitForView(0, (view) => view.boxes.some(({ state }) => state === "silent"), "it is silent");
-  const { token } = await until(
-    () => boxes.at(0).client.call("POST /api/v1/cluster/tokens", { body: {} }),
-    "there is a token",
-  );
-  assert.partialDeepStrictEqual(
-    await joinCluster(decodeJoinToken(token) ?? assert.fail(), applicant, { clock: systemClock }),
-    { refused: "already-exists" },
-  );
-  await startAgain(boxes, 2);
-  await waitUntilBack(boxes, 2, 50_000);
-  assert.equal((await boxes.view(2)).role, "voter");
-});
+test(
+  "a join token cannot replace a voting cluster member that is merely switched off",
+  options,
+  async (t) => {
+    const { boxes } = await startSchool(t, 3, 3);
+    const applicant = {
+      node: boxes.at(2).ready.box,
+      name: "box3",
+      version: "1",
+      level: ownFeatureLevel,
+      addresses: [],
+      returns: true,
+      journalEnd: 0,
+    };
+    await stopBoxes(boxes, 2);
+    await boxes.waitForView(0, (view) => view.boxes.some(({ state }) => state === "silent"), "it is silent");
+    const { token } = await until(
+      () => boxes.at(0).client.call("POST /api/v1/cluster/tokens", { body: {} }),
+      "there is a token",
+    );
+    assert.partialDeepStrictEqual(
+      await joinCluster(decodeJoinToken(token) ?? assert.fail(), applicant, { clock: systemClock }),
+      { refused: "already-exists" },
+    );
+    await startAgain(boxes, 2);
+    await waitUntilBack(boxes, 2, 50_000);
+    assert.equal((await boxes.view(2)).role, "voter");
+  },
+);

@@ -79,7 +79,7 @@ async function compactHistory(boxes: Boxes): Promise<void> {
 }
 
 test(
-  "a box that returns after 400 days syncs its journal once and applies erasures before serving",
+  "a box that returns after 400 days syncs its offline transactions once and applies personal data erasures before serving",
   options,
   async (t) => {
     const { clock, boxes } = await startSchool(t, 2, 1);
@@ -113,7 +113,7 @@ test(
 );
 
 test(
-  "a box that has lost its voter's address reports that and takes no money until the voter contacts it",
+  "a box that has lost its cluster's address reports that, and takes no money until a voting box contacts it",
   options,
   async (t) => {
     const { clock, boxes } = await startSchool(t, 2, 1);
@@ -135,7 +135,7 @@ test(
 );
 
 test(
-  "three voters that were all off for two years keep their votes; one that is off alone returns as an observer",
+  "three voting boxes that were all off for two years keep their votes, but one that was off alone returns as non-voting",
   options,
   async (t) => {
     const { clock, boxes } = await startSchool(t, 3, 3);

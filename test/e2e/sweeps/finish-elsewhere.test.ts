@@ -25,7 +25,7 @@ const timeout = 480_000;
 const cancelJob = 0x0008;
 const notPossible = 0x0404;
 
-test("a jammed job's remainder prints at another box, at its own box and during an outage", {
+test("a jammed job's unprinted pages can be printed at another box, at its own box and during an outage", {
   skip: needs("etcd"),
   timeout,
 }, async (t) => {
@@ -130,7 +130,7 @@ test("if a printer ignores a cancel, the user is warned, and late pages are char
   await restarted.quoin("ledger", "verify");
 });
 
-test("a job's remainder is extracted for a printer without page ranges, and keeps its watermark", {
+test("a jammed job's unprinted part is extracted for a printer without page ranges, and keeps its watermark", {
   skip: needs("gs", "pdftotext"),
   timeout,
 }, async (t) => {

@@ -16,7 +16,7 @@ const changes = [
   { list: "rights", path: "rights", body: { ticks: { print: true, copy: true }, printer: "p".repeat(60) } },
 ] as const;
 
-test("quotas and rights beyond the second release's storage limit are refused until the upgrade", {
+test("more quotas and permissions than version 2 can store are refused until every box in the cluster is upgraded", {
   skip: needs("etcd", "faketime", "tar") || needsSecondRelease(),
   timeout: 480_000,
 }, async (t) => {

@@ -105,7 +105,7 @@ test("a box accepts its maximum number of terminals, and clearly refuses more or
   assert.equal(new Set(settings.match(/usb-reader-building-a-floor-\d+/g)).size, maxTerminalsOfBox);
 });
 
-test("the command line lists all 1,100 members, and the credit of the last user who left", {
+test("the CLI lists all of 1,100 members, and its list of former users' credit is complete to the last one", {
   timeout: 600_000,
 }, async (t) => {
   const { box } = await startHallInOwnProcess(t);

@@ -111,7 +111,9 @@ test("a mail from Postfix through Dovecot is authenticated by OpenDKIM's result"
   assert.deepEqual(await printThrough(t, { maildir }, settings), provenJobs);
 });
 
-test("the box itself accepts OpenDKIM's signature, until something is appended", { skip }, async (t) => {
+test("the box's own DKIM check accepts a mail signed by OpenDKIM, but not after text is appended to it", {
+  skip,
+}, async (t) => {
   const resolver: MailResolver = async (record) => {
     const text = keys[record];
     if (text === undefined) throw Object.assign(new Error("no such name"), { code: "ENOTFOUND" });

@@ -57,7 +57,7 @@ test("a printer outage keeps its start time across SIGKILL, and ends when the pr
   );
 });
 
-test("two boxes show the same single outage, also while one is cut off and after the other restarts", {
+test("two boxes show the same single printer outage, also while one is cut off and after the other restarts", {
   skip: needs("etcd"),
 }, async () => {
   await using boxes = await startBoxes(2);

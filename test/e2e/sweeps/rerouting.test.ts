@@ -54,7 +54,7 @@ test("concurrent and repeated rerouting requests print each page once", { timeou
   assert.equal((await fetchUser(box)).balance, 50_000 - 2 * 500 - 4 * 200);
 });
 
-test("a rerouted remainder costs at most what was reserved, even after a price rise", {
+test("the rest of a jammed job moved to another printer costs at most what was reserved, even after a price rise", {
   timeout,
 }, async (t) => {
   const { box, library, call, jam, reroute } = await startTwoPrinters(t);
@@ -71,7 +71,9 @@ test("a rerouted remainder costs at most what was reserved, even after a price r
   assert.deepEqual(pagesOn(library), [3, 4]);
 });
 
-test("nothing is rerouted if the printer ignores the cancellation", { timeout }, async (t) => {
+test("no job is moved to another printer if the stuck printer ignores the request to cancel", {
+  timeout,
+}, async (t) => {
   const { box, hall, library, call, jam, reroute } = await startTwoPrinters(t);
   const job = await sendThesis(box, 4);
   await jam(job);

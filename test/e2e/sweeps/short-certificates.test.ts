@@ -58,7 +58,7 @@ async function startCluster(count: number, voters: number, settings: readonly st
 // Both tests spend most of their time waiting for certificates to expire.
 describe("a cluster with short-lived certificates", { concurrency: true }, () => {
   test(
-    "every certificate and both authorities are renewed while the boxes run and take money",
+    "every certificate and both certificate authorities are renewed while the boxes run and take money",
     options,
     async () => {
       await using boxes = await startCluster(3, 2, [`listen: { https: "127.0.0.1:${await freePort()}" }`]);
@@ -103,7 +103,7 @@ describe("a cluster with short-lived certificates", { concurrency: true }, () =>
   );
 
   test(
-    "a voter whose certificate expired returns as an observer, and voters that were all off go on",
+    "a voting box whose certificate expired rejoins as non-voting, but voting boxes that were all off keep their votes",
     options,
     async () => {
       await using boxes = await startCluster(3, 3);

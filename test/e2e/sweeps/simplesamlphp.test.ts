@@ -101,7 +101,7 @@ test(
   },
 );
 
-test("a SAML service set up by the second release keeps working without new metadata at its provider", {
+test("a SAML service set up by version 2 keeps working without new metadata at its provider", {
   ...options,
   skip: options.skip || needs("tar") || needsSecondRelease(),
 }, async (t) => {
@@ -133,7 +133,7 @@ test("a SAML service set up by the second release keeps working without new meta
   }
 });
 
-test("a cluster shares one SAML key, and a voter decrypts responses sent to a non-voting box", {
+test("a cluster shares one SAML key, and a voting box decrypts responses sent to a non-voting box", {
   ...options,
   skip: options.skip || needs("etcd"),
 }, async (t) => {

@@ -125,25 +125,29 @@ test(
   },
 );
 
-test("a reconnected box adds its failed attempts without lifting newer lockouts", options, async (t) => {
-  const { site, voter, clock } = await startSite(t);
-  const box = site.running(1);
-  await site.cutOff(1);
-  await guessPassword(box, "amelie", 1);
-  await guessPassword(box, "bruno", 1);
-  assert.equal(await new ApiBrowser(box).signIn("bruno"), "done");
-  for (let n = 0; n < 5; n++) await typePin(box, "C1C1C1", `000${n}`);
-  assert.deepEqual(await listLocks(box), ["pin chloe"]);
+test(
+  "a reconnected box adds its failed sign-in attempts to the cluster's count without lifting newer lockouts",
+  options,
+  async (t) => {
+    const { site, voter, clock } = await startSite(t);
+    const box = site.running(1);
+    await site.cutOff(1);
+    await guessPassword(box, "amelie", 1);
+    await guessPassword(box, "bruno", 1);
+    assert.equal(await new ApiBrowser(box).signIn("bruno"), "done");
+    for (let n = 0; n < 5; n++) await typePin(box, "C1C1C1", `000${n}`);
+    assert.deepEqual(await listLocks(box), ["pin chloe"]);
 
-  await clock.forward(voter, 20 * 60);
-  await until(async () => (await listLocks(box)).length === 0, "the lock ends by itself");
-  await guessPassword(voter, "amelie", 5);
-  await guessPassword(voter, "bruno", 5);
-  await guessPassword(box, "chloe", 3);
-  await guessPassword(voter, "chloe", 2);
-  assert.deepEqual(await listLocks(voter), ["login amelie", "login bruno"]);
+    await clock.forward(voter, 20 * 60);
+    await until(async () => (await listLocks(box)).length === 0, "the lock ends by itself");
+    await guessPassword(voter, "amelie", 5);
+    await guessPassword(voter, "bruno", 5);
+    await guessPassword(box, "chloe", 3);
+    await guessPassword(voter, "chloe", 2);
+    assert.deepEqual(await listLocks(voter), ["login amelie", "login bruno"]);
 
-  await site.reconnect();
-  for (const each of [voter, box])
-    assert.deepEqual(await listLocks(each), ["login amelie", "login bruno", "login chloe"]);
-});
+    await site.reconnect();
+    for (const each of [voter, box])
+      assert.deepEqual(await listLocks(each), ["login amelie", "login bruno", "login chloe"]);
+  },
+);

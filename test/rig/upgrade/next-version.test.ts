@@ -8,7 +8,7 @@ import { nextVersionChanges } from "./next-version.ts";
 
 const root = join(import.meta.dirname, "../../..");
 
-test("each text that the simulated next version patches occurs exactly once in the product", async () => {
+test("each piece of source code that the upgrade test patches to simulate a newer version occurs exactly once in the product", async () => {
   for (const [file, original] of nextVersionChanges) {
     const text = await readFile(join(root, file), "utf8");
     assert.equal(text.split(original).length - 1, 1, `${file}: ${original}`);

@@ -36,7 +36,7 @@ for (const bug of Object.keys(bugs) as Bug[]) {
   });
 }
 
-test("under network faults and crashes nothing is overspent, and every entry is booked exactly once", async () => {
+test("under network faults and crashes nothing is overspent, and every transaction is recorded exactly once", async () => {
   for (let seed = 1; seed <= fewSeeds; seed++)
     assert.deepEqual((await new ClusterSimulation({ seed }).run()).violations, [], `life ${seed}`);
 });

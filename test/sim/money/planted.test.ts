@@ -42,11 +42,11 @@ for (const bug of bugs) {
   });
 }
 
-test("each rule of the money auditor has a planted bug that breaks it", () => {
+test("each accounting rule that the simulator checks has a deliberately injected bug that breaks it", () => {
   assert.deepEqual([...new Set(bugs.map((bug) => moneyBugs[bug].rule))], rules);
 });
 
-test("the simulation's auditor imports only types from the product", () => {
+test("the simulation's accounting checker imports only types from the product", () => {
   const folder = join(import.meta.dirname, "audit");
   const imports = readdirSync(folder).flatMap(
     (name) => readFileSync(join(folder, name), "utf8").match(/^import [^;]+;/gm) ?? [],
@@ -71,7 +71,7 @@ test("the same seed replays the same simulation, row by row", async () => {
 /** The thousand simulations of `npm run sweeps` take about ten minutes. */
 const timeout = 45 * 60_000;
 
-test("simulations without a planted bug break no rule, and events never reached are reported", {
+test("simulations with no injected bug break no accounting rule, and report the situations that they never reached", {
   timeout,
 }, async () => {
   const events = new EventCounts();

@@ -8,7 +8,7 @@ import type { Quote } from "../../../../daemon/domain/jobs/price.ts";
 const buildJob = (fields: object): Job => ({ ticket: {}, ...fields }) as Job;
 const buildQuote = (...becomes: string[]): Quote => ({ ruled: { becomes } }) as unknown as Quote;
 
-test("a job with any kind of protection cannot be rerouted to another printer", () => {
+test("a confidential, PIN-locked or password-protected job cannot be rerouted to another printer", () => {
   for (const fields of [
     { pin: "hash" },
     { confidential: true },

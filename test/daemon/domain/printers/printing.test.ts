@@ -106,7 +106,7 @@ for (const [what, ticket, format, capabilities, lacks] of table) {
 const factsOfPages = (pages: string): PackedFacts => ({ pages, copiesInside: 1, engine: "test" });
 const a4: Ticket = { ...plainTicket, media: "iso_a4_210x297mm" };
 
-test("a paper size that the printer does not list is left out of the print request, or refused if it affects the price", () => {
+test("a paper size that the printer does not list is dropped from a job's options, unless that would change the price", () => {
   assert.deepEqual(adaptTicketToPrinter(a4, factsOfPages("aaA"), old), plainTicket);
   assert.deepEqual(adaptTicketToPrinter(a4, factsOfPages("ab"), old), a4);
   assert.deepEqual(adaptTicketToPrinter({ ...a4, pageRanges: [[1, 1]] }, factsOfPages("ab"), old), {

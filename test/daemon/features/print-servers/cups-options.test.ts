@@ -40,7 +40,7 @@ test("CUPS options for pages, colour, duplex and paper are parsed by IPP and dri
     assert.deepEqual(ticketOf(options), { ...plainTicket, ...change }, options);
 });
 
-test("CUPS options that cannot be passed to another printer are not translated into print settings", () => {
+test("a CUPS job with options that another printer cannot be given, such as booklet, yields no print settings to pass on", () => {
   for (const options of [
     "page-set=odd",
     "page-ranges=9-2",

@@ -11,7 +11,7 @@ const [ann, ben] = ["ann", "ben"] as UserId[] as [UserId, UserId];
 
 const sessionOf = (user: UserId) => ({ user, id: `session of ${user}` });
 
-test("a portal sign-in replaces the user associated with that IP address, and associates nobody if the address is unknown", () => {
+test("an IP address stops identifying a user once somebody else signs in from it, and an unknown address identifies nobody", () => {
   const signedInPeople = new SignedInPeople(new ManualClock());
   signedInPeople.seen("10.0.0.1", sessionOf(ann));
   signedInPeople.arrived("10.0.0.1", sessionOf(ann));

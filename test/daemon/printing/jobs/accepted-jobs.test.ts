@@ -114,7 +114,7 @@ test("a user who prefers manual release gets their jobs held, except on a tracki
   }
 });
 
-test("when a printer returns after hours, tracked jobs print and direct jobs wait for a card", async () => {
+test("when a printer is back after an hour, a tracking-only queue's job prints, but a direct queue's job stays held", async () => {
   for (const [mode, prints] of [
     ["tracked", true],
     ["direct", false],
@@ -164,7 +164,7 @@ test("a job that the user released and stopped before sending is not printed aut
   assert.deepEqual([tried.length, still()?.state], [0, "pending-held"]);
 });
 
-test("a failed inspection is retried twice before the failure is final", async () => {
+test("a failed document analysis is retried twice before the failure is final", async () => {
   const better = createArrivalsFixture("tracked", [onePagePrinted], [unreadable, unreadable, onePage]);
   const arrivals = better.begin();
   arrivals.accepted(better.job);
@@ -240,7 +240,7 @@ for (const [mode, prints] of [
   });
 }
 
-test("direct: a job whose inspection succeeds on the second try prints automatically", async () => {
+test("on a direct-print queue, a job whose document analysis succeeds on the second try prints automatically", async () => {
   const { begin, job, live, still, clock } = createArrivalsFixture(
     "direct",
     [onePagePrinted],
@@ -316,7 +316,7 @@ test("a job with a pending deletion does not print when its time comes or its pr
   assert.deepEqual([tried.length, still()], [1, undefined], "it was kept after all");
 });
 
-test("the sender of a night job is told once why it did not print", async () => {
+test("the sender of a job scheduled for the night is told once why it did not print", async () => {
   const { accounting, act, begin, job, live, clock } = createArrivalsFixture("direct", [onePagePrinted]);
   await act({
     name: "set-notices",

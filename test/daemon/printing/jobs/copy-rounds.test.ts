@@ -61,7 +61,7 @@ for (const [name, quirks, perCopy] of [
     );
   });
 
-test("stopping the second batch of copies charges what both printed, and starts no third", async (t) => {
+test("when copies are sent in batches, stopping the second batch charges what the first two printed and sends no third", async (t) => {
   const { printer, device, record } = await setUp(
     t,
     { pageMs: 5 },
@@ -128,7 +128,7 @@ test("after a restart, the batches of copies already sent are reported together 
   assert.equal(printer.jobs.length, 3);
 });
 
-test("a printer calibrated as counting only one copy gets a separate, charged job for each copy", async (t) => {
+test("a printer known to count only the first of several copies gets a separate, charged job for each copy", async (t) => {
   const { printer, device, record } = await setUp(
     t,
     { ignoresCopies: true },
@@ -146,7 +146,7 @@ test("a printer calibrated as counting only one copy gets a separate, charged jo
   );
 });
 
-test("copies that are in the document are not multiplied for a printer that counts one copy", async (t) => {
+test("copies already contained in the document are not sent again separately to a printer that counts only the first copy", async (t) => {
   const profile = { perCopy: true, copiesProven: true, countsBlankBacks: false, calibratedAt: 1 } as const;
   for (const [pages, verdict] of [
     [6, { impressions: 6, verified: true, none: false }],
@@ -166,7 +166,7 @@ test("copies that are in the document are not multiplied for a printer that coun
   }
 });
 
-test("without Create-Job, a batch that never reached the printer is not confused with the previous one", async (t) => {
+test("without IPP Create-Job, a batch of copies that never reached the printer is not confused with the previous one", async (t) => {
   const { printer, device } = await setUp(t, { createsJobs: false });
   const order = tenCopies();
   const following = createRecordingWatcher();

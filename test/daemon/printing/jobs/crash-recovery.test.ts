@@ -20,7 +20,7 @@ const ann = "u-ann" as UserId;
 const hall = "hall" as PrinterName;
 const main = "main" as QueueName;
 
-test("a job with a damaged delivery record is neither charged nor resent, and is listed for review", async (t) => {
+test("a job whose record of being sent to the printer is damaged is neither charged nor resent, and is listed for review", async (t) => {
   const clock = new ManualClock();
   const { deps, world, hold } = fakeBox(clock);
   const { accounting } = deps;

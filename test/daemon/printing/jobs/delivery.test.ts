@@ -78,7 +78,7 @@ function setUp() {
   return { clock, calls, steps, logged, delivery, deliver, nth };
 }
 
-test("a delivery is recorded on disk before the driver runs, and the printer's job id before the first byte", async () => {
+test("a print attempt is saved to disk before the driver runs, and the printer's job id before the first byte is sent", async () => {
   const { steps, deliver, nth } = setUp();
   const delivering = deliver("a");
   const call = await nth(0);
@@ -89,7 +89,7 @@ test("a delivery is recorded on disk before the driver runs, and the printer's j
   assert.deepEqual(await delivering, done);
 });
 
-test("a second job is reported as waiting, and recorded as sending only when its turn comes", async () => {
+test("a second job for a busy printer is reported as waiting, and recorded as sending only when its turn comes", async () => {
   const { steps, deliver, nth, delivery } = setUp();
   const first = deliver("a");
   const following = createRecordingWatcher();
@@ -164,7 +164,7 @@ test("jobs queued behind a jam are notified of it, and again when it is cleared"
   await third;
 });
 
-test("nothing is sent to the printer if the delivery record cannot be written", async () => {
+test("nothing is sent to the printer if the print attempt cannot first be recorded on disk", async () => {
   const { delivery, calls, clock } = setUp();
   const full = createDelivery({
     clock,
@@ -189,7 +189,7 @@ test("nothing is sent to the printer if the delivery record cannot be written", 
   );
 });
 
-test("an error before the first byte is thrown, and a later one makes the job's outcome unknown", async () => {
+test("an error before any data reaches the printer is thrown, and a later one makes the job's outcome unknown", async () => {
   const { deliver, nth, logged } = setUp();
   const first = deliver("a");
   (await nth(0)).fail(new Fault("printer-failed", "not there", { retry: "later" }));
@@ -293,7 +293,7 @@ test("a hanging driver is abandoned and gets no more data, and the next job proc
   assert.deepEqual(await second, done);
 });
 
-test("a job recovered after a restart is queried at once, and has the same timeouts", async () => {
+test("after a restart the printer is asked at once about a job that was printing, and the usual timeouts apply", async () => {
   const { delivery, deliver, nth, clock } = setUp();
   const first = deliver("b");
   const printing = await nth(0);

@@ -69,7 +69,7 @@ test("duplicate detection uses the sender's address when the owner is unknown", 
   assert.equal(isDuplicate({ sender: stranger }), false, "ann's and a stranger's are two people's");
 });
 
-test("a job is never its own duplicate, and a third copy is matched to the second", () => {
+test("duplicate detection never matches a job with itself, and matches a third submission to the second", () => {
   const detector = new DuplicateDetector();
   const at = (id: string, ms: number): Job => ({
     ...first,

@@ -27,7 +27,7 @@ import {
 
 const seconds = 1000;
 
-test("a fully received document becomes a held job, announced once and pending until committed", async (t) => {
+test("a fully received document becomes one held job, which can be looked up even before it is saved to the database", async (t) => {
   const { spool, intake, accepted, clock } = await createIntakeFixture(t);
   const document = randomDocument(100_000);
   const job = assertAccepted(
@@ -66,7 +66,7 @@ test("a closed queue accepts no job", async (t) => {
   assert.deepEqual([accepted, await spool.ids()], [[], []]);
 });
 
-test("waiting for a new job's commit times out", async (t) => {
+test("waiting for a new job to be saved to the database ends after a timeout", async (t) => {
   const { intake, clock } = await createIntakeFixture(t);
   const job = assertAccepted(await intake.submit(buildSubmission(), pdf, streamOfChunks(randomDocument(10))));
   const before = clock.waiting;
@@ -76,7 +76,7 @@ test("waiting for a new job's commit times out", async (t) => {
   assert.equal(clock.waiting, before);
 });
 
-test("a held job reports whether it waits for an owner, its client or a release", async (t) => {
+test("a held job's state says whether it lacks an owner, was put on hold by its IPP client, or awaits release", async (t) => {
   const { intake } = await createIntakeFixture(t);
   const nobody: Sender = { strength: "named", named: "mobile", address: "10.0.0.7" };
   const reasons = async (more: Partial<Submission>): Promise<readonly string[]> =>
@@ -263,7 +263,7 @@ test("job intake can cancel a job that is still uploading, but not one already a
   assert.deepEqual(await intake.abandon("none" as JobId), { refused: "job-not-found" });
 });
 
-test("only a bounded number of dropped jobs is remembered", async (t) => {
+test("the box remembers only a limited number of jobs that were dropped during submission", async (t) => {
   const { intake } = await createIntakeFixture(t);
   const numbers: number[] = [];
   for (let count = 0; count < 205; count++) {
@@ -298,7 +298,7 @@ test("too many simultaneous submissions are told to retry later", async (t) => {
   intake.stop();
 });
 
-test("one client reaching its limit of open jobs does not block others, and regains its slots", async (t) => {
+test("one client reaching its limit of unfinished job submissions does not block others, and can submit again later", async (t) => {
   const { spool, clock } = await createIntakeFixture(t);
   const limits = { maxOpenJobsEach: 2, maxIncomingEach: 1 };
   const intake = createIntake({

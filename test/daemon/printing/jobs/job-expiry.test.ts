@@ -63,7 +63,7 @@ test("only held jobs expire, oldest first", () => {
   assert.deepEqual(findOverdueJobs([aged(24)], 24 * hour, waited), []);
 });
 
-test("a spool file is destroyed after two sweeps find it unneeded", () => {
+test("a spool file is destroyed after two cleanup runs find it unneeded", () => {
   const [a, b, c] = ["a", "b", "c"] as JobId[] as [JobId, JobId, JobId];
   const first = findUnneededFiles([a, b, c], (id) => id === a, new Set());
   assert.deepEqual(first, { destroy: [], watch: new Set([b, c]) });
@@ -248,7 +248,7 @@ test("a job's hold time survives restarts, and includes downtime if the clock is
   }
 });
 
-test("a damaged file of hold times causes no document to be deleted", async (t) => {
+test("damage to the file that tracks how long jobs have been held causes no document to be deleted", async (t) => {
   const data = await createTempDirectory(t);
   const clock = new ManualClock();
   await writeFile(join(data, "hold-times.json"), '{"boot":"run 1","up":0,"waited":{"j":"long"}}');

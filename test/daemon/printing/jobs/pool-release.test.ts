@@ -108,7 +108,7 @@ test("a printer that only warns of an empty tray does not count as stopped", () 
   assert.deepEqual(still, [true, true, false, false, true, false]);
 });
 
-test("the owner is told that a printer pool is stalled and later where the job printed, despite opting out", async () => {
+test("the owner is told that a printer pool is stalled and later where the job printed, even with print notices off", async () => {
   const { act, stopped, sent, send, wait, messages } = await setUpPool([hall, attic]);
   await act({ name: "choose-notice", by: operator, user: ann, event: "printed", notice: "none" });
   await act({ name: "choose-notice", by: operator, user: ann, event: "refused", notice: "info" });
@@ -161,7 +161,7 @@ test("a job that waits behind a jammed one moves to a printer that works", async
   assert.deepEqual(sent, ["j1 attic"]);
 });
 
-test("a small second job waits for the first one's inspection, and goes to the same printer", async () => {
+test("in a printer pool, a small second job waits until the first is analysed, and then goes to the same printer", async () => {
   const { accounting, stopped, sent, slow, send, wait } = await setUpPool([hall, attic], async () => {
     stopped.clear();
     return onePagePrinted;
@@ -182,7 +182,7 @@ test("a small second job waits for the first one's inspection, and goes to the s
   assert.deepEqual(sent, ["j1 attic", "j2 attic"]);
 });
 
-test("documents keep their order when the printer is off for the first", async () => {
+test("jobs sent to a printer pool keep their order even if a printer is off when the first one is tried", async () => {
   let tries = 0;
   const { sent, send, wait } = await setUpPool([hall], async () => {
     if (tries++ === 0)

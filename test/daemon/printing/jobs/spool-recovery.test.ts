@@ -60,7 +60,7 @@ test("a spool file of unknown status is kept until the cluster is reachable, and
   assert.equal(isUnsure(job.id), false);
 });
 
-test("a job number in a pending ledger row counts for the box that issued it, not the one that ended the job", () => {
+test("a box recovering its highest job number counts the jobs that it numbered, not those that it only printed", () => {
   const rows = [
     { kind: "job", number: 7, spoolBox: "box-1", box: "box-2" },
     { kind: "job", number: 90, spoolBox: "box-2", box: "box-1" },

@@ -29,7 +29,7 @@ function setUp() {
 
 const flushPromises = () => new Promise((resolve) => setImmediate(resolve));
 
-test("a delayed deletion happens after its delay, unless it is undone", async () => {
+test("a job deleted with an undo delay is removed when the delay ends, unless the deletion is undone", async () => {
   const { clock, deletions, done, begin } = setUp();
   for (const job of [firstJob, secondJob, firstJob]) begin(job);
   assert.deepEqual(
@@ -48,7 +48,7 @@ test("a delayed deletion happens after its delay, unless it is undone", async ()
   assert.deepEqual([deletions.has(firstJob), deletions.undo(firstJob, operator)], [false, false]);
 });
 
-test("an operator's pending deletion overrides the owner's, but not the other way round", async () => {
+test("during the undo delay, an operator's deletion of a job overrides the owner's, but not the other way round", async () => {
   const { clock, deletions, done, begin } = setUp();
   begin(firstJob);
   clock.advance(5_000);
@@ -68,7 +68,7 @@ test("an operator's pending deletion overrides the owner's, but not the other wa
   assert.equal(deletions.undo(secondJob, operator), true);
 });
 
-test("a deletion that could not be committed is retried, and can be undone between attempts", async () => {
+test("a job deletion that could not be committed is retried, and can be undone between attempts", async () => {
   const { clock, deletions, done, begin } = setUp();
   begin(firstJob, operator, [false, true]);
   begin(secondJob, operator, [false]);
@@ -83,7 +83,7 @@ test("a deletion that could not be committed is retried, and can be undone betwe
   assert.deepEqual([done.slice(2), deletions.has(firstJob), clock.waiting], [["one by desk"], false, 0]);
 });
 
-test("pending deletions are carried out immediately at shutdown", async () => {
+test("job deletions still in their undo delay are carried out immediately at shutdown", async () => {
   const { clock, deletions, done, begin } = setUp();
   begin(firstJob, owner, [false]);
   await deletions.finish();

@@ -131,13 +131,13 @@ for (const [quirks, profile, prints] of printers) {
   });
 }
 
-test("calibration distinguishes printing only one copy from counting only one", async () => {
+test("printer calibration distinguishes a printer that prints only one of the copies from one that counts only one", async () => {
   const { printer, calibration } = await calibrateFakePrinter({ ignoresCopies: true });
   assert.equal(printer.paper.length, 3);
   assert.partialDeepStrictEqual(calibration.profile, single);
 });
 
-test("a printer that counts nothing, or too many, stays uncalibrated", async () => {
+test("a printer that reports no pages, or too many, for the test print stays uncalibrated", async () => {
   const why = async (quirks: Quirks) => (await calibrateFakePrinter({ quirks })).calibration;
   assert.equal((await why({ counts: "none" })).why, "nothing-counted");
   assert.equal((await why({ overcount: 1 })).profile, undefined);

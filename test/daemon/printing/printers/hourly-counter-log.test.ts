@@ -29,7 +29,7 @@ async function setUpCounter(t: TestContext) {
   };
 }
 
-test("counter increases are logged by hour, with colour pages, and survive a restart", async (t) => {
+test("increases of a printer's page counter are logged by hour, with colour pages, and survive a restart", async (t) => {
   const { clock, open, pages, note, seen } = await setUpCounter(t);
   assert.equal(pages.of("hall"), undefined);
   note(500, 100);
@@ -47,7 +47,7 @@ test("counter increases are logged by hour, with colour pages, and survive a res
   assert.deepEqual((await open()).of("hall"), pages.of("hall"));
 });
 
-test("counter increases during a job are logged after it, excluding the box's own pages", async (t) => {
+test("a printer's page counter increase during a job is logged after the job, excluding pages that the box itself added", async (t) => {
   const { state, pages, note, seen } = await setUpCounter(t);
   note(500);
   state.busy = true;
@@ -62,7 +62,7 @@ test("counter increases during a job are logged after it, excluding the box's ow
   await pages.close();
 });
 
-test("a sheet that the box prints for itself between jobs hides none of their pages from the counter log", async (t) => {
+test("the log of a printer's page counter subtracts the box's own sheets between jobs, but none of the jobs' pages", async (t) => {
   const { pages, note, seen } = await setUpCounter(t);
   note(500);
   pages.printedOwn("hall", { min: 1, max: 1 });
@@ -72,7 +72,7 @@ test("a sheet that the box prints for itself between jobs hides none of their pa
   await pages.close();
 });
 
-test("the counter log starts afresh when the counter decreases or its file is damaged", async (t) => {
+test("the hourly log of a printer's page counter starts afresh when the counter decreases or its file is damaged", async (t) => {
   const { file, open, pages, note, seen } = await setUpCounter(t);
   note(500);
   note(3);
@@ -83,7 +83,7 @@ test("the counter log starts afresh when the counter decreases or its file is da
   assert.equal((await open()).of("hall"), undefined);
 });
 
-test("a test page is excluded from the counter log even if counted late, and hides nothing if never counted", async (t) => {
+test("a test page is subtracted from a printer's logged page count even if counted late, but not if never counted", async (t) => {
   const { clock, open, pages, note } = await setUpCounter(t);
   note(500);
   pages.printedOwn("hall", { min: 1, max: 1 });

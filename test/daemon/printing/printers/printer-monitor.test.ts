@@ -185,7 +185,7 @@ test("a job that ends after shutdown does not read the closed store", async (t) 
   assert.equal(ask.mock.callCount(), 0);
 });
 
-test("a printer stored by an earlier version is queried for each format at the first poll", async (t) => {
+test("a printer saved by an earlier version is asked for its capabilities per document format at the first poll", async (t) => {
   const byFormat = {
     "image/jpeg": [range("copies-supported", 1, 1), keyword("sides-supported", "one-sided")],
   };
@@ -214,7 +214,7 @@ test("calibrating a printer without PDF support reports that reason", async (t) 
   assert.match(toSentence(await monitor.calibrate(hall, delivery)), /it doesn't accept PDF/);
 });
 
-test("calibration marks a printer as not counting pages, until it does count", async (t) => {
+test("calibration marks a printer that reports no page count, and a later calibration with a count clears the mark", async (t) => {
   const quirks = { counts: "none" as "none" | "total" };
   const { monitor, delivery, world } = await setUp(t, await printerAt(t, { pageMs: 1, quirks }));
   const known = () => countingOf(world.get(keys.printer(hall)) as Printer);
@@ -320,7 +320,7 @@ test("toner at 9 % reported only by SNMP is shown as low", {
   });
 });
 
-test("SNMP uses the printer's own user or else the site's, and a rejection is explained", {
+test("SNMP uses the printer's own SNMPv3 login or else the site-wide one, and a rejected login is explained", {
   skip: needs("snmpd"),
 }, async (t) => {
   const who = {
@@ -354,7 +354,7 @@ test("SNMP uses the printer's own user or else the site's, and a rejection is ex
   assert.equal(await reported("none"), 9);
 });
 
-test("SNMP falls back to the community string if a printer does not know the site's user", {
+test("SNMP falls back to the community string if a printer does not know the site-wide SNMPv3 login", {
   skip: needs("snmpd"),
 }, async (t) => {
   const who = {

@@ -123,7 +123,7 @@ test("small jobs count as whole disk blocks, and spool quotas are rebuilt after 
   );
 });
 
-test("a delivery record is on disk before it is acknowledged, and a later attempt replaces it", async (t) => {
+test("the record of a job's print attempt is on disk before it is acknowledged, and a later attempt replaces it", async (t) => {
   const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);
   const id = buildSpoolJob().id;
@@ -143,7 +143,7 @@ test("a delivery record is on disk before it is acknowledged, and a later attemp
   assert.deepEqual(await readdir(directory), ["numbers"]);
 });
 
-test("a closed spool refuses to record a delivery, so nothing is sent after shutdown", async (t) => {
+test("a closed spool refuses to record a print attempt, so nothing is sent after shutdown", async (t) => {
   const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);
   await spool.close();

@@ -66,7 +66,7 @@ function isAuthorized(name: CommandName, { from, session, login = "ann" }: Origi
   return !isRefusal(outcome) || (outcome.refused !== "browser-needed" && outcome.refused !== "box-observes");
 }
 
-test("a voter may send any command, a non-voting box only its own observations or with a user's session", () => {
+test("a voting box may send the cluster any command, a non-voting box only its own reports or a signed-in user's actions", () => {
   for (const name of Object.keys(samples) as CommandName[]) {
     const [may] = samples[name];
     assert.ok(isAuthorized(name, { from: box }), `${name}, at a box that decides`);
@@ -84,7 +84,7 @@ test("a voter may send any command, a non-voting box only its own observations o
   }
 });
 
-test("a non-voting box cannot use a session for another user, after expiry, or if it opened it itself", () => {
+test("the cluster refuses a session from a non-voting box if it is another user's, expired, or created by that box itself", () => {
   assert.ok(
     !isAuthorized("top-up", { from: otherBox, session: "of-ann", login: "amelie" }),
     "under another's name",
@@ -202,7 +202,7 @@ test("offline payments beyond a week's limit go to the suspense account and rais
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a negative amount in a forged offline journal creates no money and is reported", () => {
+test("a negative amount in a forged offline transaction log creates no money and is reported", () => {
   const world = createCluster();
   const account = (): unknown => world.get(`/q/account/user.${amelie}`);
   world.from = otherBox;

@@ -66,7 +66,7 @@ test("a caller who is neither an active user nor an API key has no rights", () =
     assert.equal(change(world, named(name), ended, { endsAt: 0 }), "no right", name);
 });
 
-test("a lesser operator can affect an administrator only through money and job commands", () => {
+test("an operator with fewer rights can change nothing about an administrator except their credit and jobs", () => {
   const reached = new Set<string>();
   for (const name of Object.keys(samples) as CommandName[]) {
     const sample = samples[name][1];

@@ -62,7 +62,7 @@ function createCluster(credit = 50_000, limited = true): World {
   return world;
 }
 
-test("a box gets one euro of offline credit, more if jobs wait there, and at most a quarter of the balance", () => {
+test("a box reserves one euro of a user's credit for outages, more if jobs wait there, and at most a quarter of the balance", () => {
   assert.equal(grant(createCluster()), 10_000);
   assert.equal(grant(createCluster(), 12_000), 12_000);
   assert.equal(grant(createCluster(), 40_000), 12_500);
@@ -71,14 +71,14 @@ test("a box gets one euro of offline credit, more if jobs wait there, and at mos
   assert.equal(grant(createCluster(50_000, false)), 0, "who is unlimited needs none");
 });
 
-test("a box that requests offline credit twice gets it once", () => {
+test("a box that asks twice to reserve a user's credit for outages gets it only once", () => {
   const world = createCluster();
   assert.deepEqual([grant(world), grant(world), grant(world, 12_000)], [10_000, 0, 2_000]);
   assert.equal(availableCredit(account(world)), 38_000);
   assert.deepEqual(world.breaches(), []);
 });
 
-test("offline credit never exceeds the free balance, and its cap includes what the box already holds", () => {
+test("credit reserved for a box's outages never exceeds the available balance, and its cap includes earlier reservations", () => {
   const amount = fc.integer({ min: 0, max: 10_000_000 }).map(money);
   fc.assert(
     fc.property(amount, amount, amount, (free, there, amount) => {
@@ -93,7 +93,7 @@ test("offline credit never exceeds the free balance, and its cap includes what t
   );
 });
 
-test("a box cannot request offline credit for another box", () => {
+test("a box cannot reserve credit for outages on behalf of another box", () => {
   const answer = createCluster().execute({
     name: "grant-allowance",
     by: byBox,
@@ -104,7 +104,7 @@ test("a box cannot request offline credit for another box", () => {
   assert.deepEqual(answer, { refused: "account-authorization-failed" });
 });
 
-test("credit set aside for a box cannot be spent elsewhere or taken by a correction", () => {
+test("credit reserved for one box's offline use cannot be spent elsewhere or taken by a balance correction", () => {
   const world = createCluster(10_000);
   grant(world);
   world.must({ name: "accept-job", by: byBox, job: jobOf("j1", buildDocumentFacts(3)) });
@@ -130,7 +130,7 @@ test("credit set aside for a box cannot be spent elsewhere or taken by a correct
   assert.equal("refused" in less && less.refused, "account-limit-reached");
 });
 
-test("after a recall, a box gets no more offline credit until it has returned what it holds", () => {
+test("a box asked to return the credit that it reserved for outages gets no more until it has done so", () => {
   const world = createCluster(10_000);
   grant(world);
   world.must({ name: "recall-allowance", by: byBox, box: otherBox, account: creditAccount });
@@ -144,7 +144,7 @@ test("after a recall, a box gets no more offline credit until it has returned wh
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a box recalled during a print returns the unspent credit, and returning zero also ends the recall", () => {
+test("a box asked mid-print to return its reserved credit returns what is unspent, and even zero satisfies the request", () => {
   const world = createCluster(10_000);
   grant(world);
   const chain = new JournalBuilder(world, otherBox);
@@ -165,7 +165,7 @@ test("a box recalled during a print returns the unspent credit, and returning ze
   assert.deepEqual(world.breaches(), []);
 });
 
-test("declaring a box dead frees its credit, holds its job again and books its prints to suspense", () => {
+test("declaring a box dead frees its reserved credit, puts its job back on hold and charges its prints to the suspense account", () => {
   const world = createCluster(20_000);
   grant(world);
   const chain = new JournalBuilder(world, otherBox);
@@ -207,7 +207,7 @@ test("declaring a box dead frees its credit, holds its job again and books its p
   assert.equal(world.rows.filter((row) => row.kind === "audit" && row.act === "box declared dead").length, 1);
 });
 
-test("a box that returns after being declared dead starts with no offline credit", () => {
+test("a box that returns after being declared dead starts with no credit reserved for outages", () => {
   const world = createCluster(20_000);
   grant(world);
   world.must({
@@ -232,7 +232,7 @@ test("a box that returns after being declared dead starts with no offline credit
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a restored store recovers a box's lost epoch from that box's offline journal", () => {
+test("a cluster restored from backup adopts a box's newer generation number from that box's offline transaction log", () => {
   const world = createCluster(20_000);
   const chain = new JournalBuilder(world, otherBox);
   chain.epoch = 3;

@@ -79,7 +79,7 @@ test("a box that is already a member cannot join again under its name", () => {
   assert.ok(world.get("/q/join/h"), "and the token is still good for another");
 });
 
-test("a replacement box removes the old one atomically, whose commands are then refused", () => {
+test("a replacement box removes the old box from the cluster atomically, and the old box's commands are then refused", () => {
   const world = createCluster();
   world.must(joinCommand());
   world.must({ name: "add-join-token", by, hash: "r", replaces: box });
@@ -90,7 +90,7 @@ test("a replacement box removes the old one atomically, whose commands are then 
   assert.deepEqual(world.execute({ name: "end-session", by, hash: "any" }), { refused: "box-removed" });
 });
 
-test("a box's receipt issuer is stored once however often it is reported, and limited to 300 characters", () => {
+test("the issuer name on a box's receipts is stored once however often it is reported, and limited to 300 characters", () => {
   const world = createCluster();
   const reportIssuer = (issuer: string) => world.execute({ name: "report-box", by, box, issuer });
   reportIssuer("School");
@@ -138,7 +138,7 @@ test("a box's certificate stays valid until the box confirms that it has the new
   assert.deepEqual(certificates(), ["n2", undefined, ["12", "11", "02"]]);
 });
 
-test("a demoted voter's certificates no longer give access to etcd", () => {
+test("a box that loses its vote in the cluster can no longer access etcd with its old certificates", () => {
   const world = createCluster();
   world.must(joinCommand());
   world.must({ name: "promote-box", by, box: second });
@@ -153,7 +153,7 @@ test("a demoted voter's certificates no longer give access to etcd", () => {
   assert.deepEqual(revoked(), ["0v", "02"], "its new one is good");
 });
 
-test("a box that continues alone starts a new ledger generation, and the other voters lose their votes", () => {
+test("forcing one box to run the cluster alone starts a new generation of its data, and the other boxes lose their votes", () => {
   const world = createCluster();
   world.must(joinCommand());
   world.must({ name: "promote-box", by, box: second });
@@ -196,7 +196,7 @@ test("an unchanged status report from a box writes nothing", () => {
   assert.equal(world.revision, before + 1);
 });
 
-test("the first reported key fingerprint is kept, and a different one later counts as damage", () => {
+test("the cluster keeps the first fingerprint that a box reports for each secret key, even if a different one follows", () => {
   const world = createCluster();
   const reportKeys = (keys: Record<string, string>) => world.must({ name: "report-box", by, box, keys });
   reportKeys({ "pepper.key": "a" });

@@ -138,7 +138,7 @@ test("an offline print uses the group, VAT rate and month of the time when it wa
   );
 });
 
-test("offline journal entries that arrive twice, late or with gaps are booked once", () => {
+test("a box's offline transactions that reach the cluster twice, late or with gaps are each recorded once", () => {
   const { world, chain } = setUpCutOffBox();
   chain.settle(chain.reserve("j1"));
   chain.pay("c-1", 2_000);
@@ -166,7 +166,7 @@ test("offline journal entries that arrive twice, late or with gaps are booked on
   assertNoBreaches(world);
 });
 
-test("an offline journal that contradicts the recorded history is refused entirely", () => {
+test("a box's offline transaction log that contradicts the cluster's recorded history is refused entirely", () => {
   const { world, chain } = setUpCutOffBox();
   chain.pay("c-1", 2_000);
   chain.drain();
@@ -183,14 +183,14 @@ test("an offline journal that contradicts the recorded history is refused entire
   assert.equal(account(world).balance, 52_000);
 });
 
-test("a box cannot submit another box's offline journal", () => {
+test("a box cannot submit another box's offline transaction log", () => {
   const { world, chain } = setUpCutOffBox();
   chain.pay("c-1", 2_000);
   const answer = world.execute({ name: "drain", by: byBox, box: cutOffBox, entries: chain.entries });
   assert.deepEqual(answer, { refused: "account-authorization-failed" });
 });
 
-test("an offline top-up can be spent only at that box until the box returns it", () => {
+test("a top-up made at an offline box can be spent only there, until that box hands the unspent credit to the cluster", () => {
   const { world, chain } = setUpCutOffBox(0);
   chain.pay("c-1", 2_000);
   chain.drain();
@@ -205,7 +205,7 @@ test("an offline top-up can be spent only at that box until the box returns it",
   assertNoBreaches(world);
 });
 
-test("a journaled payment that the cluster had already booked is not booked again", () => {
+test("a payment in a box's offline transaction log is not credited again if the cluster had already recorded it", () => {
   const { world, chain } = setUpCutOffBox();
   const payment = {
     name: "top-up",
@@ -227,7 +227,7 @@ test("a journaled payment that the cluster had already booked is not booked agai
   assertNoBreaches(world);
 });
 
-test("a reservation whose response was lost is voided, whether or not it was committed", () => {
+test("a print's credit reservation whose response was lost is voided, whether or not it was committed", () => {
   for (const wasCommitted of [true, false]) {
     const { world, chain } = setUpCutOffBox();
     const command = {
@@ -276,7 +276,7 @@ test("a job printed offline is charged once, and a competing reservation elsewhe
   assertNoBreaches(world);
 });
 
-test("a journaled charge that the cluster had already booked is not booked again", () => {
+test("a charge in a box's offline transaction log is not debited again if the cluster had already recorded it", () => {
   const { world, chain } = setUpCutOffBox();
   world.from = cutOffBox;
   const made = world.must({
@@ -323,7 +323,7 @@ test("an offline top-up for a removed user goes to the suspense account", () => 
   assertNoBreaches(world);
 });
 
-test("a user limited since an offline print pays what they have, and the rest goes to suspense", () => {
+test("a user given a credit limit after printing offline pays what they have, and the rest goes to the suspense account", () => {
   const world = createSchool(money(1_000), "pull", false);
   const chain = new JournalBuilder(world, "box-1" as BoxId);
   world.must({ name: "accept-job", by: byBox, job: jobOf("j1", buildDocumentFacts(3)) });
@@ -377,7 +377,7 @@ test("an offline overdraft becomes a debt, which the next top-up pays first", ()
   assertNoBreaches(world);
 });
 
-test("offline credit lost in a restore is covered from the user's current balance", () => {
+test("if a restore loses the credit reserved for an offline box, its prints are paid from the user's current balance", () => {
   const { world, chain } = setUpCutOffBox();
   chain.settle(chain.reserve("j1"));
   world.records.delete(keys.allowance(cutOffBox, creditAccount));
@@ -437,7 +437,7 @@ test("sign-in attempts replayed from an offline box do not clear newer failed at
   ]);
 });
 
-test("a journal entry from a newer version blocks the replay until this box is upgraded", () => {
+test("an offline transaction logged by a newer version blocks syncing until the receiving box is upgraded", () => {
   const { chain } = setUpCutOffBox();
   chain.pay("c-1", 2_000);
   chain.write({ kind: "of-the-future" as string } as JournalFact);
@@ -445,7 +445,7 @@ test("a journal entry from a newer version blocks the replay until this box is u
   assert.deepEqual(chain.drain(), { epoch: 1, drained: 1, head: "box-2-1" });
 });
 
-test("a journal entry that cannot be booked is reported and does not block later ones", () => {
+test("an offline transaction that the cluster cannot apply is reported and does not block later ones", () => {
   const { world, chain } = setUpCutOffBox();
   chain.write({ kind: "returned", account: creditAccount, amount: 0.5 as Money });
   chain.pay("c-2", 2_000);

@@ -48,7 +48,7 @@ const payIn = {
   reason: "cash",
 } as const;
 
-test("if a command's retry was refused, the delayed original is refused too, even after a top-up", () => {
+test("if a debit's retry was refused for lack of credit, the delayed first request is refused too, even after a top-up", () => {
   const ask = setUp();
   const no = { refused: "account-limit-reached" };
   assert.partialDeepStrictEqual(ask(take("c-1"), true), no);
@@ -57,7 +57,7 @@ test("if a command's retry was refused, the delayed original is refused too, eve
   assert.deepEqual(ask(take("c-2")), { balance: 10_000 }, "nothing else of it was written");
 });
 
-test("a command refused on its only attempt can be submitted again", () => {
+test("a debit that was refused on its only attempt can be submitted again under the same id", () => {
   const ask = setUp();
   assert.ok("refused" in (ask(take("c-1")) as object));
   ask(payIn);

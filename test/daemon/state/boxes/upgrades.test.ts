@@ -47,7 +47,7 @@ const levelIn = (world: World): number | undefined => (world.get("/q/meta") as M
 const lateIn = (world: World): string[] =>
   getUpgradeStatus([...world.scan("/q/box/")]).late.map(({ id }) => id);
 
-test("the cluster's feature level rises once the last box is upgraded, and never falls", () => {
+test("a cluster enables a new version's features once its last box is upgraded, and never disables them again", () => {
   const world = createThreeBoxes();
   for (const id of [library, box]) {
     reportStart(world, id, next);
@@ -74,7 +74,7 @@ test("a removed box does not delay an upgrade, but one that joins during it does
   assert.deepEqual(raise(world), { level: next });
 });
 
-test("a box older than the cluster's feature level executes no command", () => {
+test("a box whose software is too old for the features enabled in its cluster executes no command", () => {
   const world = createThreeBoxes();
   for (const id of [box, library, attic]) reportStart(world, id, next);
   raise(world);

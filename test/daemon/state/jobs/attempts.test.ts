@@ -31,7 +31,7 @@ const refused = {
   refusal: lacksCredit,
 } as const;
 
-test("a refused release is logged once with the missing amount, even if retried immediately", () => {
+test("a print refused for lack of credit is logged once with the missing amount, even if retried immediately", () => {
   const world = acceptTestJob(createSchool(money(0)));
   for (let tries = 0; tries < 3; tries += 1) world.must(refused);
   const [row, ...more] = attempts(world);
@@ -50,7 +50,7 @@ test("a refused release is logged once with the missing amount, even if retried 
   assert.ok(!JSON.stringify(attempts(world)).includes("title of"));
 });
 
-test("the row for a refused print names no user, and none is written for an unknown printer", () => {
+test("the ledger entry for a refused print omits the acting user's name, and none is written for an unknown printer", () => {
   const world = acceptTestJob(createSchool(money(0)));
   world.must({ ...refused, printer: "hal" as PrinterName });
   assert.equal(attempts(world).length, 0);
@@ -61,7 +61,7 @@ test("the row for a refused print names no user, and none is written for an unkn
   assert.deepEqual(attempts(world)[1]?.by, operator);
 });
 
-test("at most ten failed attempts a day are logged for one job", () => {
+test("at most ten failed print attempts a day are logged for one job", () => {
   const world = acceptTestJob(createSchool(money(0)));
   const day = 24 * 60 * 60_000;
   world.now = Math.ceil(world.now / day) * day;
@@ -140,7 +140,7 @@ test("automatic retries at an unreachable printer are logged once", () => {
   assert.equal(attempts(world).length, 1);
 });
 
-test("failed attempts are not logged while a box is at feature level 1", () => {
+test("failed print attempts are not logged while the cluster has a box too old to support that", () => {
   const world = acceptTestJob(createSchool(money(0)));
   const meta = world.records.get("/q/meta") as { value: Meta; revision: number };
   world.records.set("/q/meta", { ...meta, value: { ...meta.value, level: 1 } });

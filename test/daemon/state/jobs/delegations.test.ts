@@ -100,7 +100,7 @@ test("an operator can release a user's job only if they are responsible for that
   assert.equal(refusalOf(release(world)), "done");
 });
 
-test("a group with the Admin right on a printer can release anybody's job on that printer only", () => {
+test("a group with the `admin` permission on a printer can release anybody's job on that printer only", () => {
   const world = createOffice();
   world.must({ name: "change-user", by: operator, user: odile, change: { groups: ["staff"] } });
   const tick = (where: object): unknown =>
@@ -121,7 +121,7 @@ test("a delegation to oneself, ending in the past or lasting over thirteen month
   assert.equal(until(world.now + hourMs, "u-nobody" as UserId), "no-such-thing");
 });
 
-test("a PIN set by an API key cannot release jobs through a role or promotion granted later", () => {
+test("a PIN set by an API key cannot release another user's jobs once either user has become an administrator", () => {
   for (const promoted of [amelie, odile]) {
     const world = createOffice();
     world.must({ name: "add-api-key", by: operator, key: { name: "hr", hash: "h", scopes: ["people"] } });

@@ -127,7 +127,7 @@ function takeWay(world: World, id: JobId, way: WayOut): number | string {
   return isRefusal(outcome) ? outcome.refused : outcome.quote.total;
 }
 
-test("a release explanation agrees with the real release, and its suggested alternatives work", () => {
+test("the explanation of whether a job can print agrees with really releasing it, and its suggested alternatives work", () => {
   const seen = new Set<string>();
   for (let seed = 1; seed <= (isSweep ? 5_000 : 250); seed++) {
     const pick = createPicker(seed);
@@ -173,7 +173,7 @@ test("a release explanation agrees with the real release, and its suggested alte
   ]);
 });
 
-test("a user is listed as unable to print exactly if one black page is refused with every payer", () => {
+test("a user is listed as unable to print exactly if one black page is refused whoever would pay for it", () => {
   const seen = new Set<string | undefined>();
   for (let seed = 1; seed <= (isSweep ? 5_000 : 250); seed++) {
     const pick = createPicker(seed);

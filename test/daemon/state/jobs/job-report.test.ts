@@ -46,7 +46,7 @@ function rowOf(world: World, sides: number): JobRow | undefined {
   return world.rows.find((row): row is JobRow => row.kind === "job");
 }
 
-test("a job's row holds its owner's department and groups, its format, source, sides by size and two-sided sheets", () => {
+test("a job's ledger row holds its owner's department and groups, format, submission method, sides by size and duplex sheets", () => {
   const world = createSchool();
   world.must({
     name: "change-user",
@@ -66,7 +66,7 @@ test("a job's row holds its owner's department and groups, its format, source, s
   });
 });
 
-test("ledger rows get no report details or salt while the cluster has an older box", () => {
+test("ledger rows get no reporting fields or hash salt while the cluster has an older box", () => {
   const world = createSchool();
   const meta = world.get("/q/meta") as Meta;
   world.records.set("/q/meta", { value: { ...meta, level: 1 }, revision: 1 });

@@ -84,7 +84,7 @@ function printNew(world: World, job: Partial<Job>, evidence: Evidence) {
   return print(world, j1, evidence);
 }
 
-test("a stopped job's remainder keeps its PIN and confidentiality, and pays for a half-printed sheet", () => {
+test("the unprinted part of a stopped job keeps its PIN and confidentiality, and its price includes a half-printed sheet", () => {
   const world = createHall();
   const job = {
     ticket: threeCopies,
@@ -108,7 +108,7 @@ test("a stopped job's remainder keeps its PIN and confidentiality, and pays for 
   assert.deepEqual([...world.scan("/q/resolve/")], []);
 });
 
-test("no remainder job is created for a working or lost printer, or in a cluster with an older box", () => {
+test("a stopped job's unprinted pages are not kept if the printer was working or vanished, or the cluster has an older box", () => {
   const stopped = { ...printedEvidence(2, "canceled"), stoppedBy: asAmelie };
   const old = createHall();
   old.apply(new Map([[keys.meta, { ...(old.get(keys.meta) as object), level: 2 }]]));
@@ -122,7 +122,7 @@ test("no remainder job is created for a working or lost printer, or in a cluster
   }
 });
 
-test("the message about a stopped print says whether its remainder was kept", () => {
+test("the message about a stopped print says whether its unprinted pages were kept for later", () => {
   const sentenceAfter = (evidence: Evidence): string => {
     const world = createHall();
     world.must({ name: "choose-notice", by: asAmelie, user: amelie, event: "refunded", notice: "info" });
@@ -136,7 +136,7 @@ test("the message about a stopped print says whether its remainder was kept", ()
   );
 });
 
-test("if it is uncertain where a print stopped, its remainder waits for the user to choose the page", () => {
+test("if it is uncertain where a print stopped, the user must choose the page from which it resumes", () => {
   const { impressions: _, ...uncounted } = jamAfter(0);
   for (const [world, evidence, suggestion] of [
     [createHall(), uncounted, { page: 1, copy: 1 }],
@@ -157,7 +157,7 @@ test("if it is uncertain where a print stopped, its remainder waits for the user
   }
 });
 
-test("stapled jobs, PCL and pass-through driver files resume at the start of the interrupted copy", () => {
+test("after a jam, stapled jobs, PCL and unconverted driver output resume at the start of the interrupted copy", () => {
   const { document } = jobOf(j1, buildDocumentFacts(5));
   assert.ok(document?.facts);
   const ticket = { ...plainTicket, copies: 3 };
@@ -185,14 +185,14 @@ test("stapled jobs, PCL and pass-through driver files resume at the start of the
   }
 });
 
-test("a printer without page ranges gets a job's remainder only if the box can extract the pages", () => {
+test("a printer without page ranges gets the unprinted part of a jammed job only if the box can extract the pages", () => {
   const world = createHall({ pageRanges: false });
   printNew(world, {}, jamAfter(2));
   assert.match(JSON.stringify(world.execute(reserve(restId))), /printer-not-compatible.*page-ranges/);
   assert.equal(world.must({ ...reserve(restId), engines: ["ghostscript"] }).quote.impressions, 3);
 });
 
-test("the remainder of a job on a one-printer direct queue is held in the default queue", () => {
+test("the unprinted part of a jammed job on a one-printer direct queue is held in the default queue", () => {
   const world = createHall();
   const annex = "annex" as PrinterName;
   const queue = "direct" as QueueName;
@@ -216,7 +216,7 @@ test("the remainder of a job on a one-printer direct queue is held in the defaul
 const lateReport = (reservation: Reservation | undefined, evidence: Evidence) =>
   ({ name: "settle-late-pages", by: byBox, reservation: reservation as Reservation, evidence }) as const;
 
-test("pages that print after a cancel are charged once and removed from the held remainder", () => {
+test("pages that print after a cancel are charged once and removed from the part of the job kept for resuming", () => {
   const world = createHall();
   const report = lateReport(settleUnconfirmed(world, j1), jamAfter(2));
   world.from = "box-2" as BoxId;
@@ -232,7 +232,7 @@ test("pages that print after a cancel are charged once and removed from the held
   ]);
 });
 
-test("a job's remainder is dropped if all its pages print late, and only counted pages are charged", () => {
+test("the part of a jammed job kept for resuming is dropped if its pages print after all, and only counted pages are charged", () => {
   const world = createHall();
   const reservation = settleUnconfirmed(world, j1);
   assert.deepEqual(world.must(lateReport(reservation, printedEvidence(undefined))), { impressions: 0 });
@@ -241,7 +241,7 @@ test("a job's remainder is dropped if all its pages print late, and only counted
   assert.deepEqual([restOf(world), world.breaches()], [undefined, []]);
 });
 
-test("pages that print late never overdraw credit that the job's remainder has used up", () => {
+test("pages that a jammed printer prints late never overdraw credit already spent on resuming the job", () => {
   const world = createHall({}, 1_700);
   const reservation = settleUnconfirmed(world, j1);
   const ticket = chooseResumePoint(restOf(world) as Job, { page: 2 }) as Ticket;
@@ -292,7 +292,7 @@ test("free pages carry over between the parts of a resumed job, and none is used
   );
 });
 
-test("a job's remainder keeps the duplex mode of its first part, whatever the rules now say", () => {
+test("a job resumed after a jam keeps the duplex mode of its first part, whatever the rules now say", () => {
   const rule = { id: "paper", when: {}, action: { do: "two-sided" } } as const;
   for (const [before, after, sheets] of [
     [[rule], [], 2],
@@ -306,7 +306,7 @@ test("a job's remainder keeps the duplex mode of its first part, whatever the ru
   }
 });
 
-test("a delegate may only choose the start page of a job's remainder and request its approval", () => {
+test("for a jammed job's unprinted part, the owner's delegate may only choose the start page and request approval", () => {
   const world = createHall();
   const to = "u-ann" as UserId;
   world.must({ name: "add-user", by: operator, user: to, login: "ann", displayName: "Ann", limited: true });
@@ -331,7 +331,7 @@ test("a delegate may only choose the start page of a job's remainder and request
   assert.equal(world.must({ ...release, ticket }).quote.impressions, 2);
 });
 
-test("making a job's remainder one-sided or longer does not bypass a duplex rule", () => {
+test("making a jammed job's unprinted part one-sided or longer does not bypass a duplex rule", () => {
   for (const [when, change] of [
     [{}, { sides: "one-sided" }],
     [{ pagesOver: 10 }, { copies: 4 }],
@@ -345,7 +345,7 @@ test("making a job's remainder one-sided or longer does not bypass a duplex rule
   }
 });
 
-test("the remainder of a confidential job stays confidential even if the rule no longer matches", () => {
+test("the unprinted part of a jammed job that a print rule made confidential stays so, even if the rule no longer matches", () => {
   const world = createHall();
   const queue = { name: pages, mode: "pull", printers: [hall], raw: true } as const;
   const rules = [{ id: "secret", when: {}, action: { do: "confidential" } }] as const;
@@ -370,7 +370,7 @@ test("a late printer report with no new pages keeps the resume page that the use
   assert.deepEqual([restOf(world)?.ticket, restOf(world)?.rest?.mayComeOut], [ticket, undefined]);
 });
 
-test("the print room accepts a job's remainder only once its start page is chosen", () => {
+test("the print room accepts a jammed job's unprinted part only once its start page is chosen", () => {
   const world = createHall();
   world.must({ name: "set-print-room", by: operator, room: { open: true, papers: [], bindings: [] } });
   settleUnconfirmed(world, j1);
@@ -388,7 +388,7 @@ test("the print room accepts a job's remainder only once its start page is chose
   assert.equal(world.must(order).state, "asked");
 });
 
-test("if a job's remainder cannot be extracted, the refusal says how to start again", () => {
+test("if a jammed job's unprinted pages cannot be extracted, the refusal says how to start again", () => {
   for (const [sent, advice, point, impressions] of [
     [threeCopies, /Choose page 1 to/, { page: 1 }, 10],
     [{ ...threeCopies, uncollated: true }, /Choose page 1 of copy 1 to/, { page: 1, copy: 1 }, 15],
@@ -401,7 +401,7 @@ test("if a job's remainder cannot be extracted, the refusal says how to start ag
   }
 });
 
-test("the print room's estimate for a job's remainder charges binding only for unfinished copies", () => {
+test("the print room's estimate for a jammed job's unprinted part charges binding only for unfinished copies", () => {
   const world = createHall();
   const room = { open: true, papers: [], bindings: [{ name: "comb", price: money(10_000) }] };
   world.must({ name: "set-print-room", by: operator, room });
@@ -425,7 +425,7 @@ test("the print room's estimate for a job's remainder charges binding only for u
   assert.equal(buildOrderView(core, order)?.estimate, 24_000);
 });
 
-test("a job's remainder that was extended or reassigned is kept even if the original finishes late", () => {
+test("a jammed job's unprinted part that was extended or reassigned is kept even if the first printer finishes after all", () => {
   const user = "u-ann" as UserId;
   for (const change of [{ copies: 2 }, { resumeAt: { page: 1, copy: 1 } }, undefined]) {
     const world = createHall();
@@ -439,7 +439,7 @@ test("a job's remainder that was extended or reassigned is kept even if the orig
   }
 });
 
-test("pages that print late are recorded with the watermark number of their own print attempt", () => {
+test("pages that still print after a cancel are recorded with the watermark number of their own print attempt", () => {
   for (const part of [j1, restId])
     assert.deepEqual(toWatermarkField(`${part}-late` as JobId, true), toWatermarkField(part, true));
 });

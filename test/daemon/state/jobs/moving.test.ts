@@ -198,7 +198,7 @@ test("a job moved to another queue uses its printers and prices, and cannot move
   assert.ok(isRefusal(nobodys), "nobody's job is assigned first");
 });
 
-test("a price profile can be deleted once unused, and deleting a terminal removes its screens", () => {
+test("a price profile can be deleted once unused, and deleting a terminal unpairs its touch screens", () => {
   const world = createSchool();
   const remove = {
     name: "remove-price",

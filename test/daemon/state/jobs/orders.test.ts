@@ -78,7 +78,7 @@ const settle = (world: World, impressions: number) => {
   });
 };
 
-test("an order is quoted, accepted at the price that was shown, printed by an operator, and charged that price", () => {
+test("a print-room order is quoted, accepted at the price that was shown, printed by an operator, and charged that price", () => {
   const world = createWithOrder();
   assert.equal(refusal(release(world, asAmelie)), "order-state", "the print room alone prints it");
   assert.equal(refusal(release(world, operator)), "order-state", "nobody accepted a price");
@@ -112,7 +112,7 @@ test("an order is quoted, accepted at the price that was shown, printed by an op
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a jam charges nothing until the print room says that the order is done", () => {
+test("a print-room order that jams is not charged until the print room marks it as done", () => {
   const world = createWithOrder();
   quote(world, 40_000);
   answer(world, 40_000);
@@ -129,7 +129,7 @@ test("a jam charges nothing until the print room says that the order is done", (
   assert.deepEqual(world.breaches(), []);
 });
 
-test("an order printed on an outside machine ends its job and logs its price", () => {
+test("a print-room order printed on an unmanaged machine ends its job and logs its price", () => {
   const world = createWithOrder();
   quote(world, 40_000);
   answer(world, 40_000);
@@ -140,7 +140,7 @@ test("an order printed on an outside machine ends its job and logs its price", (
   assert.deepEqual(world.breaches(), []);
 });
 
-test("canceling or deleting an order frees its money, and its document becomes an ordinary job", () => {
+test("canceling or deleting a print-room order frees the reserved money, and its document becomes an ordinary job", () => {
   const world = createWithOrder();
   quote(world, 40_000);
   answer(world, 40_000);
@@ -156,7 +156,7 @@ test("canceling or deleting an order frees its money, and its document becomes a
   for (const each of [world, other]) assert.deepEqual(each.breaches(), []);
 });
 
-test("an order is refused for lack of credit, an unknown option, another's job or a closed print room", () => {
+test("a print-room order is refused for lack of credit, an unknown option, another's job or a closed print room", () => {
   const world = createWithOrder();
   quote(world, 60_000);
   assert.equal(refusal(answer(world, 60_000)), "account-limit-reached");

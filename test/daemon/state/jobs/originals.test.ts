@@ -148,7 +148,7 @@ const allLost = ["user-code", "tray", "finishing"];
 
 const listOverruns = (world: World) => answerQuery({ name: "overruns" }, readerOf(world));
 
-test("a driver file goes unchanged to its own printer, and elsewhere is converted with a list of lost options", () => {
+test("a vendor driver's output goes unchanged to its own printer, and for others is converted with a list of lost options", () => {
   const world = createWithQueue({ driver });
   const way = (release?: Release) => wayOf(world, send(world, copierJob), release);
   assert.deepEqual(way(), [{ times: 1 }, 4_500]);
@@ -166,7 +166,7 @@ test("a driver file goes unchanged to its own printer, and elsewhere is converte
   assert.deepEqual(wayOf(untied, send(untied, copierJob)), [allLost, 4_500]);
 });
 
-test("a driver file is priced as greyscale only if the box can enforce greyscale", () => {
+test("a vendor driver's output is priced as greyscale only if the box can enforce greyscale", () => {
   const gray = { ...buildDocumentFacts(1, 2), driver: { gray: true, options: ["tray"] } } as const;
   const way = (tied: Partial<QueueDriver>) => {
     const world = createWithQueue({ driver: { ...driver, ...tied } });
@@ -192,7 +192,7 @@ test("blank backs between copies are free, whether the printer counts them or no
   assert.deepEqual(wayOf(world, send(world, copies), { change: { sides: "one-sided" } }), [undefined, 4_000]);
 });
 
-test("if a driver file prints more than was reserved, its user loses pass-through until cleared", () => {
+test("if unconverted driver output prints more pages than were priced, its user's jobs are converted until that is cleared", () => {
   const world = createWithQueue({ driver });
   const job = send(world, copierJob);
   assert.equal(print(world, job, { impressions: 500 }).charged, 4_500);
@@ -205,7 +205,7 @@ test("if a driver file prints more than was reserved, its user loses pass-throug
   assert.deepEqual(wayOf(world, send(world, copierJob)), [{ times: 1 }, 4_500]);
 });
 
-test("a user's loss of driver pass-through persists however many other users lose it too", () => {
+test("a user stays barred from sending unconverted driver output, however many other users are barred too", () => {
   const world = createWithQueue({ driver });
   print(world, send(world, copierJob), { impressions: 500 });
   const stamp = { at: world.now + 1, box, order: 0 };
@@ -235,7 +235,7 @@ const inBlack = (world: World) =>
     rules: [{ id: "black", when: {}, action: { do: "black" } }],
   });
 
-test("a PIN-locked driver job is charged unverified, and no rule prints it unattended without its lock", () => {
+test("a job PIN-locked by its driver is charged without a confirmed page count, and no rule auto-prints it without the lock", () => {
   const world = createWithQueue({ driver, mode: "direct" });
   const { charged, verified, review } = print(
     world,
@@ -249,7 +249,7 @@ test("a PIN-locked driver job is charged unverified, and no rule prints it unatt
   assert.deepEqual(wayOf(world, send(world, lockedJob)), [["locked-print"], 1_500]);
 });
 
-test("a rule forces a driver file's conversion and lists lost options, or refuses PCL that cannot be black", () => {
+test("a print rule forces conversion of driver output and lists lost options, or refuses PCL that cannot be made monochrome", () => {
   const world = createWithQueue({ driver, mode: "direct" });
   inBlack(world);
   print(world, send(world, copierJob), { impressions: 3 }, { by: byBox });
@@ -263,7 +263,7 @@ test("a rule forces a driver file's conversion and lists lost options, or refuse
   assert.equal(reserve(old, send(old, copierJob, pcl)), "document-unchangeable");
 });
 
-test("files with uncountable pages are accepted only on raw queues and tracked queues with a driver", () => {
+test("files with uncountable pages are accepted only on raw queues and tracking-only queues with a driver", () => {
   const way = (queue: Partial<Queue>, format: DocumentFormat) => {
     const world = createWithQueue(queue);
     return wayOf(world, send(world, "document-damaged", format));
@@ -294,7 +294,7 @@ test("a raw queue prices the file as it is, whatever its client asked for, and c
   assert.equal(reserve(world, job(), { change: { numberUp: 2 } }), "document-unchangeable");
 });
 
-test("a queue is either raw or tied to a driver, and only for its own printers", () => {
+test("a queue cannot be both raw and tied to a vendor driver, and that driver's printers must belong to the queue", () => {
   const world = createWithQueue({ driver });
   const set = (queue: Partial<Queue>) =>
     world.execute({

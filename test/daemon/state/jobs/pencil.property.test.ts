@@ -348,7 +348,7 @@ test("three duplex pages at 0.05 with factor 0.9 cost 0.135 in both the referenc
   assert.equal(office.notebook.own, 0);
 });
 
-test("random prints, grants and refunds match a reference model written from the manual", () => {
+test("random prints, gifts of credit and refunds match a reference model written from the manual", () => {
   fc.assert(
     fc.property(limits, tariff, fc.array(acts, { maxLength: 25, size: "max" }), (given, list, all) => {
       const office = new SchoolOffice(given, list);

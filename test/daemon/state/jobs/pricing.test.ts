@@ -187,7 +187,7 @@ test("a price scheduled for 1 January starts exactly then, and can be canceled b
   assert.equal(price(), 2 * 9_000 + 20, "it was called off");
 });
 
-test("a price change today carries into scheduled prices that do not override it", () => {
+test("a price changed today also applies to scheduled future price lists that do not override it", () => {
   const world = createSchool();
   const name = "default" as PriceName;
   const set = (change: Omit<PriceChange, "name">): PriceProfile =>
@@ -215,7 +215,7 @@ test("a price change today carries into scheduled prices that do not override it
   assert.deepEqual([finishing, vat], [200, 200]);
 });
 
-test("each part of a scheduled price can be set separately", () => {
+test("each field of a price list scheduled for a future date can be set separately", () => {
   const world = createSchool();
   const name = "default" as PriceName;
   const from = world.now + 12 * 24 * 3_600_000;

@@ -78,7 +78,7 @@ test("after a jam, printed card stock is charged, and folding only for complete 
   assert.equal(quoteCheapestImpressions(fourPages, folded, prices, 0).total, 0);
 });
 
-test("a changed finishing price carries into scheduled prices that do not override it", () => {
+test("a changed finishing price also applies to scheduled future price lists that do not override it", () => {
   const now = { ...prices, finishes: { punch: money(20), fold: money(300) } };
   const coming = { ...prices, finishes: { punch: money(10), fold: money(400) } };
   assert.deepEqual(rebaseScheduledPrices(prices, now, coming).finishes, { punch: 20, fold: 400 });

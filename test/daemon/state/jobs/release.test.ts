@@ -91,7 +91,7 @@ test("a finished job is not recreated when its submission is repeated", () => {
   assert.equal(world.get(keys.job(job.id)), undefined);
 });
 
-test("a jam after page 4 of 10 charges four pages and gives six back", () => {
+test("a jam after page 4 of 10 charges four pages and frees the credit reserved for the other six", () => {
   const world = acceptTestJob(createSchool(), jobOf("j1", buildDocumentFacts(10)));
   const reservation = reserve(world, "j1") as Reservation;
   world.must({
@@ -149,7 +149,7 @@ test("a job of which nothing was sent is held again and can be released anew", (
   assert.equal(balance(world), 48_500);
 });
 
-test("settling a reservation twice charges once, and voiding it afterwards does nothing", () => {
+test("finalising a print's reserved credit twice charges once, and canceling the reservation afterwards does nothing", () => {
   const world = acceptTestJob(createSchool());
   const { id } = reserve(world, "j1") as Reservation;
   world.must({ name: "settle", by: byBox, reservation: id, evidence: printedEvidence(3) });
@@ -168,7 +168,7 @@ test("settling a reservation twice charges once, and voiding it afterwards does 
   assert.equal(balance(world), 48_500);
 });
 
-test("a reservation that was voided before it arrived can never commit", () => {
+test("a request to reserve credit for a print never takes effect if its cancellation arrived first", () => {
   const world = acceptTestJob(createSchool());
   const late = `j1.${box}.1.1` as ReservationId;
   world.must({ name: "void", by: byBox, reservation: late, job: "j1" as JobId, reason: "nobody knows" });
@@ -182,7 +182,7 @@ test("when two cards release one job, the second is told that it is already prin
   assert.deepEqual(reserve(world, "j1"), { refused: "job-not-possible" });
 });
 
-test("a release that is 0.10 short is refused with that amount and reserves nothing", () => {
+test("releasing a job with 0.10 too little credit is refused, naming the missing amount, and reserves nothing", () => {
   const world = acceptTestJob(createSchool(money(500)));
   const refused = reserve(world, "j1");
   assert.deepEqual(refused, {
@@ -210,7 +210,7 @@ test("a price that changes before the user confirms is shown again with the new 
   assert.deepEqual(reserve(world, "j1", 1500), { refused: "price-changed", with: { total: 2100 } });
 });
 
-test("what was reserved is charged at the price it was reserved at", () => {
+test("a print is charged at the price in force when it was released, even if prices change meanwhile", () => {
   const world = acceptTestJob(createSchool());
   const { id } = reserve(world, "j1") as Reservation;
   world.must({
@@ -243,7 +243,7 @@ test("a tracking-only queue prints an unauthenticated job and records owner and 
   assert.partialDeepStrictEqual(world.rows, [{ kind: "job", login: "amelie", price: 1500, charged: 0 }]);
 });
 
-test("an unclaimed job is neither priced nor printed until it is assigned with a reason", () => {
+test("a job with no known owner is neither priced nor printed until it is assigned to a user with a reason", () => {
   const world = acceptTestJob(createSchool(), {
     ...jobOf("j1", buildDocumentFacts(3), "none"),
     sender: { strength: "none", named: "mobile", address: "192.0.2.9" },
@@ -272,7 +272,7 @@ test("an unclaimed job is neither priced nor printed until it is assigned with a
   );
 });
 
-test("nobody releases another's job", () => {
+test("an ordinary user cannot release another user's job", () => {
   const world = acceptTestJob(createSchool());
   assert.deepEqual(
     world.execute({
@@ -294,7 +294,7 @@ test("a card does not release a job that its IPP client has put on hold", () => 
   assert.ok("holds" in reserve(world, "j1"));
 });
 
-test("a printer without the format is refused with the name of one that takes it", () => {
+test("releasing a job at a printer that lacks its document format is refused, naming a printer that supports it", () => {
   const world = createSchool();
   const lobby = "lobby" as typeof hall;
   world.must({ name: "set-printer", by: operator, printer: lobby, uri: "folder:/paper/lobby" });

@@ -86,7 +86,7 @@ for (const first of ["the copy", "the journal"] as const)
     assert.deepEqual([world.get(keys.suspense), world.breaches()], [undefined, []]);
   });
 
-test("deleting a job at an offline box keeps the reservation for its copy printing elsewhere", () => {
+test("a job deleted at an offline box while its replica prints at another box is still charged for that print", () => {
   const { world, chain } = setUpCopiedJob();
   world.must(keep);
   const here = world.must(reserve) as ReservationAnswer;
@@ -96,7 +96,7 @@ test("deleting a job at an offline box keeps the reservation for its copy printi
   assert.deepEqual([balance(world), world.get(keys.job(j1)), world.breaches()], [48_500, undefined, []]);
 });
 
-test("a job is held again if the offline box printed none of it", () => {
+test("a replicated job released at an offline box is held again, uncharged, if none of it printed", () => {
   const { world, chain } = setUpCopiedJob();
   world.must(keep);
   const there = chain.reserve("j1");

@@ -97,7 +97,7 @@ function release(options: Release): Reservation | RefusalCode {
   return isRefusal(answer) ? answer.refused : (world.get(keys.reservation(answer.id)) as Reservation);
 }
 
-test("a watermark does not change the price, and forces a driver file to be converted", () => {
+test("a watermark does not change the price, and forces a vendor driver's output to be converted", () => {
   const cases: readonly Release[] = [
     {},
     { ticket: { numberUp: 2, copies: 3, sides: "two-sided-long-edge" } },
@@ -132,7 +132,7 @@ test("a job that cannot get its required watermark is refused on every kind of q
   );
 });
 
-test("a tracking-only queue watermarks unauthenticated jobs, even after a refusal rule that it ignores", () => {
+test("a tracking-only queue ignores a print rule that refuses the job, but still applies the watermark rules after it", () => {
   const rules: readonly Rule[] = [
     { id: "no", when: {}, action: { do: "refuse" } },
     { id: "hers", when: { logins: ["amelie"] }, action: { do: "watermark", diagonal: true } },
@@ -142,7 +142,7 @@ test("a tracking-only queue watermarks unauthenticated jobs, even after a refusa
   assert.deepEqual(quote.ruled?.watermark, { diagonal: true, message: "Exam" });
 });
 
-test("a user who was not shown the watermark notice must confirm again", () => {
+test("a job that gets a watermark needs a new confirmation if its user was not told of the watermark", () => {
   assert.equal(release({ effect: "none" }), "price-changed");
   assert.equal(typeof release({ effect: "watermark" }), "object");
 });
@@ -174,7 +174,7 @@ test("an offline box watermarks a job or refuses it, and the ledger records that
   assert.partialDeepStrictEqual(cluster.rows, [{ kind: "job", job: "exam", watermarked: true }]);
 });
 
-test("a job's watermark number is stable, and is parsed as people type it", () => {
+test("the tracing number in a job's watermark is stable, and is parsed as people type it", () => {
   const number = watermarkNumberOf("0193f2a1-7c40-7abc-8def-0123456789ab" as JobId);
   assert.equal(number, "01JFS-A2Z20-DW890");
   assert.equal(jobIdPrefixOf(number), "0193f2a1-7c40");

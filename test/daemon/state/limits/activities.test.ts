@@ -39,7 +39,7 @@ function release(world: World, job: string): string {
   return isRefusal(held) ? held.refused : "printed";
 }
 
-test("a user's activities are listed with the most recently used first", () => {
+test("a user's billing codes are listed with the most recently used first", () => {
   const world = createSchool();
   world.must({
     name: "change-user",
@@ -55,7 +55,7 @@ test("a user's activities are listed with the most recently used first", () => {
   assert.deepEqual(searchActivities(world), ["P-3", "P-1", "P-2"]);
 });
 
-test("search finds activities by code or name among 5,000, but no closed or unavailable ones", () => {
+test("search finds billing codes by code or title among 5,000, but no closed or unavailable ones", () => {
   const world = createSchool();
   for (let n = 0; n < 5_000; n++) {
     const name = `P-${String(n).padStart(4, "0")}`;

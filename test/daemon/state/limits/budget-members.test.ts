@@ -132,7 +132,7 @@ test("the account named by a print client selects the payer, but never somebody 
   assert.deepEqual(["unknown code", "lettres"].map(paying), [undefined, "department:Lettres"]);
 });
 
-test("a money quota converts once into a budget with its remaining amount, and is refilled next period", () => {
+test("a spending quota can be converted, once, into a budget that holds its remaining amount and is refilled next period", () => {
   const world = createQuotaSchool();
   const owner = { kind: "department", name: "physics" } as const;
   setQuota(world, owner, { amount: 20_000, pages: 100 });
@@ -171,7 +171,7 @@ test("a deleted budget reopened by a refund has no added members and pays for no
   }
 });
 
-test("a budget created before its department gets that department's head, ignoring case", () => {
+test("a budget created before its department is managed by that department's head, matching the name in any letter case", () => {
   const world = createSchoolWithHead();
   const typed = { kind: "department", name: "sciences" } as const;
   setBudget(world, typed, { pays: true });
@@ -181,7 +181,7 @@ test("a budget created before its department gets that department's head, ignori
   assert.equal(codeOf(world.execute({ name: "remove-budget", by: operator, owner: typed })), "budget-in-use");
 });
 
-test("a job that names a budget-like account is not held if its user can pay only from own credit", () => {
+test("a job sent with a department as its billing account is charged to its user's own credit if no budget may pay for them", () => {
   const world = createQuotaSchool();
   print(world, 1, 0, { activity: "department:Physics" });
   assert.deepEqual([lastJobRow(world)?.charged, lastJobRow(world)?.purse], [500, undefined]);

@@ -96,7 +96,7 @@ test("a budget pays for copies, scans and faxes, and the copier is told what the
   assert.deepEqual(balancesOf(world), [39_000, 6_000]);
 });
 
-test("copies beyond a budget recall its offline shares first, then go to review instead of to the user", () => {
+test("copies exceeding a budget first reclaim money that boxes reserved from it, and the excess goes to review, not the user", () => {
   const world = withCopier(createBudgetSchool(20_000));
   const account = accountOf(world, letters).id;
   world.must({ name: "grant-allowance", by: byBox, box, account, wanted: money(0) });
@@ -108,7 +108,7 @@ test("copies beyond a budget recall its offline shares first, then go to review 
   assert.deepEqual([...balancesOf(world), ...world.breaches()], [10_000, 10_000]);
 });
 
-test("a copier's spending limit includes credit held by other boxes, if it can be recalled", () => {
+test("a copier's spending limit includes credit that other boxes reserved for outages, if it can be taken back", () => {
   const world = withCopier(createBudgetSchool(10_000));
   setQuota(world, person, { pages: 5 });
   const accounts = [
@@ -129,7 +129,7 @@ test("a copier's spending limit includes credit held by other boxes, if it can b
   assert.deepEqual(listLimits(), [0, 0, 0]);
 });
 
-test("offline credit is recalled before a copy, scan or fax is left unpaid", () => {
+test("credit that boxes reserved for outages is taken back before a copy, scan or fax is left unpaid", () => {
   const world = withCopier(createBudgetSchool());
   const account = userAccount(amelie);
   world.must({ name: "grant-allowance", by: byBox, box, account, wanted: money(0) });
@@ -191,7 +191,7 @@ for (const way of ["at a printer", "by hand"] as const)
     assert.deepEqual([...balancesOf(world), ...world.breaches()], [50_000, 10_000]);
   });
 
-test("an order paid by the establishment moves no money, and its accepted price is recorded", () => {
+test("a print-room order paid by the establishment moves no money, and its accepted price is recorded", () => {
   const world = createBudgetSchool();
   setPayer(world, { kind: "user", name: amelie }, { pays: "establishment" });
   quoteOrder(world);
@@ -202,7 +202,7 @@ test("an order paid by the establishment moves no money, and its accepted price 
   assert.deepEqual(balancesOf(world), [50_000, 10_000]);
 });
 
-test("an order paid by the establishment outside any quota can be recharged to a budget", () => {
+test("a print-room order paid by the establishment outside any quota can be recharged to a budget", () => {
   const world = createBudgetSchool();
   setPayer(world, { kind: "user", name: amelie }, { pays: "establishment" });
   const reservation = unreservedChargeId(quoteOrder(world));
@@ -229,7 +229,7 @@ test("a refund goes to the budget that paid, at most what it paid, also after th
   assert.equal(formatQuotaUsage(world, person), "6/20 pages a month");
 });
 
-test("messages say that the budget paid, and that a refund went back to it", () => {
+test("a user's notifications say that a budget paid for their print, and that its refund went back to that budget", () => {
   const world = createBudgetSchool();
   world.must({ name: "choose-notice", by: asAmelie, user: amelie, event: "printed", notice: "info" });
   const reservation = print(world, 2);

@@ -65,7 +65,7 @@ test("a budget is funded once per period up to its ceiling, including missed per
   assert.deepEqual(balancesOf(world), [20_000, 10_000], "the months without a refill are not made up for");
 });
 
-test("a budget is refilled before a period's first print, never lowered, and not after its unit closes", () => {
+test("a budget is refilled before a period's first print, never lowered, and not after its department or project closes", () => {
   const world = createBudgetSchool(80_000);
   setBudget(world, letters, { refill: monthly("fill-up", 50_000) });
   print(world, 160);
@@ -166,7 +166,7 @@ const allocation = (
     ...more,
   });
 
-test("a department's administrator can fund only its budget, and heads, cashiers and operators none", () => {
+test("a department's administrator can fund only that department's budget, and its head, cashiers and operators cannot", () => {
   const world = createBudgetSchool();
   addUser(world, "of-letters", { roles: ["administrator"], scope: { departments: ["Lettres"] } });
   addUser(world, "of-north", { roles: ["administrator"], scope: { sites: ["north"] } });
@@ -179,7 +179,7 @@ test("a department's administrator can fund only its budget, and heads, cashiers
   assert.deepEqual(allocation(world, "of-letters", letters), { balance: 650_000 });
 });
 
-test("large budget allocations and unlimited payers need re-authentication and approval", () => {
+test("large budget allocations and letting somebody print at the establishment's cost need re-authentication and approval", () => {
   const world = createBudgetSchool();
   for (const [safeguards, refused] of [
     [{ lacksProof: true }, "proof-needed"],
@@ -234,7 +234,7 @@ test("an API key without money rights cannot make a budget or the establishment 
   assert.ok(!isRefusal(change({ name: "Amélie M." }, amelie)));
 });
 
-test("an erasure removes the payer set for the person, and leaves the budget's sums", () => {
+test("erasing a person deletes the setting for who pays for them, and leaves the budget's totals unchanged", () => {
   const world = createBudgetSchool();
   const user = addUser(world, "bob", {});
   setPayer(world, { kind: "user", name: user }, { pays: "department:Lettres" });

@@ -79,7 +79,7 @@ test("an exhausted budget refuses the print, and the user pays only by choosing 
   );
 });
 
-test("the payer is chosen by job, then activity, user, groups and department", () => {
+test("who pays for a print is decided by the job's own choice, then its billing code, user, groups and department", () => {
   const world = createBudgetSchool();
   changeAmelie(world, { groups: ["teachers", "staff"], activities: ["theatre", "choir"] });
   assert.equal(payerOfPrint(world), "department:Lettres");
@@ -144,7 +144,7 @@ test("the user must confirm again if the payer changes from a budget to their ow
   assert.ok(!isRefusal(tryRelease(world, job, { effect })));
 });
 
-test("budgets and payers are unavailable until every box is at feature level 3", () => {
+test("budgets and settings for who pays are unavailable until every box in the cluster supports them", () => {
   const world = createSchool();
   const job = sendJob(world, 1);
   const outcomes = beforeUpgrade(world, () => [

@@ -35,7 +35,7 @@ const setRule = (world: World, ...actions: readonly RuleAction[]): void =>
     rules: actions.map((action, i) => ({ id: `r${i}`, when: {}, action })),
   });
 
-test("a job is never recorded under an activity that its sender may not use", () => {
+test("a job is never recorded under a billing code that its sender may not use", () => {
   const world = createSchool();
   setQuota(world, project, { pages: 10 });
   print(world, 2, 0, { activity: "P-1" });
@@ -63,7 +63,7 @@ test("a job is never recorded under an activity that its sender may not use", ()
   assert.deepEqual(lastActivities(tracked), [undefined, "P-1"], "a name proves no membership");
 });
 
-test("an activity set by a print rule is charged even if the user could not choose it", () => {
+test("a billing code set by a print rule is charged even if the user could not choose it", () => {
   const world = createSchool();
   setQuota(world, project, { pages: 10 });
   setRule(world, { do: "activity", activity: "P-1" });

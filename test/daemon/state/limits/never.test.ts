@@ -45,7 +45,7 @@ function createClass(): World {
   return world;
 }
 
-test("another group's permission overrides the right `no`, but not the right `never`", () => {
+test("one group's permission overrides another group's setting of `no`, but not a setting of `never`", () => {
   const world = createClass();
   const release = (job: string) => {
     acceptTestJob(world, jobOf(job, buildDocumentFacts(1)));
@@ -108,7 +108,7 @@ test("a file that cannot be inspected is kept from colour printers for a user ba
   assert.deepEqual([release("j2", true), release("j3", false)], ["right-missing", "done"]);
 });
 
-test("the right `never` also blocks colour copies, scan destinations and overriding a black-only rule", () => {
+test("a permission set to `never` also blocks colour copies, scan destinations and overriding a black-only print rule", () => {
   const world = createClass();
   const copier = "library" as CopierName;
   world.must({
@@ -153,7 +153,7 @@ test("the print room takes no colour order from somebody who may never print in 
   assert.deepEqual([place("j1", 1), place("j2", 0)], ["right-missing", "done"]);
 });
 
-test("setting or lifting a group's ban does not exempt it from the default restrictions", () => {
+test("setting or lifting a group's colour ban does not exempt the group from restrictions that apply to everybody", () => {
   const world = createSchool();
   const mayFax = (): boolean => judgeRight(rightsOf(world), ["6A"], "fax").allowed;
   setRight(world, "*", { ticks: { fax: false } });
@@ -163,7 +163,7 @@ test("setting or lifting a group's ban does not exempt it from the default restr
   assert.equal(mayFax(), false);
 });
 
-test("an API client that knows only yes and no cannot erase the right `never`", () => {
+test("an API client that knows only yes and no cannot erase a permission set to `never`", () => {
   const world = createSchool();
   setRight(world, "6A", { ticks: { fax: "never" } });
   assert.equal(setRight(world, "6A", { ticks: { fax: false, copy: true } }), "done");
@@ -173,7 +173,7 @@ test("an API client that knows only yes and no cannot erase the right `never`", 
   assert.equal(rightsOf(world)["6A"]?.all.fax, false);
 });
 
-test("the right `never` is refused until every box supports it", () => {
+test("setting a group's permission to `never` is refused until every box in the cluster supports that value", () => {
   const world = createSchool();
   world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
   assert.equal(setRight(world, "6A", { ticks: { fax: "never" } }), "upgrade-under-way");

@@ -101,7 +101,7 @@ test("a user with credit can copy beyond their free pages only if the quota allo
   assert.equal(openFunctions(offering({ color: 1 }, "refuse"), 0, 1), "copy");
 });
 
-test("copies covered by free pages held at an offline box are not charged, and the copier then locks", () => {
+test("copies covered by free pages reserved by an offline box are not charged, and the copier then locks", () => {
   const world = offering({ pages: 20 }, "credit");
   const lent = { by: byBox, box: box as BoxId, account: quotaAccount(person, "pages", "2026-01-01") };
   world.must({ name: "grant-allowance", ...lent, wanted: zero });
@@ -116,7 +116,7 @@ test("copies covered by free pages held at an offline box are not charged, and t
   assert.deepEqual(world.breaches(), []);
 });
 
-test("offline credit is recalled along with free pages, but not for copies that are free", () => {
+test("for copies, credit reserved by other boxes is taken back along with free pages, unless the copies are all free", () => {
   const world = offering({ pages: 20 }, "credit", 10_000);
   const accounts = [quotaAccount(person, "pages", "2026-01-01"), userAccount(amelie)];
   for (const id of accounts)
@@ -125,7 +125,7 @@ test("offline credit is recalled along with free pages, but not for copies that 
   assert.partialDeepStrictEqual(book(world, 22), { with: { recall: accounts.join(" ") } });
 });
 
-test("a money quota can make scans free, but a page quota cannot", () => {
+test("a free quota expressed in money can cover scans, but one expressed in pages cannot", () => {
   for (const [limits, price] of [
     [{ amount: 250 }, 100],
     [{ pages: 10 }, 300],
@@ -173,7 +173,7 @@ test("free pages reduce a print-room order's price, as shown before acceptance",
   assert.deepEqual([account(world).balance, formatQuotaUsage(world, person)], [50_000, "0/6 pages a month"]);
 });
 
-test("an order over a quota that forbids paying is refused, and canceling an order frees its pages", () => {
+test("a print-room order over a quota that allows no paid extra pages is refused, and canceling an order frees its pages", () => {
   const strict = offering({ pages: 6 }, "refuse");
   quoteOrder(strict);
   const refused = answer(strict, { price: money(20_000) });
@@ -186,7 +186,7 @@ test("an order over a quota that forbids paying is refused, and canceling an ord
   assert.deepEqual([openFunctions(world), world.breaches()], ["copy copy-color", []]);
 });
 
-test("a free order finished by hand after a jam is recorded with its value, and can be refunded", () => {
+test("a free print-room order finished by hand after a jam is recorded with its value, and can be refunded", () => {
   const world = offering({ pages: 10 }, "refuse", 0);
   const job = quoteOrder(world);
   answer(world, { price: money(20_000) });

@@ -59,7 +59,7 @@ function quote(world: World, id: JobId): Quote {
   return priced.quote;
 }
 
-test("100 pages a month cost a pupil without credit nothing, and page 101 is refused", () => {
+test("with 100 free pages a month, a pupil without credit prints 100 pages, and page 101 is refused", () => {
   const world = offering({ pages: 100 }, thenRefused, 0);
   print(world, 38);
   assert.deepEqual(quote(world, sendJob(world, 2)).offered, {
@@ -119,7 +119,7 @@ test("a colour side is free only within both the page and colour quotas, and a p
   );
 });
 
-test("after a jam, free pages still apply to the first sides", () => {
+test("a job cut short by a jam uses the user's free pages first, and only printed sides beyond them are charged", () => {
   for (const [printed, due, used] of [
     [3, 0, 3],
     [5, 0, 5],
@@ -131,7 +131,7 @@ test("after a jam, free pages still apply to the first sides", () => {
   }
 });
 
-test("after a jam in several copies the user pays the least that the count allows", () => {
+test("after a jam in a job of several copies, the user pays the lowest price consistent with the printer's page count", () => {
   const world = offering({ color: 20 });
   settle(world, release(world, sendJob(world, 1, 1, ticket({ copies: 10 }))), 10);
   assert.deepEqual([paid(world), formatQuotaUsage(world, person)], [2500, "5/20 color a month"]);
@@ -149,7 +149,7 @@ test("a quota of free sheets covers both sides and the paper", () => {
   assert.deepEqual(jobRow(world)?.offered, { pages: 5, sheets: 3, color: 0, amount: 2800 });
 });
 
-test("a money quota makes whole sides free as long as their value fits", () => {
+test("a free quota expressed in money covers whole printed sides for as long as their price fits into it", () => {
   const world = offering({ amount: 3200 });
   settle(world, release(world, sendJob(world, 1, 2, ticket({ copies: 2 }))), 6);
   assert.deepEqual([paid(world), formatQuotaUsage(world, person)], [6000, "3000/3200 amount a month"]);
@@ -176,7 +176,7 @@ test("a department's free pages are shared, and count against its spending cap a
   assert.ok(isRefusal(tryRelease(world, sendJob(world, 1))));
 });
 
-test("whichever runs out first, the user's or the department's free pages, decides if they may pay", () => {
+test("of a user's and a department's free-page quotas, the one that runs out first decides if extra pages may be bought", () => {
   const isAllowed = (own: number, shared: number): boolean => {
     const world = offering({ pages: own }, thenRefused);
     changeAmelie(world, { department: physics.name });
@@ -186,7 +186,7 @@ test("whichever runs out first, the user's or the department's free pages, decid
   assert.deepEqual([isAllowed(5, 3), isAllowed(3, 5), isAllowed(3, 3)], [true, false, false]);
 });
 
-test("a user in several groups gets the largest free quota, and may pay if any of them allows it", () => {
+test("a user in several groups gets the largest free quota, and may buy extra pages if any group allows it", () => {
   const world = createSchool();
   changeAmelie(world, { groups: ["a", "b", "c"] });
   setQuota(world, group("a"), { pages: 500 });
@@ -215,7 +215,7 @@ test("a refund returns paid pages as money and free pages as pages", () => {
   assert.deepEqual([paid(world), formatQuotaUsage(world, person)], [0, "0/5 pages a month"]);
 });
 
-test("when a free quota changes unit, only the free sides count as already used", () => {
+test("when a quota of free colour pages is widened to all pages or money, only sides that were free count as already used", () => {
   const world = offering({ color: 20 });
   print(world, 30, 2);
   setQuota(world, person, { pages: 100, color: 20, amount: money(10_000) }, thenPaid);
@@ -223,7 +223,7 @@ test("when a free quota changes unit, only the free sides count as already used"
   assert.deepEqual(offered?.left, { pages: 98, color: 18, amount: 6_000 });
 });
 
-test("sides paid by the establishment do not count against a later free quota in another unit", () => {
+test("sides paid by the establishment do not count against a free quota that later changes what it counts", () => {
   const world = offering({ amount: money(40_000) });
   const owner = { kind: "user", name: amelie } as const;
   world.execute({ name: "set-payer", by: operator, owner, setting: { pays: "establishment" } });
@@ -232,7 +232,7 @@ test("sides paid by the establishment do not count against a later free quota in
   assert.equal(formatQuotaUsage(world, person), "0/25 pages a month");
 });
 
-test("a cap that replaces a free quota also counts paid sides, and a reset clears both counts", () => {
+test("a page limit that replaces a free-page quota counts paid sides too, and a quota reset clears both free and paid usage", () => {
   const world = offering({ pages: 4 });
   print(world, 6);
   const usageUnder = (offer: Partial<Quota>): string => {
@@ -252,7 +252,7 @@ test("VAT is due only on the paid part of a partly free job", () => {
   assert.deepEqual(charge?.vat, { permille: 250, net: 1200, amount: 300 });
 });
 
-test("a quota gives no free pages until every box is upgraded, and can be turned back into a cap", () => {
+test("a quota gives no free pages until every box is upgraded, and can be turned back into a plain page limit", () => {
   const world = offering({ pages: 5 });
   const quota = { owner: person, limits: { pages: 5 }, span: "month", zone: "UTC", ...thenPaid } as const;
   assert.deepEqual(

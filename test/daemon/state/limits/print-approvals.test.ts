@@ -102,7 +102,7 @@ const listMails = (world: World): readonly (readonly string[])[] =>
 const listMessages = (world: World): readonly string[] =>
   ((world.get(keys.messages(amelie)) ?? []) as Message[]).map(wordMessage);
 
-test("a colour print waits for the teacher's approval, who is mailed once without the title", () => {
+test("a colour print waits for approval by a teacher, who gets one mail that omits the job's title", () => {
   const world = setUp(martin);
   assert.equal(release(world), "rule-approval-needed");
   assert.deepEqual(
@@ -257,7 +257,7 @@ test("a print-room order cannot bypass a print approval", () => {
   assert.deepEqual([order(30), order(1)], ["rule-approval-needed", "done"]);
 });
 
-test("an approval rule is refused without an approver, or while a box is at feature level 2", () => {
+test("a print rule requiring approval is refused if it names no approver, or while the cluster has a box too old for it", () => {
   const world = setUp();
   assert.equal(codeOf(setApprovers(world, { kind: "person", name: "nobody" })), "no-such-thing");
   world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));

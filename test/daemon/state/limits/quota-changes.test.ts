@@ -53,7 +53,7 @@ test("setting or removing a personal or group quota takes effect immediately", (
   assert.equal(formatQuotaUsage(world, person), "5/9 pages a month");
 });
 
-test("after a quota's period is changed, its usage is that of the new period's days", () => {
+test("after a quota's period is changed, its usage counts the prints made on the days of the new period", () => {
   const world = createQuotaSchool();
   setQuota(world, physics, { pages: 10 });
   print(world, 6);
@@ -88,7 +88,7 @@ test("pages reserved for a running print survive a change of quota period and co
   assert.deepEqual(world.breaches(), []);
 });
 
-test("changing a quota's unit recounts its usage, but sheets wait for the next period without `now`", () => {
+test("changing what a quota counts recounts its usage, but a switch to sheets waits for the next period unless forced", () => {
   const world = createQuotaSchool();
   setQuota(world, person, { pages: 10 });
   print(world, 4, 2, { ticket: { ...plainTicket, sides: "two-sided-long-edge" } });

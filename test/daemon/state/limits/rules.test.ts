@@ -81,7 +81,7 @@ const send = (world: World, id: string, mono: number, color = 0, more: Partial<T
     ticket: { ...plainTicket, ...more },
   });
 
-test("a group without the colour right prints only black, except on a printer where it is granted", () => {
+test("a group without permission for colour prints only black, except on a printer where it is granted", () => {
   const world = setUp();
   groups(world, "sales");
   world.must({ name: "set-right", by, group: "sales", ticks: { print: true, "print-color": false } });
@@ -99,7 +99,7 @@ test("a group without the colour right prints only black, except on a printer wh
   assert.equal(refusedFor(reserve(world, "j2")), "printed");
 });
 
-test("a right on a printer group applies to each printer, unless the printer has its own", () => {
+test("a permission for a printer group applies to each printer, unless the printer has its own", () => {
   const world = setUp();
   const floor = "First floor";
   const copiers = "Copiers";
@@ -213,7 +213,7 @@ test("a print rule can require confirmation or direct the job to another printer
   assert.equal(refusedFor(reserve(world, "j2", { printer: copier })), "printed");
 });
 
-test("a print rule sets the price and activity only of the jobs that it matches", () => {
+test("a print rule sets the price and billing code only of the jobs that it matches", () => {
   const world = createSchool(money(1_000_000));
   world.must({ name: "set-unit", by, unit: { kind: "activity", name: "Exams" } });
   rules(
@@ -257,7 +257,7 @@ test("each print rule condition matches one sample job and rejects another", () 
   }
 });
 
-test("a closed printer says when it opens, and confidential jobs print only on cleared printers", () => {
+test("a closed printer says when it opens, and confidential jobs print only on printers approved for them", () => {
   const world = createSchool(money(1_000_000));
   const open = { hours: [{ from: "10:00", to: "12:00" }], zone: "Europe/Paris" };
   world.must({ name: "set-printer", by, printer: hall, uri: "folder:/paper/hall", open });
@@ -272,7 +272,7 @@ test("a closed printer says when it opens, and confidential jobs print only on c
   assert.equal(refusedFor(reserve(world, "j1")), "printed");
 });
 
-test("a user with several activities must choose one of their own", () => {
+test("a user with several billing codes must choose one of their own before printing", () => {
   const world = createSchool(money(1_000_000));
   world.must({
     name: "change-user",
@@ -289,7 +289,7 @@ test("a user with several activities must choose one of their own", () => {
   assert.equal((world.get("/q/job/j1") as { activity?: string }).activity, "P-2");
 });
 
-test("a pattern with many wildcards is matched in one pass", () => {
+test("a print rule's pattern with many wildcards is matched in one pass", () => {
   assert.ok(matchesWildcard("Fac*2026*", "facture n° 7 de 2026.pdf"));
   assert.ok(!matchesWildcard("fac*2027*", "facture 2026.pdf"));
   assert.ok(!matchesWildcard("ab*ba", "aba"));
@@ -304,7 +304,7 @@ function applies(world: World, when: Rule["when"], more: Partial<Job> = {}): boo
   return refusedFor(reserve(world, id, { shown: money(1) })) === "rule-refuses";
 }
 
-test("a print rule can match a job's source and label", () => {
+test("a print rule can match on how a job was submitted and on its classification label", () => {
   const world = setUp();
   const sources = ["mail", "portal"] as const;
   assert.deepEqual(

@@ -90,7 +90,7 @@ test("a charge can be moved between a user and budgets, and its refund goes to t
   assert.deepEqual(reportPayers(world), [0, 1_500, 0]);
 });
 
-test("repeating a charge move does nothing, even after its idempotency record has expired", () => {
+test("repeating a request to move a charge to another payer does nothing, even after its idempotency record has expired", () => {
   const world = createBudgetSchool(50_000);
   const own = print(world, 4, 0, ownCredit);
   move(world, own, budget);
@@ -160,7 +160,7 @@ test("moving a charge to a budget returns the user's free pages, and moving it t
   assert.deepEqual(standing(), ["0/6 pages a month", 0, 0, 0]);
 });
 
-test("a charge that is moved away and back costs the person no more than at first", () => {
+test("a charge that is moved to another payer and back costs the person no more than at first", () => {
   const world = createBudgetSchool(50_000);
   setQuota(world, person, { pages: 5, color: 1 }, { offered: { beyond: "credit" } });
   const charge = print(world, 5, 1, ownCredit);
@@ -168,7 +168,7 @@ test("a charge that is moved away and back costs the person no more than at firs
   assert.deepEqual(balancesOf(world), [50_000, 9_500], "the colour page is offered, and a black one paid");
 });
 
-test("moving last month's charge uses none of this month's free pages", () => {
+test("moving last month's charge to another payer uses none of this month's free pages", () => {
   const world = createBudgetSchool(50_000);
   setQuota(world, person, { pages: 6 }, { offered: { beyond: "refuse" } });
   const charge = print(world, 4);
@@ -177,7 +177,7 @@ test("moving last month's charge uses none of this month's free pages", () => {
   assert.deepEqual([formatQuotaUsage(world, person), accountOf(world).balance], ["0/6 pages a month", 8_000]);
 });
 
-test("a moved charge counts once against a quota, and an activity's quota follows its budget", () => {
+test("a charge moved to another payer counts once against a quota, and against a project's quota only if its budget pays", () => {
   const world = createBudgetSchool(50_000);
   changeAmelie(world, { activities: [theatre.name, "choir"] });
   const choir = { kind: "activity", name: "choir" } as const;

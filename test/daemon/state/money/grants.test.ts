@@ -97,7 +97,7 @@ function checkBooks(world: World): void {
   assert.equal(granted, balancesOf(world)[1]);
 }
 
-test("a charge spends free credit before own money, and a refund returns own money first", () => {
+test("a charge spends free credit before paid-in credit, and a refund restores paid-in credit first", () => {
   const world = createSchool(money(10_000));
   grant(world, 3_000, "2026-09-01");
   const reservation = print(world, "j1", 10);
@@ -115,7 +115,7 @@ test("a jammed print also spends free credit first", () => {
   checkBooks(world);
 });
 
-test("free credit expires but own money does not, and a refund into expired credit lapses", () => {
+test("free credit expires but paid-in credit does not, and a refund into expired credit lapses", () => {
   const world = createSchool(money(10_000));
   grant(world, 3_000, "2026-09-01");
   const reservation = print(world, "j1", 4);
@@ -148,7 +148,7 @@ test("free credit that expires during a print still pays for that print", () => 
   checkBooks(world);
 });
 
-test("only own money is paid out, and a user who leaves loses their free credit", () => {
+test("only credit that a user paid in is paid out, and a user who leaves loses their free credit", () => {
   const world = createSchool(money(10_000));
   grant(world, 3_000, "2026-09-01");
   world.must({
@@ -165,7 +165,7 @@ test("only own money is paid out, and a user who leaves loses their free credit"
   checkBooks(world);
 });
 
-test("a group's members get their monthly grant once, and the unspent part expires", () => {
+test("a group's members get their monthly free credit once, and the unspent part expires", () => {
   const world = createSchool(money(0));
   world.must({ name: "change-user", by, user: amelie, change: { groups: ["pupils"] } });
   const plan = { amount: money(2_000), span: "month", ...paris } as const;
@@ -182,7 +182,7 @@ test("a group's members get their monthly grant once, and the unspent part expir
   checkBooks(world);
 });
 
-test("a cumulative recurring grant lasts until the school year ends", () => {
+test("recurring free credit that is set to accumulate lasts until the school year ends", () => {
   const world = createSchool(money(0));
   world.must({ name: "change-user", by, user: amelie, change: { groups: ["pupils"] } });
   const plan = { amount: money(2_000), span: "month", ...paris, adds: true } as const;
@@ -205,7 +205,7 @@ test("a cumulative recurring grant lasts until the school year ends", () => {
   checkBooks(world);
 });
 
-test("users who do not print also get their recurring grant, exactly once", () => {
+test("users who do not print also get their recurring free credit, exactly once", () => {
   const world = createSchool(money(0));
   world.must({ name: "change-user", by, user: amelie, change: { groups: ["pupils"] } });
   const plan = { amount: money(2_000), span: "month", ...paris } as const;

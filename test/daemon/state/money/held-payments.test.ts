@@ -52,7 +52,7 @@ function setUp() {
   };
 }
 
-test("a readmitted box's offline payments are held for review, and each is booked or dismissed once", () => {
+test("when a removed box rejoins, its offline payments are held for review, and each is credited or dismissed once", () => {
   const { world, journal, credited, waiting, inSuspense } = setUp();
   assert.deepEqual(journal.drain(), { refused: "box-removed" });
   const { removed, role, revoked, returned } = join(world, "second", {
@@ -87,7 +87,7 @@ test("a readmitted box's offline payments are held for review, and each is booke
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a readmitted box's payment is not held for review if it was already booked", () => {
+test("when a removed box rejoins, a payment of its that was already credited is not held for review", () => {
   const { world, journal, credited, waiting } = setUp();
   const [{ fact } = assert.fail()] = journal.entries;
   if (fact.kind === "paid-in") world.must(fact.command);
@@ -96,7 +96,7 @@ test("a readmitted box's payment is not held for review if it was already booked
   assert.deepEqual([credited(), waiting().map(({ amount }) => amount)], [10_000, [20_000]]);
 });
 
-test("a held payment whose user was removed stays held until it is dismissed", () => {
+test("an offline payment held for review, whose user was removed, stays held until it is dismissed", () => {
   const { world, journal, waiting } = setUp();
   journal.pay("three", 5_000, { user: "gone" as UserId });
   join(world, "second", { returns: true, journalEnd: 3 });
@@ -114,7 +114,7 @@ test("a held payment whose user was removed stays held until it is dismissed", (
   world.must({ name: "dismiss-held-payment", by, payment, reason: "nobody" });
 });
 
-test("readmitting a box twice after a lost response leaves the same payments held", () => {
+test("readmitting a removed box twice after a lost response leaves the same offline payments held for review", () => {
   const { world, journal, credited, waiting } = setUp();
   join(world, "second", { returns: true, journalEnd: 2 });
   const { removed } = join(world, "third", { returns: true, journalEnd: 2 }, attic) as BoxRecord;
@@ -123,7 +123,7 @@ test("readmitting a box twice after a lost response leaves the same payments hel
   assert.deepEqual([credited(), waiting().length], [0, 2]);
 });
 
-test("a box cannot be readmitted from another cluster, or before all boxes support held payments", () => {
+test("a removed box cannot rejoin if it is from another cluster, or before all boxes can hold its payments for review", () => {
   const { world } = setUp();
   const returning = { returns: true, journalEnd: 2 };
   assert.deepEqual(join(world, "a", { ...returning, box: "other" as BoxId }), { refused: "box-not-awaited" });
@@ -131,7 +131,7 @@ test("a box cannot be readmitted from another cluster, or before all boxes suppo
   assert.deepEqual(join(world, "b", returning), { refused: "upgrade-under-way" });
 });
 
-test("a join token can replace a voter only after that voter is removed or declared dead", () => {
+test("a join token can replace a voting box only after that box is removed or declared dead", () => {
   const { world } = setUp();
   const returning = { returns: true, journalEnd: 2 };
   const { removed: _, ...member } = world.get(keys.box(attic)) as BoxRecord;

@@ -197,7 +197,7 @@ const steps: Readonly<Record<string, Step>> = {
   leave: (scenario, { id }) => scenario.below(8) === 0 && !isRefusal(scenario.site.close(id)),
 };
 
-test("own money equals payments minus withdrawals and charges, after any sequence of commands", () => {
+test("a user's paid-in credit equals payments minus withdrawals and charges, after any sequence of commands", () => {
   const names = Object.keys(steps);
   const accepted = new Set<string>();
   for (let seed = 1; seed <= (isSweep ? 2_000 : 40); seed++) {

@@ -29,7 +29,7 @@ for (const [name, change] of [
     assert.equal(refusalOf(site.payOutCash(ann, 1)), "account-limit-reached");
   });
 
-test("after a transfer, a cash payment cannot be reversed from free credit, and a cheque leaves a debt", () => {
+test("once paid-in credit is transferred away, reversing a cash payment cannot take free credit, and a cheque leaves a debt", () => {
   const site = new Bursary();
   const friend = site.add("friend");
   site.grant(amelie, 10 * euro);
@@ -77,7 +77,7 @@ test("a visitor's voucher contains the coins that they paid, but no free credit"
   assert.deepEqual(site.pockets(visitor), [0, euro]);
 });
 
-test("a vending machine charges only own money, and refunds a failed sale to it", () => {
+test("a vending machine charges only credit that the user paid in, and refunds a failed sale to it", () => {
   const site = new Bursary();
   site.grant(amelie, 5 * euro);
   site.payAtTill(amelie, euro);
@@ -100,7 +100,7 @@ test("undoing a correction that took free credit restores it as free credit", ()
   assert.equal(site.account(amelie).corrected, undefined);
 });
 
-test("revoking an expired grant takes nothing from own money", () => {
+test("revoking free credit that has already expired takes nothing from the credit that the user paid in", () => {
   const site = new Bursary();
   site.payAtTill(amelie, 5 * euro);
   site.grant(amelie, 2 * euro, "2026-01-06");
@@ -112,7 +112,7 @@ test("revoking an expired grant takes nothing from own money", () => {
   );
 });
 
-test("a refund to a former user restores own money, while free credit lapses", () => {
+test("a refund to a former user restores the credit that they paid in, while free credit lapses", () => {
   const site = new Bursary();
   site.grant(amelie, 4 * pagePrice);
   site.payAtTill(amelie, 6 * pagePrice);
@@ -122,7 +122,7 @@ test("a refund to a former user restores own money, while free credit lapses", (
   assert.deepEqual(site.pockets(amelie), [6 * pagePrice, 0]);
 });
 
-test("own money that is set aside for a box or a print cannot be paid out, even with an overdraft", () => {
+test("paid-in credit reserved for a box's offline use or a print cannot be paid out, even with an overdraft", () => {
   const site = new Bursary();
   const ann = site.add("ann", { overdraft: 5 * euro });
   site.payAtTill(ann, 3 * euro);
@@ -165,7 +165,7 @@ test("refunding a print reverses its debt write-off, without affecting a later p
   assert.equal(site.account(ann).writtenOff, undefined);
 });
 
-test("a dispute that is won undoes the write-off of its chargeback", () => {
+test("winning a card payment dispute undoes the write-off of the debt that its chargeback caused", () => {
   const site = new Bursary();
   const payment = site.payOnline(amelie, 2 * euro);
   site.payOut(amelie, 2 * euro);
@@ -175,7 +175,7 @@ test("a dispute that is won undoes the write-off of its chargeback", () => {
   assert.deepEqual(site.world.must({ name: "reverse-payment", by, ...won }), { balance: 0 });
 });
 
-test("several refunds of one charge return own money first, then the grant spent last", () => {
+test("several refunds of one charge return paid-in credit first, then the free credit spent last", () => {
   const early = { amount: money(300), next: "2026-02-01", zone };
   const late = { amount: money(200), next: "2026-09-01", zone };
   const partsOf = (amount: number, before: number) =>
@@ -185,7 +185,7 @@ test("several refunds of one charge return own money first, then the grant spent
   assert.deepEqual(partsOf(400, 600), [{ ...late, amount: 100 }, early]);
 });
 
-test("a transfer refused over an offline overdraft reports the larger amount that must be recalled", () => {
+test("a credit transfer refused because a box reserved more than the balance reports the whole reserve as due back", () => {
   const site = new Bursary();
   const ann = site.add("ann", { overdraft: 2 * euro });
   site.payAtTill(ann, euro / 2);

@@ -106,7 +106,7 @@ test("a refund cannot be empty or exceed the pages printed", () => {
   );
 });
 
-test("a refund goes to the department and activity of the original print, even if the user has moved", () => {
+test("a refund goes to the department and billing code of the original print, even if the user has moved", () => {
   const world = withQuotas();
   const music = { kind: "department", name: "music" } as const;
   setQuota(world, music, { amount: 50_000 });
@@ -124,7 +124,7 @@ test("a refund goes to the department and activity of the original print, even i
   assert.deepEqual(reportedCharges(world, "department"), { music: 1_000, physics: 500 });
 });
 
-test("pages return to a quota only within their period, up to the used amount, in its current unit", () => {
+test("refunded pages return to a quota only within their period, up to the used amount, in its current unit", () => {
   const world = withQuotas();
   const first = print(world, 4);
   const second = print(world, 6);
@@ -142,7 +142,7 @@ test("pages return to a quota only within their period, up to the used amount, i
   assert.equal(formatQuotaUsage(world, physics), "3/40 pages a month", "January's pages are not February's");
 });
 
-test("a free print is refunded in pages once, even if the previous version recorded it", () => {
+test("a print covered by free pages is refunded as pages, once, even if the previous version recorded it", () => {
   const world = createQuotaSchool();
   makeFree(world);
   const old = beforeUpgrade(world, () => {
@@ -263,7 +263,7 @@ for (const way of ["at a printer", "by hand", "by hand after a jam"] as const)
     assert.deepEqual(world.breaches(), []);
   });
 
-test("refunding a charge from release 1 lowers the report line for jobs without details", () => {
+test("refunding a job that version 1 recorded without reporting details lowers the report's total for such jobs", () => {
   const world = createQuotaSchool();
   const charge = print(world, 4);
   print(world, 2);

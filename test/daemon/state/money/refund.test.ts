@@ -117,7 +117,7 @@ test("a refund cannot exceed the charge, go to another user or be for an unknown
   );
 });
 
-test("an unverified charge can be confirmed once, recording by whom, and a verified one needs no review", () => {
+test("a charge with an unverified page count can be confirmed once, recording by whom, and a verified one needs no review", () => {
   const { world } = setUpCharge();
   const approve = { name: "approve-charge", by: operator, job: "j1" as JobId } as const;
   assert.deepEqual(world.execute(approve), refuse("job-not-possible"));

@@ -43,7 +43,7 @@ function pupil(euros: number, span: Span = "month"): School {
   return school;
 }
 
-test("after a change of group the new recurring grant applies at once, less what was spent", () => {
+test("after a change of group the new group's recurring free credit applies at once, less what was spent", () => {
   const school = pupil(2);
   school.plan("staff", 10);
   school.spend(1);
@@ -58,7 +58,7 @@ test("after a change of group the new recurring grant applies at once, less what
   assert.deepEqual(school.grantsAfter(27), [[2, "2026-03-01"]]);
 });
 
-test("rejoining a group or recreating its recurring grant gives no extra credit", () => {
+test("rejoining a group or recreating its recurring free credit gives nothing extra", () => {
   const school = pupil(2);
   school.spend(2);
   school.join();
@@ -71,7 +71,7 @@ test("rejoining a group or recreating its recurring grant gives no extra credit"
   assert.deepEqual(school.grantsAfter(), []);
 });
 
-test("switching a recurring grant to a longer period counts the shorter periods within it", () => {
+test("switching recurring free credit to a longer period takes account of what was already given within that period", () => {
   const school = pupil(1, "day");
   school.spend(1);
   school.wait(1, amelie);
@@ -82,7 +82,7 @@ test("switching a recurring grant to a longer period counts the shorter periods 
   assert.deepEqual(school.grantsAfter(), [[90, "2026-09-01"]]);
 });
 
-test("switching a recurring grant to a shorter period replaces the unspent amount", () => {
+test("switching recurring free credit to a shorter period replaces the unspent amount", () => {
   const school = pupil(120, "year");
   school.spend(5);
   school.plan("pupils", 10);
@@ -90,7 +90,7 @@ test("switching a recurring grant to a shorter period replaces the unspent amoun
   assert.deepEqual(school.grantsAfter(27), [[10, "2026-03-01"]]);
 });
 
-test("a spent monthly grant leaves no weekly grant that month, and the user is told when more comes", () => {
+test("a user who spent their monthly free credit gets none that month after a switch to weekly, and is told when more comes", () => {
   const school = pupil(27);
   school.spend(27);
   school.plan("pupils", 7, "week");
@@ -106,7 +106,7 @@ test("a spent monthly grant leaves no weekly grant that month, and the user is t
   assert.deepEqual(school.grantsAfter(7), [[7, "2026-02-09"]]);
 });
 
-test("reducing a recurring grant leaves other grants and reserved credit untouched", () => {
+test("reducing one recurring gift of credit leaves other free credit and reserved credit untouched", () => {
   const school = pupil(10);
   school.reserve(amelie, (3 * euro) / pagePrice);
   school.plan("pupils", 1);
@@ -117,7 +117,7 @@ test("reducing a recurring grant leaves other grants and reserved credit untouch
   assert.deepEqual(other.grantsAfter(), [[6, "2026-02-01"]]);
 });
 
-test("an account from before feature level 3 gets no recurring grant twice", () => {
+test("an account stored by an older version does not get its recurring free credit twice after the upgrade", () => {
   const school = new School();
   const meta = school.world.get(keys.meta) as Meta;
   school.world.apply(new Map([[keys.meta, { ...meta, level: 2 }]]));
@@ -131,7 +131,7 @@ test("an account from before feature level 3 gets no recurring grant twice", () 
   assert.deepEqual(school.grantsAfter(), [[4, "2026-02-01"]]);
 });
 
-test("changing recurring grants daily never yields more in a year than the most generous one", () => {
+test("changing the terms of recurring free credit daily never yields more in a year than the most generous terms", () => {
   const euros: Readonly<Record<Span, number>> = { day: 0.1, week: 0.7, month: 3, term: 12, year: 36.5 };
   for (let seed = 1; seed <= 3; seed++) {
     const school = new School();

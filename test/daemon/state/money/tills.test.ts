@@ -70,7 +70,7 @@ const bookedBalance = (world: World): number =>
     0,
   );
 
-test("a till books a whole day: float, payments, a reversal, a deposit and a count with a difference", () => {
+test("a till records a whole day: opening cash, payments, a reversal, a deposit and a closing count with a discrepancy", () => {
   const world = createWithOpenTill();
   assert.deepEqual(pay(world, 10), { balance: euros(10), receipt: "desk-1" });
   assert.deepEqual(pay(world, 20, "cheque"), { balance: euros(30), receipt: "desk-2" });
@@ -285,7 +285,7 @@ test("two restores of one backup start different receipt series", () => {
   assert.deepEqual(receipts, ["desk-BFGA2", "desk-BUXC2"]);
 });
 
-test("an opening float that differs from the cash left is a discrepancy, except for the accountant's additions", () => {
+test("a till opened with other cash than was left at closing records a discrepancy, unless the accountant added it", () => {
   const world = createWithOpenTill();
   const day = (float: number, topped?: number): void => {
     world.must({
@@ -362,7 +362,7 @@ for (const form of ["cheque", "card"] as const)
     assert.equal(bookedBalance(world), euros(90));
   });
 
-test("cash reversed after the till's count comes from the accountant if the drawer is short", () => {
+test("a cash payment reversed after the till was closed is repaid by the accountant if the drawer holds too little", () => {
   const world = createWithOpenTill();
   pay(world, 80);
   const payment = lines(world).at(-1)?.id ?? assert.fail("no line");

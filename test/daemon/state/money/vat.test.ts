@@ -241,7 +241,7 @@ test("a guest's leftover credit is reversed at its original VAT rate, and its vo
   assert.deepEqual(vatByRate(world), { 100: 0.6 });
 });
 
-test("an offline payment uses the VAT rate of when it was made, not of when it was booked", () => {
+test("an offline payment uses the VAT rate of when it was made, not of when it reached the cluster", () => {
   const world = setUp();
   setRule(world, 200);
   const at = world.now;
@@ -280,7 +280,7 @@ test("refunded credit is taxed as it was before its charge, although other credi
   assert.deepEqual(vatByRate(world), { 100: 1 });
 });
 
-test("a carried-over balance has no VAT, and is taxed when spent only if top-ups were not taxed", () => {
+test("a balance imported from a previous system has no VAT, and is taxed when spent only if top-ups were not taxed", () => {
   for (const [rule, due] of [
     [200, {}],
     [undefined, { 100: 0.1 }],

@@ -79,7 +79,7 @@ test("a long directory sync is taken over only when its heartbeat stops", async 
   assert.deepEqual([beginAfter(14), beginAfter(2)], ["run-under-way", "done"]);
 });
 
-test("saved directory credentials are not sent to a server added later, and a key goes with its certificate", () => {
+test("saved directory credentials are not sent to a server added later, and a client key is deleted with its certificate", () => {
   const world = createSchool();
   const set = (options: Source["options"], secrets: Partial<Source> = {}): unknown => {
     const saved = world.execute({

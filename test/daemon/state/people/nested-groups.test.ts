@@ -65,7 +65,7 @@ test("a user inherits their class's group and its parents without their record b
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a pupil inherits the outermost group's grant, price, rule, right and quota", () => {
+test("a pupil in nested groups inherits the outermost group's free credit, price, print rule, permission and quota", () => {
   const world = createClasses();
   const plan = { amount: money(20_000), span: "month", zone: "UTC" } as const;
   world.must({ name: "set-grant-plan", by, group: "Élèves", plan });
@@ -163,7 +163,7 @@ test("a person with 1,000 groups is changed and prints within the limits of one 
   assert.equal(computeCurrentCredit(stateOf(world), amelie, world.now)?.account.reserved, 0);
 });
 
-test("a site's administrator cannot nest groups or gain rights through a class", () => {
+test("a site's administrator cannot nest groups or gain rights by linking a school class to a group", () => {
   const world = createClasses();
   const paul = { user: "u-paul" as UserId, login: "paul", displayName: "Paul", limited: true, site: "lyon" };
   world.must({ name: "add-user", by, ...paul });

@@ -87,7 +87,7 @@ function setRandomLimits(world: World, pick: Pick, printers: readonly PrinterNam
   world.must({ name: "set-rules", by, zone: "UTC", rules: rules.slice(pick(0, 1, 2)) });
 }
 
-test("checking a job at one of several equivalent printers gives the same result as at each", () => {
+test("a job checked once for a set of identical printers gets the same result as when checked for each of them", () => {
   const seen = new Set<string>();
   for (let seed = 1; seed <= 60; seed++) {
     const pick = createPicker(seed);

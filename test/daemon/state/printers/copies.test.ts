@@ -94,7 +94,7 @@ test("scans and faxes have their own prices, and copies default to the print pri
   assert.equal(bookCopies(world, "c4", { mono: 5, service: "scan" }).charged, 0);
 });
 
-test("copier pages reported twice are booked once", () => {
+test("copier pages reported twice are charged once", () => {
   const world = withCopier();
   bookCopies(world, "c1", { mono: 7 });
   assert.equal(bookCopies(world, "c1", { mono: 7 }).isRepeat, true);
@@ -136,7 +136,7 @@ test("copies with no user, or two possible users, are listed and charged to nobo
   assert.equal(charges(world).length, 0);
 });
 
-test("copies count in quotas, scans do not, and a refund gives both back", () => {
+test("copies count in quotas, scans do not, and a refund gives back the money and the quota pages", () => {
   const world = withCopier();
   const quota = {
     owner: { kind: "user", name: amelie },
@@ -231,7 +231,7 @@ test("print rules restrict a copier's colour and pages per session, and violatio
   assert.equal(bookCopies(world, "c4", { mono: 21, service: "scan" }).review, undefined);
 });
 
-test("at a copier, rules cannot wait for approval, do check the quota, and ignore source and label", () => {
+test("at a copier, print rules that need approval block copying, rules on remaining quota apply, and rules on labels do not", () => {
   const world = withCopier();
   rules(
     world,
@@ -279,7 +279,7 @@ test("a copier is locked outside its opening hours, and copies are judged by whe
   assert.equal(at("c3", noon), "copied-without-right");
 });
 
-test("a copier asks the user for a required activity, unless a rule sets one", () => {
+test("a copier asks the user for a required billing code, unless a rule sets one", () => {
   const world = withCopier();
   assert.equal(terms(world)?.asksActivity, undefined);
   world.must({

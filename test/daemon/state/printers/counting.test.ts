@@ -14,7 +14,7 @@ const able = { formats: ["application/pdf"], color: true, duplex: true, copies: 
 const report = (world: World, fields: object) =>
   world.must({ name: "report-printer", by: byBox, printer: hall, ...fields });
 
-test("a completed job on a printer known not to count is charged as sent, without review", () => {
+test("a completed job on a printer known not to report page counts is charged as sent, without review", () => {
   for (const [fields, review] of [
     [{}, "no-count"],
     [{ evidence }, "no-count"],

@@ -136,7 +136,7 @@ test("audit rows hold old and new roles, prices and quotas, but no password or m
   }
 });
 
-test("a cluster at feature level 2 writes audit rows without old and new values", () => {
+test("while the cluster has older boxes, audit entries are written without the old and new values", () => {
   const world = createSchool();
   world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
   world.must({ name: "change-user", by, user: amelie, change: { roles: ["cashier"] } });

@@ -28,7 +28,7 @@ const message = (id: string, notice: Message["notice"], at: number): Message => 
   notice,
 });
 
-test("messages follow the box's defaults unless the user has their own preference", () => {
+test("a user's notifications follow the box's defaults unless the user has their own preference", () => {
   const world = createSchool();
   world.must({ name: "set-notices", by: operator, notices });
   const { revision } = world;
@@ -49,7 +49,7 @@ test("messages follow the box's defaults unless the user has their own preferenc
   );
 });
 
-test("confirming a message on any device removes only that message", () => {
+test("a user who acknowledges a notification on any device removes only that notification", () => {
   const world = createSchool();
   world.apply(
     new Map([

@@ -22,7 +22,7 @@ const facts = {
 const answer = (found: unknown): Uint8Array =>
   Buffer.from(JSON.stringify({ found, spent: false, resident: 1 }));
 
-test("an inspector's valid results and refusals are passed on without extra fields", () => {
+test("the document analysis process's valid results and refusals are passed on without extra fields", () => {
   assert.deepEqual(parseInspectorResult(answer({ ...facts, extra: 1 }), 10)?.found, facts);
   const refused = { refused: "document-too-large", with: { page: 3, path: "/etc/passwd" } };
   assert.deepEqual(parseInspectorResult(answer(refused), 10)?.found, {
@@ -31,7 +31,7 @@ test("an inspector's valid results and refusals are passed on without extra fiel
   });
 });
 
-test("a malformed inspector result is rejected", () => {
+test("a malformed result from the document analysis process is rejected", () => {
   const wrong: unknown[] = [
     null,
     [],
@@ -53,7 +53,7 @@ test("a malformed inspector result is rejected", () => {
   assert.equal(parseInspectorResult(Buffer.from("{"), 10), undefined);
 });
 
-test("frames from the inspector process are reassembled however they are chunked", () => {
+test("messages from the document analysis process are reassembled however they are chunked", () => {
   const document = Buffer.from("0123456789".repeat(50));
   const stream = Buffer.concat([
     encodeJsonFrame(frameKinds.begin, { format: "image/urf" }),

@@ -37,7 +37,7 @@ for (const name of ["user-aes256.pdf", "user-aes128.pdf", "user-rc4-40.pdf"]) {
   });
 }
 
-test("an inspector process that received a password exits after that document", async () => {
+test("a document analysis process that received a password exits after that document", async () => {
   await inspection.idle();
   const open = await unlockFixture("user-aes256.pdf", "secret");
   assert.ok(!isRefusal(open));

@@ -57,7 +57,7 @@ test("USB printers are discovered alongside network printers", async (t) => {
   assert.deepEqual(found[0], { name: "Example Desk 2", uri: "usb:/dev/usb/lp3", model: "Example Desk 2" });
 });
 
-test("probing an address without a path tries paths until a printer answers", async (t) => {
+test("probing a printer address that has no URL path tries the usual IPP paths until one answers", async (t) => {
   const printer = await startFakePrinter();
   t.after(() => printer.close());
   const { host } = new URL(printer.uri.replace("ipp:", "http:"));
@@ -82,7 +82,7 @@ test("probing distinguishes a device that is not a printer from one that does no
   t.diagnostic(`${probed.length} paths were tried`);
 });
 
-test("a printer without IPP is found on its print port, and a silent port only if given explicitly", async (t) => {
+test("probing finds a printer without IPP on its print port, but accepts a port that stays silent only if it was specified", async (t) => {
   const talking = await startPjlPrinter({ host: "127.0.91.7", port: 9100 });
   t.after(() => talking.close());
   const [found, ...others] = ((await discovery.at("127.0.91.7")) ?? []).filter(

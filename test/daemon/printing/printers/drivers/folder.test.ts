@@ -23,7 +23,7 @@ const lines = async (directory: string): Promise<Record<string, unknown>[]> =>
     .split("\n")
     .map((line) => JSON.parse(line) as Record<string, unknown>);
 
-test("the folder printer copies the document unchanged and logs each side with its sheet", async (t) => {
+test("the print-to-folder driver copies the document unchanged and logs each side with its sheet", async (t) => {
   const directory = path.join(await folder(t), "made when needed");
   const order = buildPrintOrder(6, { ticket: { copies: 2, sides: "two-sided-long-edge" }, chunks: 3 });
   const following = createRecordingWatcher();
@@ -57,7 +57,7 @@ test("the folder printer copies the document unchanged and logs each side with i
   assert.equal(paper[6]?.final, "completed");
 });
 
-test("the folder printer creates its directory, but not missing parents", async (t) => {
+test("the print-to-folder driver creates its directory, but not missing parent directories", async (t) => {
   const root = await folder(t);
   await assert.rejects(open(path.join(root, "no", "paper")).status(new AbortController().signal), (error) =>
     isFault(error, "printer-failed"),
@@ -65,7 +65,7 @@ test("the folder printer creates its directory, but not missing parents", async 
   assert.deepEqual(await readdir(root), []);
 });
 
-test("the folder printer never prints the same job reference twice", async (t) => {
+test("the print-to-folder driver never prints the same job reference twice", async (t) => {
   const directory = await folder(t);
   await open(directory).print(buildPrintOrder(1), createRecordingWatcher());
   const again = createRecordingWatcher();
@@ -80,7 +80,7 @@ test("the folder printer never prints the same job reference twice", async (t) =
   assert.deepEqual([again.handles.length, (await lines(directory)).length], [0, 2]);
 });
 
-test("a folder printer stopped mid-job reports the sides printed so far", async (t) => {
+test("a print-to-folder driver stopped mid-job reports the sides printed so far", async (t) => {
   const directory = await folder(t);
   const following = createRecordingWatcher();
   const evidence = await open(directory).print(buildPrintOrder(50), {
@@ -91,7 +91,7 @@ test("a folder printer stopped mid-job reports the sides printed so far", async 
   assert.equal((await lines(directory)).length, 8);
 });
 
-test("an interrupted document leaves no file and no pages in the folder printer", async (t) => {
+test("the print-to-folder driver leaves no file and logs no pages for an interrupted document", async (t) => {
   const directory = await folder(t);
   const order = {
     ...buildPrintOrder(2),
@@ -112,7 +112,7 @@ test("an interrupted document leaves no file and no pages in the folder printer"
   assert.deepEqual(await readdir(directory), []);
 });
 
-test("the folder printer fails if its path is a file", async (t) => {
+test("the print-to-folder driver fails if its path is a file", async (t) => {
   const file = path.join(await folder(t), "file");
   await writeFile(file, "");
   const order = buildPrintOrder(1);
@@ -122,7 +122,7 @@ test("the folder printer fails if its path is a file", async (t) => {
   assert.equal(order.pulled, 0);
 });
 
-test("the folder printer refuses references and formats that make no valid file name", async (t) => {
+test("the print-to-folder driver refuses job references and formats that make no valid file name", async (t) => {
   const directory = await folder(t);
   for (const reference of ["../../etc/passwd", "", ".hidden", "a/b", "x".repeat(300)]) {
     await assert.rejects(
@@ -139,7 +139,7 @@ test("the folder printer refuses references and formats that make no valid file 
   );
 });
 
-test("after a kill mid-job, the folder printer's log shows exactly the printed pages", async (t) => {
+test("after a kill mid-job, the print-to-folder driver's log shows exactly the printed pages", async (t) => {
   const directory = await folder(t);
   const source = `
     import { createFolderPrinter } from "${import.meta.dirname}/../../../../../daemon/printing/printers/drivers/folder.ts";
@@ -161,7 +161,7 @@ test("after a kill mid-job, the folder printer's log shows exactly the printed p
   assert.ok((evidence.impressions ?? 0) >= lastCount && (evidence.impressions ?? 0) < 5000);
 });
 
-test("a truncated line in the folder printer's log is ignored without losing the next", async (t) => {
+test("a truncated line in the print-to-folder driver's log is ignored without losing the next", async (t) => {
   const directory = await folder(t);
   await open(directory).print(buildPrintOrder(2, { reference: "first.1" }), createRecordingWatcher());
   await appendFile(
@@ -178,7 +178,7 @@ test("a truncated line in the folder printer's log is ignored without losing the
   );
 });
 
-test("recovery reports a job without a handle as unsent, and one without its folder as unknown", async (t) => {
+test("after a crash the print-to-folder driver reports a job never started as unsent, and one whose folder is gone as unknown", async (t) => {
   const directory = await folder(t);
   const { reference } = buildPrintOrder(1);
   assert.deepEqual(await open(directory).recall(reference, undefined, createRecordingWatcher()), {

@@ -101,7 +101,7 @@ test("stopped and incomplete jobs are recognised from their IPP state", () => {
   assert.ok(!isIncomplete({ state: "processing", reasons: [] }));
 });
 
-test("job names are truncated at character boundaries, and job tokens are unique", () => {
+test("job names sent to a printer are truncated at character boundaries, and their tracking tokens are unique", () => {
   fc.assert(
     fc.property(fc.string({ unit: "grapheme" }), fc.nat(40), (text, octets) => {
       const short = truncateToBytes(text, octets);

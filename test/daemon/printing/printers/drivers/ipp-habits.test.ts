@@ -123,7 +123,7 @@ test("a job refused for non-ASCII names is retried once with plain names", async
   }
 });
 
-test("a job refused even with plain ASCII names counts as refused", async (t) => {
+test("if the printer still refuses a job after a retry with ASCII-only names, the job is reported as refused", async (t) => {
   const { printer, device } = await start(t);
   printer.refuse(operations.createJob, statuses.badRequest, 1);
   await assert.rejects(

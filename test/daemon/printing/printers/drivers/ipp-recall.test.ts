@@ -72,7 +72,7 @@ test("after a restart, a jammed job can be canceled and its printed pages are co
   assert.deepEqual([evidence.final, evidence.impressions, printer.paper.length], ["canceled", 3, 3]);
 });
 
-test("a Print-Job whose id was never received is found by the token in its name", async (t) => {
+test("after a restart, a job whose id the printer never returned is found there by the tracking token in its name", async (t) => {
   const printer = await start(t, { pages: 2, createsJobs: false });
   await deviceOf(printer).print(
     buildPrintOrder(1, { reference: "another.job.1.1" }),
@@ -97,7 +97,7 @@ test("a job whose document did not arrive in full is canceled, not waited for", 
   );
 });
 
-test("a job with no recorded printer job id counts as unsent, and its empty job is removed", async (t) => {
+test("after a restart, a job with no saved printer job id counts as unsent, and the empty job on the printer is removed", async (t) => {
   const printer = await start(t);
   const order = buildPrintOrder(1);
   void deviceOf(printer).print(order, {
@@ -136,7 +136,7 @@ test("recovering a job from an unreachable printer fails, so that it is retried"
   );
 });
 
-test("a job with an invalid recorded id is looked up by name", async (t) => {
+test("after a restart, a job whose saved printer job id is invalid is looked up on the printer by name", async (t) => {
   const printer = await start(t, { pages: 2 });
   const order = buildPrintOrder(2);
   await deviceOf(printer).print(order, createRecordingWatcher());

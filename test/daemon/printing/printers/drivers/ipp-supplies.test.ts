@@ -71,7 +71,7 @@ test("a waste toner box is nearly full at the printer's threshold, and never low
   assert.deepEqual(waste(3), { name: "Waste", level: 3, waste: true, colors: [] });
 });
 
-test("printer-supply is used when a printer has no marker attributes", () => {
+test("toner levels are read from IPP's printer-supply attribute when a printer has no marker attributes", () => {
   assert.deepEqual(
     read(
       octets(

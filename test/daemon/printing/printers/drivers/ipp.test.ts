@@ -29,7 +29,7 @@ const start = async (t: TestContext, options: FakePrinterOptions = {}, times = 1
 const beforeTheDocument = (printer: FakePrinter): readonly number[] =>
   printer.asked.slice(0, printer.asked.indexOf(operations.sendDocument));
 
-test("the printer's job is created and its id saved before the document is read", async (t) => {
+test("the IPP driver creates the job on the printer and saves its id before it starts reading the document", async (t) => {
   const { printer, device } = await start(t, { pages: 3 });
   const order = buildPrintOrder(3);
   const following = createRecordingWatcher();
@@ -56,7 +56,7 @@ test("the printer's job is created and its id saved before the document is read"
   assert.equal(printer.documents[0]?.length, order.bytes);
 });
 
-test("copies, sides, colour, number-up and page ranges reach the paper", async (t) => {
+test("an IPP printer's output follows the job's copies, duplex, colour, pages per sheet and page ranges", async (t) => {
   const { printer, device } = await start(t, { pages: 10 });
   const ticket = {
     copies: 2,
@@ -113,7 +113,7 @@ test("a capability that the printer lost since pricing is reported before a job 
   assert.deepEqual([order.pulled, following.handles.length, printer.jobs.length], [0, 0, 0]);
 });
 
-test("the job name sent to a printer is a token plus the sanitised, truncated title", async (t) => {
+test("the job name sent to a printer is a tracking token plus the sanitised, truncated title", async (t) => {
   const { printer, device } = await start(t, { pages: 1 });
   await device.print(buildPrintOrder(1, { title: `a\u0000b\n${"é".repeat(300)}` }), createRecordingWatcher());
   const name = printer.jobs[0]?.name ?? "";
@@ -158,7 +158,7 @@ for (const [name, quirks, expected, reason] of counting) {
   });
 }
 
-test("a job on a printer that never counts pages is reported as completed with 0", async (t) => {
+test("a job on a printer that never counts pages is reported as completed with 0 pages", async (t) => {
   const { device } = await start(t, { pages: 1, quirks: { zeroAtEnd: true } });
   const evidence = await device.print(buildPrintOrder(1), createRecordingWatcher());
   assert.deepEqual([evidence.final, evidence.impressions], ["completed", 0]);
@@ -279,7 +279,7 @@ test("if a printer forgets the job, its last reported count stands", async (t) =
   assert.ok((evidence.impressions ?? 0) >= 2);
 });
 
-test("a busy printer is waited for", async (t) => {
+test("the IPP driver waits for a busy printer and then prints the job", async (t) => {
   const { printer, device } = await start(t, { pages: 1 });
   printer.refuse(operations.createJob, statuses.busy, 2);
   const following = createRecordingWatcher();
@@ -299,7 +299,7 @@ test("a printer that stays busy causes an error with nothing sent", async (t) =>
   assert.deepEqual([order.pulled, following.handles], [0, []]);
 });
 
-test("a document refused after it was sent is not sent again, and nothing came out", async (t) => {
+test("a document that the printer refuses after receiving it is not sent again, and counts as not printed", async (t) => {
   for (const createsJobs of [true, false]) {
     const { printer, device } = await start(t, { pages: 1, createsJobs }, 50);
     printer.refuse(
@@ -351,7 +351,7 @@ test("a job canceled before its first byte sends nothing", async (t) => {
   );
 });
 
-test("a printer that ignores Expect, or refuses it, gets the document all the same", async (t) => {
+test("a printer that ignores the HTTP header Expect: 100-continue, or refuses it, gets the document all the same", async (t) => {
   for (const expect of ["silence", 417] as const) {
     const { printer, device } = await start(t, { pages: 1, expect });
     assert.equal((await device.print(buildPrintOrder(1), createRecordingWatcher())).impressions, 1);

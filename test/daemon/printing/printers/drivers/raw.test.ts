@@ -134,7 +134,7 @@ test("a job on a printer with no back channel is charged as sent and marked unve
   });
 });
 
-test("configured capabilities apply only to a printer that reports none itself", async (t) => {
+test("manually entered printer capabilities apply only to a printer that reports none itself", async (t) => {
   for (const mute of [true, false]) {
     const { printer } = await start(t, { mute });
     const query = new URLSearchParams("takes=PCL&color=no");

@@ -124,7 +124,7 @@ test("a USB printer with no back channel is described by its device id, and its 
   assert.equal(printer.documents[0]?.length, order.bytes);
 });
 
-test("a USB printer recovers after replugging, and the interrupted job is settled by its counter", {
+test("a USB printer recovers after replugging, and the interrupted job is charged by the printer's page counter", {
   skip,
 }, async (t) => {
   const { device, printer, plugIn, pull } = await plugInFakePrinter(t, { pages: 3 });
@@ -189,7 +189,7 @@ test("a missing USB device is unreachable, and a regular file at its path is nev
   assert.equal(await readFile(file, "utf8"), "a letter");
 });
 
-test("a host-based USB printer is refused, and others are suggested by model", async (t) => {
+test("printer discovery refuses a USB printer that needs a host-based driver, and suggests other USB printers by model", async (t) => {
   const { usb, device } = await usbIn(t);
   await mkdir(usb.devices);
   for (const name of ["lp0", "lp1", "lp2", "hiddev0"]) await writeFile(join(usb.devices, name), "");

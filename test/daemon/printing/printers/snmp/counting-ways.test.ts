@@ -97,7 +97,7 @@ test("a complete job is charged whole, and a jammed one never more than came out
     }
 });
 
-test("after one complete job, a counter labelled as sheets gives a jam's sides, whatever it really counts", async () => {
+test("one complete job reveals what an SNMP counter labelled as sheets really counts, so a later jam is counted correctly", async () => {
   for (const counter of counters.filter(({ unit }) => unit === "sheets")) {
     const print = printerWith(counter);
     await print(twoSided);
