@@ -185,7 +185,7 @@ describe("a damaged data file", () => {
     }
   });
 
-  test("swapping two pages of the data file is detected", async () => {
+  test("swapping two pages of the database file is detected", async () => {
     const result = await survives("swapped", (file) => {
       const bytes = readFileSync(file);
       const leaves = Array.from({ length: bytes.length / 4096 }, (_, page) => page).filter(
@@ -230,7 +230,7 @@ describe("a damaged data file", () => {
     await again.close();
   });
 
-  test("a missing data file is detected", async () => {
+  test("a missing database file is detected", async () => {
     const directory = join(root, "gone");
     const store = await openEmbeddedStore({ directory });
     await store.commit({ compares: [], writes: [{ key: "a", value: "1" }] });

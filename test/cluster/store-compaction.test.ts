@@ -256,7 +256,7 @@ test("an etcd member that was paused during a compaction still shrinks its file"
   assert.ok(file < storeBytes / 2, `${file} bytes are left`);
 });
 
-test("compaction does not interrupt a running backup", { skip, timeout: 60_000 }, async (t) => {
+test("database compaction does not interrupt a running backup", { skip, timeout: 60_000 }, async (t) => {
   const etcd = await startEtcd({ storeBytes });
   t.after(() => etcd.stop());
   const { store, upkeep, close } = await openWithUpkeep([etcd]);

@@ -39,7 +39,7 @@ describe("a dump of the store", () => {
     rmSync(root, { recursive: true });
   });
 
-  test("a dump restores every key into an empty store", async () => {
+  test("a database dump restores every key into an empty store", async () => {
     assert.equal(lines.length, 1502);
     const store = await fresh();
     assert.deepEqual(await loadDump(store, lines), { keys: 1500, revision: 3 });

@@ -134,7 +134,7 @@ test("a bank card's magnetic stripe is discarded in every format", () => {
   }
 });
 
-test("badges are not taken for bank cards", () => {
+test("the filter that discards bank card data at a reader does not discard ordinary ID badges", () => {
   const badge = { written: "decimal" } as const;
   assert.equal(number("4111111111111112", badge), "4111111111111112", "the last digit does not check");
   assert.equal(number("411111111111", badge), "411111111111", "twelve digits");

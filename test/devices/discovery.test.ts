@@ -44,7 +44,7 @@ test("a different device on the configured port is not matched", () => {
   );
 });
 
-test("no device is chosen when two match the settings", () => {
+test("if two plugged-in devices match one device's settings, neither is used", () => {
   assert.throws(
     () => chooseDevice([firstReader, secondReader], {}, fits),
     fault("ambiguous", /^\/dev\/hidraw0, \/dev\/hidraw1$/),

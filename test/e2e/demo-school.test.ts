@@ -357,7 +357,7 @@ test("in the demo, a card at the copier's panel unlocks it and the copy is charg
   await until("the charge", async () => (await balance()) < before || undefined);
 });
 
-test("in the demo, a guest pays on the simulated checkout and gets a code for printing", {
+test("in the demo, a guest uploads a document and pays for it on the simulated checkout", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {

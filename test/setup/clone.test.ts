@@ -131,7 +131,7 @@ test("the setup script runs the product's CLI when it is invoked under the name 
   assert.deepEqual((JSON.parse(stdout) as { told: string[] }).told, ["user", "list", "--json"]);
 });
 
-test("setup prints its usage when it is called wrongly", (t) => {
+test("the setup script prints its usage when it is called wrongly", (t) => {
   const { status, stderr } = clone(t, { has: product }).setup("daemon/main.ts");
   assert.equal(status, 2);
   assert.match(stderr, /^Usage: node setup\.mjs/);

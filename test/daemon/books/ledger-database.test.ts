@@ -196,7 +196,7 @@ describe("querying the ledger", () => {
     kept.close();
   });
 
-  test("job search matches owner, number and activity code, but ignores the owner in a user's own list", () => {
+  test("job search matches owner, number and billing code, but ignores the owner in a user's own list", () => {
     const some = new Ledger();
     some.addPrintedJob("ann", 500, "Essay", undefined, { activity: "P-2026" });
     some.addPrintedJob("bob", 500, "Letter to Ann");

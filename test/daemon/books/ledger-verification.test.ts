@@ -95,7 +95,7 @@ describe("ledger verification reports the first inconsistency", () => {
     );
   });
 
-  test("verification detects postings that do not balance", () => {
+  test("ledger verification detects postings that do not balance", () => {
     assert.match(
       wrong((rows) => Object.assign(leg(rows, 0, 1), { amount: -49_999 })),
       /^Row 1 \(topup-0\/0\): its legs in money do not sum to zero\.$/,

@@ -81,7 +81,7 @@ test("the ledger's worker thread sees new rows at once and matches each result t
   );
 });
 
-test("usage is broken down into copies and prints", async (t) => {
+test("the usage statistics list photocopies and prints separately", async (t) => {
   const { reading, keep } = openLedgerAndReader(t);
   const some = new Ledger();
   some.addPrintedJob("ann", 500, "print", undefined, { impressions: 92, impressionsColor: 2, sheets: 46 });

@@ -256,7 +256,7 @@ test("a spreadsheet reads numbers as numbers, and a name that looks like a formu
   assert.ok(first?.startsWith("'=cmd|' /C calc'!A0;1234;1;1235;0;0,0008;"));
 });
 
-test("a report becomes a PDF", async () => {
+test("a usage report can be exported as a PDF", async () => {
   const table = tableFrom(ledgerOf({ department: "Physique", mono: 1_234 }));
   const body = await generateReportFile({ table, as: "pdf", language: "fr", site: "Lycée" });
   assert.equal(Buffer.from(body.slice(0, 5)).toString(), "%PDF-");

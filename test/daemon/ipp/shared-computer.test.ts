@@ -156,7 +156,7 @@ test("an IP address gives no access to jobs that were mailed, uploaded, assigned
   assert.equal(mayAccess({ spoolBox: "other" as BoxId }), false);
 });
 
-test("an unclaimed job can be claimed only by the user who was signed in at its computer", async (context) => {
+test("a job with no known owner can be claimed only by the user who was signed in at the computer that sent it", async (context) => {
   const { service, port } = await startServer(context);
   signIn(service, "ann");
   const job = jobOf(service, jobIdOf(await sendIpp(port, print("/ipp/print/proven"))));

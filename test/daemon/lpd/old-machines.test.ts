@@ -338,7 +338,7 @@ test("an LPD client that disconnects or stalls leaves no job behind", async (t) 
   assert.deepEqual([jobs(), service.incoming], [[], 0]);
 });
 
-test("data sent to the raw TCP port becomes an unclaimed job on the default queue", async (t) => {
+test("data sent to the raw TCP port becomes an ownerless job on the default queue", async (t) => {
   const { port, jobs } = await setUp(t, "raw");
   for (const document of [pcl, pdf, Buffer.alloc(0), Buffer.from("\x1b%-12345X@PJL INFO STATUS\r\n")]) {
     const socket = connect(port, "127.0.0.1").resume();

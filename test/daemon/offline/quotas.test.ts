@@ -92,7 +92,7 @@ test("a print started offline is counted against its quota after the box reconne
   assert.deepEqual(cluster.breaches(), []);
 });
 
-test("unused quota pages held by one box are recalled by the box that needs them", async (t) => {
+test("a box that needs quota pages takes back the unused ones that another box reserved for outages", async (t) => {
   const cluster = await setUpDepartment(40);
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");

@@ -12,7 +12,7 @@ async function measureWait(clock: ManualClock, pause: WorkPause): Promise<number
   return clock.monotonic() - start;
 }
 
-test("background work waits only while it is paused", async () => {
+test("background work waits while a pause is in force, and runs without delay otherwise", async () => {
   const clock = new ManualClock();
   const pause = new WorkPause(clock);
   assert.equal(await measureWait(clock, pause), 0);

@@ -126,7 +126,7 @@ test("a card tap picks the cheaper working printer of the two at a reader", asyn
   assert.deepEqual(asked(), [["beside", undefined]]);
 });
 
-test("automatic release skips a stopped printer", async () => {
+test("automatic printing on a card tap skips a printer that has stopped", async () => {
   const { service, card, asked } = await startSession({ elsewhere: 900 });
   service.stop("colour", "media-jam-error");
   await card();

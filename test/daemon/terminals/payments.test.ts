@@ -134,7 +134,7 @@ test("a terminal with no bank card reader refuses a job for low credit, and retu
   assert.match(text(), /essay.*Copies/, "the page of the document");
 });
 
-test("a visitor gets change on leaving, and a voucher code for the remainder", async () => {
+test("a visitor gets change on leaving, and a voucher code for what cannot be returned in coins", async () => {
   const { payments, key, text, acts } = await setUpTerminal({ guest: true, credit: 3_000 });
   payments.coin(money(3_000));
   payments.change = { code: "ABCD-EFGH-JKLM", amount: money(1_000) };

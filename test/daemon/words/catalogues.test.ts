@@ -29,7 +29,7 @@ test("every message has the same placeholders and plural forms in both languages
   }
 });
 
-test("no user-facing text is empty, untrimmed, in shouting style or has a stray brace", () => {
+test("no user-facing text is empty, untrimmed, has a word in all capitals or has a stray brace", () => {
   for (const text of [
     ...keys.flatMap((key) => forms(english[key])),
     ...keys.flatMap((key) => forms(french[key])),

@@ -35,7 +35,7 @@ test("extra decimals are shown only if the amount needs them", () => {
   assert.equal(normalizeSpaces(formatMoney("fr", money(122_068_400), "EUR")), "12 206,84 €");
 });
 
-test("the days, months and years of till closings are formatted as readable dates", () => {
+test("a period of a day, a month or a year is formatted as a readable date, such as novembre 2026", () => {
   const at = Date.UTC(2026, 10, 1);
   assert.deepEqual(
     (["day", "month", "year"] as const).map((span) => formatSpan("fr", span, at, "UTC")),

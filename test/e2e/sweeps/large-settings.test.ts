@@ -105,7 +105,7 @@ test("a box accepts its maximum number of terminals, and clearly refuses more or
   assert.equal(new Set(settings.match(/usb-reader-building-a-floor-\d+/g)).size, maxTerminalsOfBox);
 });
 
-test("the CLI lists all of 1,100 members, and its list of former users' credit is complete to the last one", {
+test("the CLI lists all 1,100 members of a group, and the pay-out list finds the one with credit among 1,101 former users", {
   timeout: 600_000,
 }, async (t) => {
   const { box } = await startHallInOwnProcess(t);

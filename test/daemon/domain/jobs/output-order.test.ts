@@ -39,7 +39,7 @@ const tickets = fc.record(
   { requiredKeys: ["copies", "numberUp", "sides"] },
 );
 
-test("the sheets printed before a jam plus the remainder equal the whole job and its price", () => {
+test("the sheets printed before a jam plus those left to print equal the whole job and its price", () => {
   fc.assert(
     fc.property(
       fc.stringMatching(/^[aA]{1,23}$/, { size: "max" }),

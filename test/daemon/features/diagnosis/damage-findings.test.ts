@@ -32,7 +32,8 @@ async function fetchFindings(
   return damage.map(({ sentence, remedy }) => `${sentence} ${remedy}`);
 }
 
-test("a healthy box reports no damage", async () => assert.deepEqual(await fetchFindings({}), []));
+test("the health check of an intact box reports no damaged data", async () =>
+  assert.deepEqual(await fetchFindings({}), []));
 
 test("a damaged encryption key is reported with recovery instructions", async () => {
   const status = { damagedKeys: ["secrets/pepper.key"] };
@@ -46,7 +47,7 @@ test("a damaged encryption key is reported with recovery instructions", async ()
   );
 });
 
-test("documents that cannot be decrypted are counted", async () => {
+test("the health check reports how many stored documents cannot be decrypted", async () => {
   assert.match(
     (await fetchFindings({ status: { unreadable: 3 } })).join(),
     /^3 waiting documents can't be read/,

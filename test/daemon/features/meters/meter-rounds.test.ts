@@ -129,7 +129,7 @@ test("a meter reading dated ahead by a wrong clock is superseded when that day c
   );
 });
 
-test("an impossible meter reading is refused", async (t) => {
+test("an impossible reading of a printer's page counter is refused", async (t) => {
   const { record, rows } = await createSite(t);
   const wrongs = [
     { total: -1 },

@@ -117,7 +117,7 @@ test("whole numbers in a payment provider's statement are read as cents only if 
   assert.equal(read("Montant (€)", 1000, 500)?.differences.length, 2);
 });
 
-test("a provider statement without amounts is refused", () => {
+test("a payment provider's statement without amounts is refused", () => {
   assert.equal(compare(["name;login", "Amélie;amelie"], []), undefined);
   assert.deepEqual(
     compare(["Montant total;10,00", "Référence;Montant;Résultat", "#1;10,00;A"], [])?.differences,

@@ -25,7 +25,7 @@ test("a session ends after 12 hours without use, and after 30 days of use", asyn
   assert.equal(await isSignedIn(busy), false);
 });
 
-test("a user's twenty-first session ends their oldest", async () => {
+test("signing in to a twenty-first browser session ends that user's oldest session", async () => {
   await using it = await startFurnishedApi();
   const browsers: Endpoint[] = [];
   for (let count = 0; count < 21; count++) {

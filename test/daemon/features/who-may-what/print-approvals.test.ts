@@ -44,7 +44,7 @@ test("an administrator lists pending print approvals and decides each once, in t
   assert.deepEqual([await release(jobs[0]), await release(jobs[1])], [undefined, "rule-approval-declined"]);
 });
 
-test("the command line can approve the remainder of a stopped print", async () => {
+test("the command line can approve printing the remaining pages of a stopped job", async () => {
   await using it = await startFurnishedApi();
   const { ann } = await askTwice(it);
   const first = it.box.hold("Thesis", findUser(it, "ann").id);
@@ -61,7 +61,7 @@ test("the command line can approve the remainder of a stopped print", async () =
   assert.equal(code, 0, stderr);
 });
 
-test("an administrator does not approve their own print", async () => {
+test("an administrator cannot approve their own print job when it needs approval", async () => {
   await using it = await startFurnishedApi();
   const { jobs } = await askTwice(it);
   const ann = await signInBrowser(it, "ann", ["administrator"]);

@@ -140,7 +140,7 @@ test("flat XML office documents are not detected as plain text", () => {
   );
 });
 
-test("an empty document is reported only as empty", async () => {
+test("an empty document is reported as empty, with no other error about its format", async () => {
   const { isEmpty, format } = await recognizeDocument(inPieces(Buffer.alloc(0), 1));
   assert.deepEqual([isEmpty, isRefusal(format)], [true, false]);
 });

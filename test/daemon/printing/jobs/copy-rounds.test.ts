@@ -146,7 +146,7 @@ test("a printer known to count only the first of several copies gets a separate,
   );
 });
 
-test("copies already contained in the document are not sent again separately to a printer that counts only the first copy", async (t) => {
+test("the page count of a document that already contains its copies is not multiplied, even if the printer counts per copy", async (t) => {
   const profile = { perCopy: true, copiesProven: true, countsBlankBacks: false, calibratedAt: 1 } as const;
   for (const [pages, verdict] of [
     [6, { impressions: 6, verified: true, none: false }],

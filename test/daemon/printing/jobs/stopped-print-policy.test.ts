@@ -47,7 +47,7 @@ test("a print's timeout is 15 minutes plus 20 s a side, and at most 6 hours", ()
   );
 });
 
-test("the stall timer restarts when a printer resumes", () => {
+test("the timer that cancels a stalled print restarts when the printer resumes", () => {
   let watch = applyProgress(initialWatch, { state: "stopped" }, 0);
   watch = { ...applyProgress(watch, { state: "stopped" }, minute), offered: true };
   assert.equal(watch.stoppedAt, 0);

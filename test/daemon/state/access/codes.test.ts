@@ -72,7 +72,7 @@ test("a sign-in code that is already taken is refused as if it were too short", 
   });
 });
 
-test("former users' codes are not reported as too short", () => {
+test("former users' sign-in codes are not reported as too short", () => {
   const world = createSchool();
   assert.ok("login" in setCode(world, amelie, "48291"));
   grow(world, 11);

@@ -167,7 +167,7 @@ test("print rules apply in order, each to the previous result, which is then pri
   assert.equal(refusedFor(reserve(world, "j2")), "rule-refuses");
 });
 
-test("only groups with the right to do so can restore colour after a rule forced black", () => {
+test("only permitted groups can switch a job back to colour after a print rule forced black and white", () => {
   const world = setUp();
   rules(world, { when: {}, action: { do: "black" } });
   send(world, "j1", 0, 1, { asSent: true });

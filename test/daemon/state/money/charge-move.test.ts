@@ -177,7 +177,7 @@ test("moving last month's charge to another payer uses none of this month's free
   assert.deepEqual([formatQuotaUsage(world, person), accountOf(world).balance], ["0/6 pages a month", 8_000]);
 });
 
-test("a charge moved to another payer counts once against a quota, and against a project's quota only if its budget pays", () => {
+test("a charge moved to another project's budget counts once against the user's quota, and moves to that project's quota", () => {
   const world = createBudgetSchool(50_000);
   changeAmelie(world, { activities: [theatre.name, "choir"] });
   const choir = { kind: "activity", name: "choir" } as const;

@@ -90,7 +90,7 @@ test("switching recurring free credit to a shorter period replaces the unspent a
   assert.deepEqual(school.grantsAfter(27), [[10, "2026-03-01"]]);
 });
 
-test("a user who spent their monthly free credit gets none that month after a switch to weekly, and is told when more comes", () => {
+test("after a switch from monthly to weekly free credit, a user who spent the month's gets none at first, and is told when", () => {
   const school = pupil(27);
   school.spend(27);
   school.plan("pupils", 7, "week");

@@ -107,7 +107,7 @@ test("a login alias synced from a directory cannot be reassigned by hand until t
   assert.equal(find("omar").logins, undefined);
 });
 
-test("a sync reports an alias that is not a valid login", () => {
+test("a directory sync reports an alias that is not a valid login", () => {
   const aliases = ["SCHOOL\\nora", "n_x#EXT#@t.example", "nora k@school.example", "n@school.example"];
   const { person, problems } = checkPerson(buildPerson("nora", { aliases }));
   assert.deepEqual(person?.aliases, ["n@school.example"]);

@@ -82,7 +82,9 @@ async function coloursOf(
   return { engine: found.engine, colours: found.pages.map(({ color }) => color) };
 }
 
-test("a page costs the same alone as among 250 others", { skip: needs("pdftoppm") }, async () => {
+test("a page is priced the same in a document of its own as in a document with 250 other pages", {
+  skip: needs("pdftoppm"),
+}, async () => {
   const names = Object.keys(pages);
   const contents = Object.values(pages).map(([content]) => content);
   const thick = await coloursOf([...contents, ...Array<string>(250).fill(`0 g ${square}`)]);

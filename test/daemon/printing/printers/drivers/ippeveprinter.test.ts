@@ -87,7 +87,7 @@ test("a job that ippeveprinter completes without a count is charged as quoted an
   });
 });
 
-test("a second job waits while the first prints", { skip }, async (t) => {
+test("a second job sent to the same IPP printer waits while the first prints", { skip }, async (t) => {
   const printer = await startIppeveprinter({ command: "sleep 3" });
   t.after(printer.close);
   const device = deviceOf(printer.uri);

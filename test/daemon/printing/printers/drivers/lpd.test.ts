@@ -83,7 +83,7 @@ test("an LPD server that refuses gets no data, and one that disconnects mid-file
   assert.deepEqual([evidence, server.jobs.length], [{ source: "quote", final: "aborted", sent: true }, 0]);
 });
 
-test("a converted document is sent over LPD without its print-job wrapper, at the announced length", async (t) => {
+test("a converted document is sent over LPD without its own PJL wrapper, at the announced length", async (t) => {
   const printer = await startPjlPrinter({ pages: 1 });
   t.after(() => printer.close());
   const server = await startLpdServer({ arrived: (document) => printer.feed(document) });

@@ -189,7 +189,7 @@ test("a missing USB device is unreachable, and a regular file at its path is nev
   assert.equal(await readFile(file, "utf8"), "a letter");
 });
 
-test("printer discovery refuses a USB printer that needs a host-based driver, and suggests other USB printers by model", async (t) => {
+test("a host-based USB printer is refused as needing a driver, and other USB printers are suggested by model", async (t) => {
   const { usb, device } = await usbIn(t);
   await mkdir(usb.devices);
   for (const name of ["lp0", "lp1", "lp2", "hiddev0"]) await writeFile(join(usb.devices, name), "");

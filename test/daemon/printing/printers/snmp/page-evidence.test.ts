@@ -62,7 +62,9 @@ test("the SNMP counter confirms the printed pages of complete and jammed jobs", 
   });
 });
 
-test("an SNMP sheet count is reported as sheets", { skip }, async (t) => {
+test("a printer's SNMP counter that counts sheets is reported in sheets, not in sides", {
+  skip,
+}, async (t) => {
   const { print } = await printerOf(t, { unit: 8 });
   const ticket = { sides: "two-sided-long-edge", copies: 2 } as const;
   assert.deepEqual(await print(6, 1004, silent, ticket), { ...silent, source: "snmp", sheets: 4 });
