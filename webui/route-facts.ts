@@ -1,7 +1,6 @@
 // Vite plugin that fills `shared/route-table.ts` from the API's contract. A page thus knows the limits of its
 // routes without loading their schemas.
 import type { Plugin } from "vite";
-import { z } from "zod";
 import { contract } from "../daemon/contract.ts";
 import type { Route } from "../daemon/http/route.ts";
 import { readAppSources } from "./catalogue-parts.ts";
@@ -34,8 +33,7 @@ export function buildRouteTable(source: string): Record<string, RouteFacts> {
 function describeRoute({ subject, repeat, params, query, body }: Route): RouteFacts {
   const fields: Record<string, FieldLimits> = {};
   for (const part of [params, query, body]) {
-    // Without its metadata a named schema is written in place, not as a reference.
-    const schema = part?.toJSONSchema({ io: "input", unrepresentable: "any", metadata: z.registry() });
+    const schema = part?.toJSONSchema({ io: "input", unrepresentable: "any" });
     if (schema) collectLimits(schema as Schema, "", fields);
   }
   return { subject, repeat, fields };
@@ -45,6 +43,8 @@ function describeRoute({ subject, repeat, params, query, body }: Route): RouteFa
 interface Schema extends FieldLimits {
   readonly properties?: Readonly<Record<string, Schema>>;
   readonly additionalProperties?: Schema | false;
+  readonly $ref?: string;
+  readonly $defs?: Readonly<Record<string, Schema>>;
   readonly pattern?: string;
   readonly const?: unknown;
   readonly items?: Schema;
@@ -56,7 +56,12 @@ interface Schema extends FieldLimits {
  * The items of a list have the list's path. Where the variants of a union differ, the wider limit counts; a
  * path such as `action(watermark).message` names one variant.
  */
-function collectLimits(schema: Schema, path: string, fields: Record<string, FieldLimits>): void {
+function collectLimits(
+  schema: Schema,
+  path: string,
+  fields: Record<string, FieldLimits>,
+  named = schema.$defs,
+): void {
   for (const limit of ["minLength", "maxLength", "maximum", "maxItems"] as const) {
     const figure = schema[limit] ?? lengthsOf(schema.pattern)[limit];
     if (figure === undefined || figure === Number.MAX_SAFE_INTEGER) continue;
@@ -65,12 +70,13 @@ function collectLimits(schema: Schema, path: string, fields: Record<string, Fiel
   }
   const { properties = {}, additionalProperties, items, anyOf = [], oneOf = [] } = schema;
   for (const [name, field] of Object.entries(properties))
-    collectLimits(field, path === "" ? name : `${path}.${name}`, fields);
-  for (const inner of [additionalProperties, items, ...anyOf, ...oneOf])
-    if (inner) collectLimits(inner, path, fields);
+    collectLimits(field, path === "" ? name : `${path}.${name}`, fields, named);
+  const referred = named?.[schema.$ref?.replace("#/$defs/", "") ?? ""];
+  for (const inner of [referred, additionalProperties, items, ...anyOf, ...oneOf])
+    if (inner) collectLimits(inner, path, fields, named);
   for (const variant of oneOf) {
     const tag = Object.values(variant.properties ?? {})[0]?.const;
-    if (tag !== undefined) collectLimits(variant, `${path}(${tag})`, fields);
+    if (tag !== undefined) collectLimits(variant, `${path}(${tag})`, fields, named);
   }
 }
 

@@ -46,13 +46,14 @@ function ChoiceRow({ keys, label }: { readonly keys: string; readonly label: str
   );
 }
 
-function ActivityPicker({
-  screen,
-  choices,
-}: {
+const maxSearchLength = maxLengthOf("POST /api/v1/kiosk/activity", "search");
+
+interface ActivityPickerProps {
   readonly screen: QuestionState;
   readonly choices: readonly string[];
-}) {
+}
+
+function ActivityPicker({ screen, choices }: ActivityPickerProps) {
   const { say, title } = useWording();
   const { total = 0, search } = screen;
   const form = useFields({ search: "" });
@@ -75,14 +76,7 @@ function ActivityPicker({
     return (
       <TextEntry
         title={question}
-        fields={[
-          {
-            name: "search",
-            label: searchLabel,
-            hidden: false,
-            most: maxLengthOf("POST /api/v1/kiosk/activity", "search"),
-          },
-        ]}
+        fields={[{ name: "search", label: searchLabel, hidden: false, most: maxSearchLength }]}
         form={form}
         sure={searchLabel}
         busy={isPending}

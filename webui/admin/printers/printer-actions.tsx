@@ -8,6 +8,9 @@ import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { MoreMenu } from "../parts/record.tsx";
 
+const needsCalibration = ({ evidence, singleCopies, countsNothing, uri }: PrinterView) =>
+  evidence ? singleCopies : !countsNothing && !uri.startsWith("folder:");
+
 /** Returns the buttons for the head of a printer's page, and the outcome of the last one, to show below the head. */
 export function usePrinterActions(printer: PrinterView) {
   const [, navigate] = useLocation();
@@ -36,12 +39,9 @@ export function usePrinterActions(printer: PrinterView) {
     act.mutate();
   };
   const mayCalibrate = !printer.passesOn;
-  const needsCalibration =
-    mayCalibrate &&
-    (printer.evidence ? printer.singleCopies : !printer.countsNothing && !uri.startsWith("folder:"));
   // At a jam the head needs its room for the repair and the waiting documents.
   const isStopped = printer.state === "stopped";
-  const showsCalibration = needsCalibration && !isStopped;
+  const showsCalibration = mayCalibrate && needsCalibration(printer) && !isStopped;
   const buttons = (
     <>
       {showsCalibration && (

@@ -87,7 +87,6 @@ const result = z
     ...readingAnswer,
   })
   .meta({ id: "SchoolYear" });
-export type SchoolYearResult = z.output<typeof result>;
 
 export const schoolYearRoutes = defineRoutes("people", {
   "POST /api/v1/school-year/preview": {
