@@ -29,5 +29,5 @@ export {
   parseTypedValue,
   parseTypedValueInSteps,
   readChangeHistory,
-} from "./settings-file-writer.ts";
+} from "./settings-file-format.ts";
 export { type Listen, parseListen } from "./values.ts";

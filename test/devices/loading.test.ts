@@ -15,10 +15,10 @@ async function listLoadedLibraries(devices: readonly unknown[]): Promise<string[
     import { planDevices, startDevices } from ${JSON.stringify(index)};
     import { systemClock } from ${JSON.stringify(clock)};
     const plan = planDevices(${JSON.stringify(devices)}, { simulated: true });
-    const hearing = { card: async () => {}, key: async () => {}, dropped() {}, changed: () => changed() };
+    const events = { card: async () => {}, key: async () => {}, dropped() {}, changed: () => changed() };
     let changed;
     const settled = plan.devices.length === 0 ? Promise.resolve() : new Promise((resolve) => { changed = resolve; });
-    const running = startDevices({ plan, timers: systemClock, hearing });
+    const running = startDevices({ plan, timers: systemClock, events });
     const awake = setInterval(() => {}, 1000);
     await settled;
     console.log(JSON.stringify(process.report.getReport().sharedObjects.filter((path) => path.endsWith(".node"))));
