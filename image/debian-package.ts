@@ -98,11 +98,11 @@ async function installFile(from: string, to: string, mode = 0o644): Promise<void
 const otherMachines = new RegExp(`/prebuilds/(?!(\\w+-)?linux-${processor}$)[^/]+$`);
 
 /**
- * Matches the sources, documentation, tests and browser builds that npm packages include and a box never
- * reads.
+ * Matches the sources, documentation, tests, browser builds and font weights that npm packages include and a
+ * box never reads.
  */
 const unusedFilePattern =
-  /\.(map|[mc]?ts|md|markdown|c|cc|cpp|h|hh|musl\.node)$|\.(base64-\w+|standalone|bc)\.js$|jschardet\/dist\/|pdfmake\/build\/|koffi\/(lib|vendor|src\/abi)\/|\/musl_\w+\//;
+  /\.(map|[mc]?ts|md|markdown|c|cc|cpp|h|hh|musl\.node)$|\.(base64-\w+|standalone|bc)\.js$|jschardet\/dist\/|roboto\/(.*\.png$|(?!(400Regular|500Medium)\b)\d)|koffi\/(lib|vendor|src\/abi)\/|\/musl_\w+\//;
 const unusedFolders = new Set(["test", "tests", "docs", "examples", "example", "benchmark", "benchmarks"]);
 const licence = /licen[cs]e|copying|notice/i;
 

@@ -7,9 +7,10 @@ import { type Font, openSync } from "fontkit";
 
 export const mainFont = "Roboto";
 
-const findOwnFile = (name: string): string =>
-  fileURLToPath(import.meta.resolve(`pdfmake/fonts/Roboto/${name}.ttf`));
-const mainFiles = { normal: findOwnFile("Roboto-Regular"), bold: findOwnFile("Roboto-Medium") };
+const mainFiles = {
+  normal: fileURLToPath(import.meta.resolve("@expo-google-fonts/roboto/400Regular/Roboto_400Regular.ttf")),
+  bold: fileURLToPath(import.meta.resolve("@expo-google-fonts/roboto/500Medium/Roboto_500Medium.ttf")),
+};
 const systemFolders = ["/usr/share/fonts/", "/usr/local/share/fonts/"];
 /** The files that are tried first, in this order. The Debian package depends on them. */
 const preferredFiles = [
