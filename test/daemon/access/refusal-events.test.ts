@@ -7,7 +7,7 @@ import type { SecurityEvent } from "../../../daemon/runtime/security-events.ts";
 const command = { name: "close-user", by: { kind: "operator", name: "otto" } } as const;
 const reason = "account-authorization-failed";
 
-test("several permission denials in one request log one security event, and a denial after the response is logged as the box's", async () => {
+test("several permission denials during one request log one security event, and a denial after the response logs another", async () => {
   const events: SecurityEvent[] = [];
   const record = (event: SecurityEvent): void => void events.push(event);
   const answered = Promise.withResolvers<void>();

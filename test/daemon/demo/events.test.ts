@@ -43,7 +43,7 @@ test("the demo's history starts two school years back and ends before now", () =
   }
 });
 
-test("the demo's history has quiet holidays, busy exams and less printing than last year", () => {
+test("the demo's history has fewer pages in the holidays, more during exams, and fewer each year", () => {
   assert.ok(pagesIn("2026-08-01", "2026-09-01") < pagesIn("2026-09-01", "2026-10-01") / 8);
   assert.ok(pagesIn("2026-05-18", "2026-06-08") > pagesIn("2026-03-09", "2026-03-30"));
   assert.ok(pagesIn("2025-09-01", "2026-09-01") < pagesIn("2024-09-01", "2025-09-01"));

@@ -223,7 +223,7 @@ test("a printer's self-signed certificate is pinned on first use, across restart
   );
 });
 
-test("a damaged file of pinned certificates is not mistaken for an empty one", async () => {
+test("loading a damaged file of pinned printer certificates fails with an error", async () => {
   const file = path.join(folder, "damaged.json");
   const trust = await openTrust(file);
   await trust.accept("a:1", "AA");

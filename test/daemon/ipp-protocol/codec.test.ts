@@ -287,7 +287,7 @@ test("one corrupt attribute in an IPP response does not prevent reading the othe
   }
 });
 
-test("the lenient IPP decoder agrees with the strict one, apart from skipping corrupt attributes", () => {
+test("the lenient IPP decoder reads valid messages unchanged, and never crashes on a corrupt byte", () => {
   fc.assert(
     fc.property(messages, fc.nat(), fc.integer({ min: 0, max: 255 }), (message, where, byte) => {
       const bytes = encode(message);
@@ -303,7 +303,7 @@ test("the lenient IPP decoder agrees with the strict one, apart from skipping co
   );
 });
 
-test("multiple job groups, out-of-band values, nested sets and Object's property names round-trip", () => {
+test("an IPP message with several jobs, nested collections and names like __proto__ is encoded and decoded unchanged", () => {
   const message: Message = {
     version: [2, 0],
     code: 0,

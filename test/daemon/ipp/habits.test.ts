@@ -31,7 +31,7 @@ async function startServer(context: { after(end: () => Promise<void>): void }) {
   return { service, port: await startIppServer(service, {}, context) };
 }
 
-test("an IPP client may query each advertised document format, however it spells it", async (context) => {
+test("Get-Printer-Attributes accepts each advertised document format, also in upper case or with a charset parameter", async (context) => {
   const service = new MemoryService();
   Object.assign(service, { reads: [...service.reads, "application/PCLm"] });
   service.addQueue("pull");
@@ -91,7 +91,7 @@ test("paper sizes are recognised by common names as well as PWG names", async (c
   assert.deepEqual(await Promise.all(papers), [a3, a3, a3, letter, letter, undefined]);
 });
 
-test("Android's non-standard way of naming tray and paper size is understood", async (context) => {
+test("a job gets the paper size that Android requests in its non-standard media-col attribute", async (context) => {
   const { service, port } = await startServer(context);
   const size = collection("media-size", [keyword("media-size-name", "iso_a3_297x420mm")]);
   const job = [
@@ -113,7 +113,7 @@ test("a queue that holds jobs for release never reports busy, because Android wo
   assert.deepEqual(states, ["idle", "processing"]);
 });
 
-test("canceling on Android cancels the newest job, not the oldest", async (context) => {
+test("Get-Jobs lists a user's newest job first, so that Android cancels the right one", async (context) => {
   const { port } = await startServer(context);
   const sent = [
     await sendIpp(port, { code: operations.printJob, document: pdf }),
@@ -126,7 +126,7 @@ test("canceling on Android cancels the newest job, not the oldest", async (conte
   );
 });
 
-test("a client's request for colour is binding only with ipp-attribute-fidelity", async (context) => {
+test("a job that requests colour is stored with automatic colour, unless the client sets ipp-attribute-fidelity", async (context) => {
   const { service, port } = await startServer(context);
   const colorOf = async (...operation: Attribute[]) => {
     const response = await sendIpp(port, {
@@ -150,7 +150,7 @@ test("1-bit raster is not advertised, because Windows would use it for everythin
   assert.deepEqual(types.slice(0, 2), ["sgray_8", "srgb_8"]);
 });
 
-test("a closed queue refuses at the client's preliminary request, before the document is sent", async (context) => {
+test("a closed queue answers IPP Validate-Job with not-accepting-jobs", async (context) => {
   const { service, port } = await startServer(context);
   service.addQueue("shut", { closed: true });
   const response = await sendIpp(port, { code: operations.validateJob, printer: "/ipp/print/shut" });

@@ -208,7 +208,7 @@ test("a refused document is read to its end, so that its connection serves the n
   await fine();
 });
 
-test("consecutive IPP requests on one connection work when sent byte by byte", async (context) => {
+test("three IPP print requests sent byte by byte on one connection create three jobs", async (context) => {
   const { service, port } = await startServer(context);
   const socket = await sendRaw(port);
   let text = "";

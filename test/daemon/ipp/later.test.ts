@@ -6,7 +6,7 @@ import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
 import { tags } from "../../../daemon/ipp-protocol/message.ts";
 import { integerValue, jobIdOf, MemoryService, pdf, sendIpp, startIppServer } from "./ipp-client.ts";
 
-test("a job's print time can be set, changed and cleared, but is not promised on card-release queues", async (context) => {
+test("an IPP client can schedule a job for the night or weekend, which only a direct-print queue advertises", async (context) => {
   const service = new MemoryService();
   service.addQueue("main");
   service.addQueue("desk", { mode: "direct" });

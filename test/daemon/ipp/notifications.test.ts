@@ -241,7 +241,7 @@ test("one client address can have at most fifty IPP subscriptions", async (conte
   assert.ok(await subscribe(here, ["job-completed"], { from: "127.0.0.9" }));
 });
 
-test("IPP subscriptions survive a restart, which is reported with a new sequence number", async (context) => {
+test("an IPP subscription survives a restart of the box, and its subscriber gets a printer-restarted event", async (context) => {
   const folder = await mkdtemp(join(tmpdir(), "quoin-subscriptions-"));
   context.after(() => rm(folder, { recursive: true }));
   const { service, clock } = await setUp(context);

@@ -42,7 +42,7 @@ test("a job with weaker authentication than its queue requires is held without a
   });
 });
 
-test("a job belongs to whoever has the portal open on its device, unless it names another user", async (context) => {
+test("a job belongs to the user signed in to the portal on the sending computer, unless it names another user", async (context) => {
   const { service, port } = await startServer(context);
   service.there.set("127.0.0.1", service.addUser("amelie"));
   service.addQueue("bound", { leastStrength: "bound" });
@@ -98,7 +98,7 @@ test("a user name counts as authenticated only when it comes from a trusted comp
   ]);
 });
 
-test("on a trusted computer, a portal left open is not charged for another user's job", async (context) => {
+test("a job from a trusted computer belongs to the user that it names, not to whoever left the portal open there", async (context) => {
   const { service, port } = await startServer(context);
   service.there.set("127.0.0.2", service.addUser("amelie"));
   service.addQueue("room", { leastStrength: "bound", trustedComputers: ["127.0.0.2"] });
@@ -221,7 +221,7 @@ test("a personal queue URI authenticates its owner, and an unknown token finds n
   );
 });
 
-test("a personal queue URI has its own printer identity, distinct from the public queue's", async (context) => {
+test("each user's personal queue URI reports its own printer UUID and name, distinct from the public queue's", async (context) => {
   const { service, port } = await startServer(context);
   service.tokens.set("personal-token-of-bob", service.addUser("robert"));
   const reported = async (path: string) => {

@@ -127,7 +127,7 @@ test("an IPP job stores and reports each print option, and Set-Job-Attributes ca
   );
 });
 
-test("only option values that no printer supports are reported, and the job keeps the rest", async (t) => {
+test("an IPP job loses only the option values that no printer supports, and the response lists them as ignored", async (t) => {
   const { port, print } = await startQueue(t);
   const tray9 = keyword("media-source", "tray-9");
   const { ticket, ignored } = await print(
@@ -185,7 +185,7 @@ test("a queue's default options are advertised and applied, unless the client ch
   );
 });
 
-test("only plain stapling and punching are offered while the cluster has an older box", async (t) => {
+test("a queue offers only plain stapling and punching while a box in the cluster runs an older version", async (t) => {
   const { service, print, describe } = await startQueue(t);
   service.level = 2;
   assert.deepEqual(numbersOf(await describe(), "finishings-supported"), [3, 4, 5]);

@@ -51,7 +51,7 @@ const attributesOf = async (
     .groups[1];
 };
 
-test("the printer-uri finds the queue, whatever the HTTP path", async (context) => {
+test("an IPP request goes to the queue named in its printer-uri attribute, whatever its HTTP path", async (context) => {
   const { port } = await startServer(context);
   const cases: readonly (readonly [string, string])[] = [
     ["/", "main"],

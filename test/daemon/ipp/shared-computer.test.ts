@@ -109,7 +109,7 @@ test("over TLS, changing an authenticated job needs the password, but reading it
   );
 });
 
-test("a job attributed by IP address is accessible only while its owner is signed in there", async (context) => {
+test("a job whose owner was identified by IP address can be read or canceled only while they are signed in at that address", async (context) => {
   const { service, port } = await startServer(context);
   signIn(service, "ann");
   const number = jobIdOf(await sendIpp(port, print(printer, titled)));
@@ -144,7 +144,7 @@ test("after its user signs out, an IPP subscription still gets job events but no
   assert.deepEqual(await poll(), [1, true]);
 });
 
-test("an IP address gives no access to jobs that were mailed, uploaded, assigned or sent to another box", async (context) => {
+test("an IPP client at the sender's address cannot access a job that was mailed, uploaded, reassigned or sent to another box", async (context) => {
   const { service, port } = await startServer(context);
   const job = jobOf(service, jobIdOf(await sendIpp(port, print(printer))));
   const mayAccess = (change: Partial<Job>, named = "ann"): boolean =>

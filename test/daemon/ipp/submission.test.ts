@@ -430,7 +430,7 @@ test("IPP Release-Job lifts a hold that the client set, but a job that needs a c
   );
 });
 
-test("a system failure tells the IPP client to retry, and only bugs are logged", async (context) => {
+test("overload or a full disk gives the IPP client a temporary error, while a bug gives an internal error and is logged", async (context) => {
   const { service, port } = await startServer(context);
   service.faults.push(
     new Fault("overloaded", "too much", { retry: "now" }),

@@ -100,7 +100,7 @@ test("Set-Job-Attributes changes a held job atomically, and only for its sender"
   );
 });
 
-test("job-accounting-user-id is the fallback for the user name, and job-account-id is kept with the job", async (context) => {
+test("an IPP job with an unknown user name belongs to the user named in job-accounting-user-id", async (context) => {
   const { service, port } = await startWithHeldJob(context);
   const job = [nameValue("job-accounting-user-id", "ann"), nameValue("job-account-id", "P-2026")];
   const sent = await sendIpp(port, { code: operations.printJob, document: pdf, user: "mobile", job });

@@ -169,7 +169,7 @@ const fileOf = (kind: "\x02" | "\x03", name: string, content: string | Buffer) =
   withTerminator(content),
 ];
 
-test("identical files in one LPD job count as copies, in any order and number", async (t) => {
+test("identical files in one LPD submission become one job with that many copies", async (t) => {
   const { port, jobs } = await setUp(t, "lpd");
   const names = Array.from({ length: 60 }, (_, i) => `df${i}sap`);
   const list = fileOf(
@@ -227,7 +227,7 @@ test("an LPD file without a length ends when the client stops sending, and is st
   assert.deepEqual(jobs()[0]?.document, pcl);
 });
 
-test("on a queue that requires authentication an LPD job needs more than a user name, such as a portal session on that device", async (t) => {
+test("on a queue that requires authentication, an LPD job has no owner unless a user is signed in on the sending computer", async (t) => {
   const { port, jobs, service, ann } = await setUp(t, "lpd");
   const job = [
     `\x02${control.length} cfA001pc\n`,

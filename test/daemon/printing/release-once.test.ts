@@ -78,7 +78,7 @@ test("a job is released once per idempotency key, even if repeated concurrently 
   assert.equal(accounting.query({ name: "user-credit", user: ann })?.balance, 49_000);
 });
 
-test("a print whose credit was reserved before a restart is left to crash recovery, not started again", async () => {
+test("repeating a release request after a restart returns the existing credit reservation and sends nothing to the printer", async () => {
   const { deps, job } = setUp();
   const { accounting, clock } = deps;
   const never: Deliver = async () => assert.fail("recovery knows what was sent");
@@ -146,7 +146,7 @@ function setUpPausedCleanup(
   };
 }
 
-test("a job released again waits for the previous print attempt's cleanup, is not canceled by it, and is charged", async () => {
+test("a job released again while its failed attempt is being cleaned up prints after the cleanup and is charged once", async () => {
   const { deps, job } = setUp();
   const { accounting, clock } = deps;
   const { releases, recovery, clearing, letClear, print, log } = setUpPausedCleanup(
@@ -180,7 +180,7 @@ test("a job released again waits for the previous print attempt's cleanup, is no
   assert.equal(accounting.query({ name: "user-credit", user: ann })?.balance, 49_000);
 });
 
-test("an ending print attempt holds the printer until it has cleaned up, even if the next is starting", async () => {
+test("a job released again just before its first attempt fails is sent only after that attempt's cleanup", async () => {
   const { deps, job } = setUp();
   const { clock } = deps;
   const request = Promise.withResolvers<void>();
@@ -242,7 +242,7 @@ test("a document found damaged in one print attempt is refused at the next relea
   assert.deepEqual(log, ["attempt 1", "cleared"]);
 });
 
-test("crash recovery finishes its cleanup before the job can be released again", async () => {
+test("a job released while crash recovery cleans up its last attempt is sent only after that cleanup", async () => {
   const { deps, job } = setUp();
   const { accounting, clock } = deps;
   const { releases, clearing, letClear, print, log } = setUpPausedCleanup(accounting, clock as ManualClock);
@@ -305,7 +305,7 @@ test("reusing the idempotency key of a failed job release is refused while the j
   assert.equal(accounting.query({ name: "user-credit", user: ann })?.balance, 49_000);
 });
 
-test("concurrent releases of one job are judged separately, and only one prints", async () => {
+test("of three concurrent releases of one job, one with an outdated price is refused, the next prints and the last is refused", async () => {
   const { deps, job } = setUp();
   const { accounting, clock } = deps;
   const deliver: Deliver = async () => ({ source: "ipp", final: "completed", impressions: 2, sent: true });

@@ -77,7 +77,7 @@ test("documents spooled one at a time each get their own hash and encryption key
   assert.equal(fileKeys.size, 5);
 });
 
-test("documents exceeding the write buffer are written intact in several rounds", async (t) => {
+test("documents spooled at the same time are stored intact even if together they exceed the write buffer", async (t) => {
   const directory = await createTempDirectory(t);
   const keys = deriveSpoolKeys(randomBytes(32));
   const writer = new SmallFileWriter(directory, keys, systemClock);
@@ -93,7 +93,7 @@ test("documents exceeding the write buffer are written intact in several rounds"
   await assert.rejects(write(17), { code: "EEXIST" });
 });
 
-test("spool writes resume after a temporary disk failure under constant load", async (t) => {
+test("the spool accepts documents again as soon as its write-ahead log can be opened again", async (t) => {
   const directory = await createTempDirectory(t);
   const keys = deriveSpoolKeys(randomBytes(32));
   const writer = new SmallFileWriter(directory, keys, systemClock);

@@ -98,7 +98,7 @@ async function assertRecovered(t: TestContext, directory: string, reported: Ackn
   await spool.close();
 }
 
-test("acknowledged and still incomplete jobs survive SIGKILL during submissions", async (t) => {
+test("every job that the spool acknowledged is recovered after the process is killed during submissions", async (t) => {
   const directory = join(await createTempDirectory(t), "spool");
   const reported = emptyAcknowledgements();
   for (let life = 1; life <= 3; life++) {

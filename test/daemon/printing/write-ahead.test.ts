@@ -123,7 +123,7 @@ test("when one half of the write-ahead log is full, its files are synced and the
   await log.close();
 });
 
-test("the write-ahead log keeps files that cannot be synced, and reports it", async (t) => {
+test("if a spool file cannot be synced, closing the write-ahead log fails and the file can still be restored from it", async (t) => {
   const { directory, clock, log, add } = await openTestLog(t);
   const a = buildJobFile("a");
   await add(a);
@@ -160,7 +160,7 @@ test("a document whose key was overwritten stays unreadable, even if a crash lef
   assert.equal(await after.header(job.id), undefined);
 });
 
-test("a write-ahead log that cannot be flushed still closes, along with its helper shell", async (t) => {
+test("closing a write-ahead log that cannot be flushed throws the error and leaves no child process running", async (t) => {
   const { directory, clock, log, add } = await openTestLog(t);
   await add(...Array.from({ length: 40 }, (_, i) => buildJobFile(`${i}`, 100)));
   await clock.advance(20_000);
@@ -172,7 +172,7 @@ test("a write-ahead log that cannot be flushed still closes, along with its help
   await until("the shell is gone", () => !process.getActiveResourcesInfo().includes("ProcessWrap"));
 });
 
-test("file system syncs keep working after their helper shell exits", async (t) => {
+test("a file system sync succeeds again after the child process that ran the earlier ones was closed", async (t) => {
   const whole = new FileSystemSync(await createTempDirectory(t));
   await whole.sync();
   await whole.sync();

@@ -69,7 +69,7 @@ test("a full task queue refuses as overloaded, and accepts again when there is r
 });
 
 for (const obstacle of ["weight", "a pause"])
-  test(`slots left idle by ${obstacle} do not raise the queue's length limit`, async () => {
+  test(`a full task queue refuses a further task even while ${obstacle} leaves some of its slots idle`, async () => {
     const queue = queueOf(new ManualClock(), { maxRunning: 3, maxWaiting: 1, maxWeight: 100 });
     const first = work("a");
     const running = queue.run(first.run, { weight: obstacle === "weight" ? 100 : 1 });
@@ -127,7 +127,7 @@ test("a paused task queue starts nothing until the pause times out, and then run
   assert.equal(await queue.run(async () => "free"), "free");
 });
 
-test("pauses of the task queue can be nested", async () => {
+test("a task queue that was paused twice starts tasks only after both pauses have ended", async () => {
   const queue = queueOf(new ManualClock());
   const one = queue.pause();
   const two = queue.pause();
@@ -185,7 +185,7 @@ test("closing the queue rejects waiting tasks and waits for running ones", async
   );
 });
 
-test("under random operations the task queue keeps its limits and drains", async () => {
+test("under random operations the task queue never exceeds its running, waiting and weight limits, and every task ends", async () => {
   const step = fc.oneof(
     fc.record({
       kind: fc.constant("come" as const),

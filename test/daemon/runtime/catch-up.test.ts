@@ -21,7 +21,7 @@ test("a request waits until recent jobs and ledger rows have been written, and l
   assert.equal(clock.waiting, 0);
 });
 
-test("a stuck background writer makes requests wait only once, and is not waited for again until it has caught up", async () => {
+test("after one request times out waiting for the ledger to be written, later ones do not wait until that write has finished", async () => {
   const clock = new ManualClock();
   let ledger = Promise.withResolvers<void>();
   const catchUp = createCatchUp([() => ledger.promise], clock);

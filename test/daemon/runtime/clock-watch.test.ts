@@ -57,7 +57,7 @@ test("a synchronised clock stays trusted across a daemon restart, and a jump is 
   assert.equal(restarted.trust().trusted, true);
 });
 
-test("after a reboot only a hardware clock that has moved forward is trusted", async (t) => {
+test("after a reboot without a time server, the time is trusted only if there is a hardware clock and it has not gone back", async (t) => {
   const { it, clock, watch } = await machine(t);
   it.ntp = true;
   await watch();

@@ -203,7 +203,7 @@ test("endless, very slow and missing HTTP responses end in an error", async (t) 
   await Promise.all(waiting);
 });
 
-test("the fetch given to libraries sends bodies and turns URL credentials into Basic authentication", async (t) => {
+test("the box's HTTP client posts form bodies, and sends a URL's credentials as Basic authentication", async (t) => {
   const server = createServer(async (request, response) => {
     const body = Buffer.concat(await request.toArray()).toString();
     response

@@ -16,7 +16,7 @@ const record = {
 };
 const expected: unknown = JSON.parse(JSON.stringify(record));
 
-test("JSON written in steps is ordinary JSON, and is read back one item at a time", () => {
+test("the incremental JSON writer's output gives the same value with JSON.parse and with the incremental reader", () => {
   const bytes = encode(record);
   assert.deepEqual(JSON.parse(bytes.toString()), expected);
   assert.deepEqual(finishAtOnce(parseLongJson(bytes)), expected);

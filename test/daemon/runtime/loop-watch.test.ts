@@ -31,7 +31,7 @@ test("event-loop stall statistics exclude start-up and time spent waiting for th
   assert.deepEqual([clock.waiting, closed], [0, 1]);
 });
 
-test("an event-loop stall is visible during start-up, before the next sample and after a longer one", () => {
+test("the event-loop statistics include a stall as soon as it ends, even one that overlaps the end of start-up", () => {
   const clock = new ManualClock();
   const due = clock.monotonic.bind(clock);
   let late = 0;
@@ -49,7 +49,7 @@ test("an event-loop stall is visible during start-up, before the next sample and
   loop.stop();
 });
 
-test("a busy thread is detected from the kernel's statistics", async (t) => {
+test("200 ms of computation on the main thread is recorded as an event-loop stall", async (t) => {
   const started = Promise.withResolvers<void>();
   const soon: Clock = { ...systemClock, after: (ms, act) => systemClock.after(Math.min(ms, 20), act) };
   const loop = watchLoop(soon, started.resolve);

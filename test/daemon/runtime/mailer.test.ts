@@ -85,7 +85,7 @@ test("a temporarily rejected mail is retried, even after a restart", async (t) =
   await second.close();
 });
 
-test("an address that the mail server refuses for good is listed, and tried again when asked", async (t) => {
+test("a mail whose recipient is permanently refused stays queued with the server's error, and is sent on a manual retry", async (t) => {
   await using server = await startSmtpServer();
   server.refusesRecipients = "550 5.1.1 no such mailbox";
   const { open } = await setUpMailer(t, mailSettings(server.port));
@@ -101,7 +101,7 @@ test("an address that the mail server refuses for good is listed, and tried agai
   await mailer.close();
 });
 
-test("a full mail queue rejects mail, and a warning stays until there is room and a week has passed", async (t) => {
+test("a full outgoing mail queue rejects a new mail, and the box warns of the lost mail for a week", async (t) => {
   const { directory, clock, open } = await setUpMailer(t, defaultConfig.mail);
   for (let n = 0; n < maxQueuedMails; n++) {
     const waiting = { id: `${n}`, mail: letter, at: 0, tries: 0, nextAt: Number.MAX_SAFE_INTEGER };

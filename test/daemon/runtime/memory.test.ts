@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { freeBuffer } from "../../../daemon/runtime/memory.ts";
 
-test("a buffer's memory is freed at once, unless another buffer shares it", () => {
+test("freeing a buffer empties it at once, but leaves it intact if it is part of a larger one", () => {
   const own = new Uint8Array(40_000).fill(7);
   freeBuffer(own);
   freeBuffer(own);

@@ -41,7 +41,7 @@ test("generated PDFs pick fonts for every script, also in tables and footers", {
   for (const name of [...names, "张伟", "李娜"]) assert.ok(text.includes(name), `${name} in ${text}`);
 });
 
-test("generated PDFs lay out right-to-left words, and identify a character that no font has", {
+test("generated PDFs order Arabic words right to left, and show a character that no font has as its code point", {
   skip,
 }, () => {
   const listPieces = (text: string) =>
@@ -96,7 +96,7 @@ test("a heading and a table's head move to the next page with the first row", { 
   assert.match(second, /^People\s+Name\s+Ada/);
 });
 
-test("cards are laid out only when their page is read", async () => {
+test("a streamed PDF of a thousand cut-out cards lays out only the cards of the pages read so far", async () => {
   const laidOut = new Set<string>();
   const layOut = (card: string): Block => {
     laidOut.add(card);

@@ -49,7 +49,7 @@ async function run(
   return { ended: signal ?? code, out: await out };
 }
 
-test("the sandbox is rated as full only if it hides the box's files", () => {
+test("the sandbox's protection level is reported as full only when bubblewrap is available", () => {
   const prlimit = "prlimit";
   const sandboxes = [{}, { prlimit }, { prlimit, network: ["unshare"] }, { prlimit, bubblewrap: "bwrap" }];
   assert.deepEqual(sandboxes.map(rateSandbox), ["none", "limits", "network", "full"]);
@@ -187,7 +187,7 @@ for (const [name, sandbox] of variants) {
   });
 }
 
-test("bubblewrap gets no extra parent-death signal, which would orphan its child", () => {
+test("a bubblewrap command line uses --die-with-parent, and no parent-death signal from setpriv", () => {
   const line = buildConfinedCommand({ setpriv: "setpriv", bubblewrap: "bwrap" }, "true", [], { limits });
   assert.deepEqual(line.slice(0, 3), ["setpriv", "--no-new-privs", "bwrap"]);
   assert.ok(line.includes("--die-with-parent"));

@@ -67,7 +67,7 @@ test("a card's lookup hash is the same for every reader format and does not reve
   assert.notEqual(codeIndex("04A1B2C3"), index, "cards and codes have keys of their own");
 });
 
-test("after a key rotation new card lookup hashes use the new key, and old ones still match", async (t) => {
+test("after a key rotation a card is hashed with the new key, and looked up under both the new and the old hash", async (t) => {
   const directory = await createTempDirectory(t);
   const before = (await openAt(directory)).cardIndex("04A1B2C3");
   await writeFile(join(directory, "card-index-2.key"), systemRandom.bytes(32));

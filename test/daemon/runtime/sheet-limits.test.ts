@@ -8,7 +8,7 @@ import { buildWorkbook, sharedTextRow, withDeclaredSize } from "../../fixtures/w
 const readText = (text: string) => readSheetRows(Buffer.from(text));
 const login = [{ row: 1, cells: ["login"] }];
 
-test("a workbook is limited by its declared size, and refused if it unpacks to another", async () => {
+test("an XLSX file is refused if it declares a huge unpacked size, or unpacks to more than it declares", async () => {
   const workbook = buildWorkbook(sharedTextRow(1) + " ".repeat(100_000));
   assert.deepEqual(await readSheetRows(workbook), login);
   assert.equal(await readSheetRows(withDeclaredSize(workbook, 2 ** 31)), "too-much");
@@ -16,7 +16,7 @@ test("a workbook is limited by its declared size, and refused if it unpacks to a
   assert.equal(await readSheetRows(workbook.subarray(0, 200)), "damaged");
 });
 
-test("the spreadsheet reader reports a stray value far outside the table, but ignores a cell that is merely formatted", async () => {
+test("a spreadsheet with a value far outside its table is refused, but an empty formatted cell there is ignored", async () => {
   const withRow = (row: string) => readSheetRows(buildWorkbook(sharedTextRow(1) + row));
   assert.equal(await withRow(sharedTextRow(1_048_576, "XFD")), "far-cell");
   assert.equal(await withRow('<row r="4000000000"/>'), "far-cell");

@@ -35,7 +35,7 @@ test("a numeric cell with a date format is read as a date", async () => {
   ]);
 });
 
-test("the worker thread reads long XLSX and CSV files the same as another library", async () => {
+test("the spreadsheet worker thread returns every cell of a 2,000-row XLSX or CSV file unchanged", async () => {
   const list = Array.from({ length: 2_000 }, (_, i) => [
     `user${i}`,
     `Cœur <${i}> & 😀 ${"é".repeat(i % 30)}!`,
@@ -72,7 +72,7 @@ test("spreadsheet zeros, times, durations and early 1900 dates are read as displ
   ]);
 });
 
-test("the workbook reader handles inline strings, line endings and ISO dates", async () => {
+test("XLSX inline strings are read as text with LF line endings, and ISO date cells as a plain date or time", async () => {
   const row = `<row><c t="inlineStr"><v>1.0</v><is><t>1.</t></is></c><c t="inlineStr"><is><t>a\r\nb</t></is></c>
     <c t="d"><v>2027-01-31T00:30:00+02:00</v></c><c t="d"><v>08:30:00</v></c></row>`;
   assert.deepEqual(await readSheetRows(buildWorkbook(row)), [

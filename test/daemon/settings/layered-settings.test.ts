@@ -29,7 +29,7 @@ function createSources(more: Partial<SettingsSources> = {}, file?: string): Sett
 const by = { by: "odile", at: 1_764_180_000_000 };
 const ownSettingsPath = ({ data }: SettingsSources): string => join(data, "settings.yaml");
 
-test("a changed setting applies at once or after a restart, records its author and can be reset", async () => {
+test("a changed setting is saved with its author, and applies at once unless it is listed as needing a restart", async () => {
   const inputs = createSources();
   const box = await readSettings(inputs);
   assert.equal(
@@ -166,7 +166,7 @@ test("an invalid settings change is rejected whole, naming its fields", async ()
   assert.throws(() => statSync(ownSettingsPath(inputs)), "nothing was written");
 });
 
-test("a damaged settings file is reported by line, and a damaged annotation in it loses no setting", async () => {
+test("an invalid settings file is refused with the line number, but one with only a bad revision number still loads", async () => {
   const inputs = createSources();
   await (await readSettings(inputs)).change({ values: { "box.name": "library" }, ...by });
   const good = readFileSync(ownSettingsPath(inputs), "utf8");
@@ -224,7 +224,7 @@ test("if the box fails to restart, only the settings changes that needed that re
   });
 });
 
-test("exactly the existing settings and sections have labels, in both languages", () => {
+test("every setting and section has a French and an English label, and no label names a setting that does not exist", () => {
   const names = settings.map(({ name }) => name).sort();
   assert.deepEqual(Object.keys(en).sort(), names);
   assert.deepEqual(Object.keys(fr).sort(), names);
@@ -236,7 +236,7 @@ test("exactly the existing settings and sections have labels, in both languages"
     );
 });
 
-test("changing the print-by-mail server clears the trust in its sender checks, or is refused if that setting is locked", async () => {
+test("changing the print-by-mail server resets the setting that says which mail service is trusted to verify senders", async () => {
   const [server, trust] = ["mailToPrint.server", "mailToPrint.trustedService"];
   const mailbox = { "mailToPrint.address": "print@school.example", "mailToPrint.user": "print" };
   const box = await readSettings(createSources());

@@ -72,7 +72,7 @@ test("a settings change succeeds while the ledger is unwritable, and is audited 
   assert.deepEqual(recorded, [["box.name"]]);
 });
 
-test("a box that may not change shared settings does not keep retrying", async () => {
+test("a box whose settings change is refused by the cluster does not send that change again", async () => {
   const settings = await open();
   const clock = new ManualClock();
   let attempts = 0;

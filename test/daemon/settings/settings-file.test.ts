@@ -34,7 +34,7 @@ function createBox() {
 }
 const by = { by: "odile", at: 0 };
 
-test("stored passwords stay readable by an older version until they are encrypted", async () => {
+test("plaintext passwords in the settings file are not rewritten on loading, and have the same values once encrypted", async () => {
   const box = createBox();
   const settings = await box.open();
   assert.equal(box.stored(), plainFile);

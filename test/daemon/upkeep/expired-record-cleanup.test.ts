@@ -73,7 +73,7 @@ const trimAt = (place: BooksFixture, at: number) =>
   trimStore({ ...place, clock: { now: () => at, sleep: async () => {} } });
 
 describe("idempotency records", () => {
-  test("a repeated payment is recognised from the ledger, even with an erased reason or an old-style id", async () => {
+  test("a top-up repeated after its idempotency record expired is credited once, even if its ledger row was anonymised", async () => {
     const place = await openBooksFixture(join(root, "nameless"));
     const { level: _level, ...meta } = JSON.parse((await place.store.get("/q/meta"))?.value ?? "{}") as {
       level: number;
@@ -162,7 +162,7 @@ describe("idempotency records", () => {
     await place.close();
   });
 
-  test("a wrong clock that expires an idempotency record early or late does no harm", async () => {
+  test("a repeated top-up is credited once even if a clock set back made its idempotency record expire early", async () => {
     const place = await openBooksFixture(join(root, "clock"));
     await place.accounting.execute(topUp("http.test.stepping"));
     await runKeeper(place);
@@ -177,7 +177,7 @@ describe("idempotency records", () => {
     await place.close();
   });
 
-  test("a command id that shares a prefix with another is not treated as a repeat", async () => {
+  test("a top-up whose idempotency key is a prefix of an earlier one's is credited as a new payment", async () => {
     const place = await openBooksFixture(join(root, "prefix"));
     await place.accounting.execute(topUp("http.test.key/0", { amount: 100 }));
     await runKeeper(place);
@@ -338,7 +338,7 @@ test("the cleanup of expired records yields to other work every thousand records
   await place.close();
 });
 
-test("finished orders and refund requests are not cleaned up after a clock jump", async () => {
+test("cleanup deletes no finished orders or refund requests while the box's clock is known to be wrong", async () => {
   const listTrimmed = async (isClockRight: boolean): Promise<string[]> => {
     const trimmed: string[] = [];
     const accounting = partial<BoxAccounting>({
@@ -414,7 +414,7 @@ describe("stored results of commands that write no ledger row", () => {
     await place.close();
   });
 
-  test("stored command results are kept until every box in the cluster is upgraded", async () => {
+  test("cleanup deletes no stored command result while a box in the cluster runs an older version", async () => {
     const place = await openBooksFixture(join(root, "rowless-level"));
     await place.accounting.execute(command);
     const meta = JSON.parse((await place.store.get("/q/meta"))?.value ?? "{}") as object;
@@ -429,7 +429,7 @@ describe("stored results of commands that write no ledger row", () => {
   });
 });
 
-test("the consistency check reports pages that a box reserved from a deleted quota only until their cleanup is due", () => {
+test("the consistency check flags a box's page reservation from a missing quota when it is an hour old, but not weeks later", () => {
   const findAfter = (hours: number, account: string): readonly string[] => {
     const allowance = { ...openAllowance("box" as BoxId, account as AccountId, 1, start), granted: 100 };
     const record = { key: `/q/allowance/box/${account}`, value: JSON.stringify(allowance) };

@@ -46,15 +46,15 @@ async function trim(t: TestContext, ...records: (readonly [string, object])[]): 
   return [...stored.keys()];
 }
 
-test("cleanup deletes a past quota period's records, unless the box still has pages reserved from it for outages", async (t) => {
+test("cleanup deletes an ended quota period's records, unless a box still holds pages from it for offline printing", async (t) => {
   assert.deepEqual(await trim(t, accountOf(september, "2029-10-01", 0), allowanceOf(september, 100)), []);
   assert.equal((await trim(t, accountOf(september, "2029-10-01", 100), allowanceOf(september, 0))).length, 2);
 });
 
-test("the record of quota pages that a box reserved for outages and gave back is kept until the quota's period ends", async (t) => {
+test("cleanup leaves the records of a current quota period, even if a box has returned all its pages for offline printing", async (t) => {
   assert.equal((await trim(t, accountOf(year, "2030-09-01", 0), allowanceOf(year, 100))).length, 2);
 });
 
-test("cleanup deletes a box's reservation of quota pages that an earlier version left behind without its quota", async (t) => {
+test("cleanup deletes a box's page reservation whose quota no longer exists", async (t) => {
   assert.deepEqual(await trim(t, allowanceOf(september, 0)), []);
 });

@@ -102,7 +102,7 @@ test("typed amounts are parsed in their usual forms, and invalid ones are reject
   assert.deepEqual([formatAmount("fr", 50_000), formatAmount("en", 195)], ["5,00", "0.0195"]);
 });
 
-test("times are formatted more precisely the closer they are to now", () => {
+test("a past time is shown by its age as now, minutes ago, today, yesterday, a weekday or a date", () => {
   const now = Date.UTC(2026, 11, 22, 15, 30);
   const ago = (minutes: number): string[] =>
     (["fr", "en"] as const).map((language) =>

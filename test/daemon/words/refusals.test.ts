@@ -23,7 +23,7 @@ const placeholdersOf = (text: Text): string[] => {
   return [...new Set(Array.from(forms.matchAll(/\{(\w+)\}/g), (match) => match[1] ?? ""))].sort();
 };
 
-test("a refusal's message uses only declared placeholders that the refusal always supplies", () => {
+test("each error message has exactly the placeholders declared for it, and each error has a fallback message with none", () => {
   for (const code of codes) {
     const { sentences } = refusals[code];
     assert.deepEqual(sentences.at(-1)?.needs, [], `${code} has a sentence that needs nothing`);
@@ -78,7 +78,7 @@ test("the low-credit message says how much is missing", () => {
   );
 });
 
-test("a refusal's message includes its details if there are any, and works without them", () => {
+test("an error message names the printer, item or time concerned, and uses a general sentence if that detail is missing", () => {
   assert.match(
     refusalSentence("fr", refuse("document-format-not-supported", { other: "copieur-1" }), "EUR"),
     /copieur-1 peut l'imprimer/,
@@ -143,7 +143,7 @@ test("our IPP status names and numbers match another implementation's", () => {
   for (const [name, number] of compared) assert.equal(theirs[name], number, name);
 });
 
-test("each error is a client error in both IPP and HTTP, or in neither", () => {
+test("an error with an HTTP 4xx status is a client error in IPP too, and a system failure is a server error in both", () => {
   for (const code of codes) {
     assert.ok(refusalIppStatus(code) >= 0x0400 && refusalIppStatus(code) <= 0x050c, code);
     assert.ok(refusalHttpStatus(code) >= 400 && refusalHttpStatus(code) < 600, code);

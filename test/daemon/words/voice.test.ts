@@ -65,7 +65,7 @@ for (const language of ["fr", "en"] as const) {
     });
 }
 
-test("the style check flags long sentences, needless statements and odd phrases, but not similar valid ones", () => {
+test("the style check of user messages flags overlong hints and banned phrases, but accepts similar valid sentences", () => {
   const long =
     "one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen.";
   assert.equal(faults("en", "page.hint", long).length, 1);

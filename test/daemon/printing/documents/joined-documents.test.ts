@@ -53,7 +53,7 @@ test("a PDF with an attachment or update, and PostScript with an embedded image,
   assert.deepEqual((await separate([withPicture], "application/postscript")).documents, [withPicture]);
 });
 
-test("banner pages are dropped, and only a known classification label is copied to the cover sheet", async () => {
+test("a client's banner pages are replaced by the box's cover sheet, which copies only a known label such as Top Secret", async () => {
   const banner = pdf(`${bannerText} (Top Secret) (My own essay)`);
   const { documents, cover } = await separate([banner, pdf("essay"), banner]);
   assert.deepEqual([documents, cover], [[pdf("essay")], { coverSheet: true, coverMarking: "Top Secret" }]);

@@ -134,7 +134,7 @@ test("when a printer is back after an hour, a tracking-only queue's job prints, 
   }
 });
 
-test("retries back off for a printer that rejects jobs all day, and stay under the attempt limit", async () => {
+test("a job whose printer fails all day is retried more than 20 but fewer than 190 times", async () => {
   const { begin, job, live, tried } = createArrivalsFixture("tracked", [printerOffFault]);
   const arrivals = begin();
   arrivals.accepted(job);

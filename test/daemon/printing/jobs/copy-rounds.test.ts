@@ -109,7 +109,7 @@ test("if the printer refuses the second batch of copies, the first is charged", 
   assert.deepEqual(evidence.reasons, ["printer-refuses"]);
 });
 
-test("after a restart, the batches of copies already sent are reported together and no more are sent", async (t) => {
+test("after a restart, a job whose copies went out in batches reports the total sides of those batches and sends no more", async (t) => {
   const { printer, device } = await setUp(t);
   const order = tenCopies();
   const following = createRecordingWatcher();
@@ -146,7 +146,7 @@ test("a printer known to count only the first of several copies gets a separate,
   );
 });
 
-test("the page count of a document that already contains its copies is not multiplied, even if the printer counts per copy", async (t) => {
+test("if the copies are repeated inside a document, the printer's page count is not multiplied by the number of copies", async (t) => {
   const profile = { perCopy: true, copiesProven: true, countsBlankBacks: false, calibratedAt: 1 } as const;
   for (const [pages, verdict] of [
     [6, { impressions: 6, verified: true, none: false }],
@@ -166,7 +166,7 @@ test("the page count of a document that already contains its copies is not multi
   }
 });
 
-test("without IPP Create-Job, a batch of copies that never reached the printer is not confused with the previous one", async (t) => {
+test("if a printer without Create-Job refuses the second batch of copies, the first batch's pages are not counted twice", async (t) => {
   const { printer, device } = await setUp(t, { createsJobs: false });
   const order = tenCopies();
   const following = createRecordingWatcher();

@@ -107,7 +107,7 @@ test("a second job for a busy printer is reported as waiting, and recorded as se
   assert.deepEqual(await second, canceled);
 });
 
-test("a job's end reasons include a jam only if it was stopped during that jam", async () => {
+test("a canceled job lists a paper jam among its reasons only if the printer was still jammed at the cancel", async () => {
   const ends = async (
     evidence: Evidence,
     ...states: Progress["state"][]
@@ -250,7 +250,7 @@ test("a job is canceled after its printer has been stopped for 5 minutes", async
   assert.deepEqual(await delivering, { ...canceled, interrupted: true, reasons: ["media-jam"] });
 });
 
-test("if the user leaves a stopped printer, the job is canceled once the stop has lasted 2 minutes", async () => {
+test("if the user has left the terminal, their job is canceled once the printer has been stopped for 2 minutes", async () => {
   const leaving = new AbortController();
   const late = await startStalledDelivery(3 * minute, { left: leaving.signal });
   assert.equal(late.call.following.signal.aborted, false);
@@ -293,7 +293,7 @@ test("a hanging driver is abandoned and gets no more data, and the next job proc
   assert.deepEqual(await second, done);
 });
 
-test("after a restart the printer is asked at once about a job that was printing, and the usual timeouts apply", async () => {
+test("after a restart, an interrupted job is looked up at once on a busy printer, and canceled if it stalls for 5 minutes", async () => {
   const { delivery, deliver, nth, clock } = setUp();
   const first = deliver("b");
   const printing = await nth(0);

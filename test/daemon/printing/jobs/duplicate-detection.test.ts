@@ -69,7 +69,7 @@ test("duplicate detection uses the sender's address when the owner is unknown", 
   assert.equal(isDuplicate({ sender: stranger }), false, "ann's and a stranger's are two people's");
 });
 
-test("duplicate detection never matches a job with itself, and matches a third submission to the second", () => {
+test("an identical job is marked as a duplicate 20 seconds after the previous one, but not 40 seconds after it", () => {
   const detector = new DuplicateDetector();
   const at = (id: string, ms: number): Job => ({
     ...first,

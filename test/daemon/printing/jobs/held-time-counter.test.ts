@@ -73,7 +73,7 @@ test("a job sent just before a power cut still expires at the announced time", a
   assert.equal(box.job, undefined);
 });
 
-test("time switched off counts towards a job's expiry once the clock is trusted, even several boots later", async (t) => {
+test("a held job expires as soon as a trusted clock shows that its time ran out while the box was off, even boots later", async (t) => {
   const box = await createBox(t);
   box.send();
   await box.run(hourMs);
@@ -86,7 +86,7 @@ test("time switched off counts towards a job's expiry once the clock is trusted,
   assert.equal(box.job, undefined);
 });
 
-test("a hardware clock is trusted after five minutes, unless a time server has corrected it", async (t) => {
+test("a job that is overdue by the hardware clock expires five minutes after boot, unless a time server corrects the clock", async (t) => {
   for (const [wrongByMs, offMs, state, isKept] of [
     [0, 2 * dayMs, "chip", false],
     [2 * dayMs, hourMs, "network", true],
@@ -103,7 +103,7 @@ test("a hardware clock is trusted after five minutes, unless a time server has c
   }
 });
 
-test("a clock jump expires no job, even if the hardware clock repeats it after a boot", async (t) => {
+test("a held job does not expire when the clock jumps 30 days ahead, even after a reboot with that wrong time", async (t) => {
   for (const state of ["stepped", "network"] as const) {
     const box = await createBox(t);
     box.send();

@@ -246,7 +246,7 @@ test("a broken Send-Document aborts its job, and two concurrent ones do not mix"
   assert.deepEqual(await listJobFiles(directory), [`${busy.id}.job`]);
 });
 
-test("job intake can cancel a job that is still uploading, but not one already accepted", async (t) => {
+test("abandoning an unfinished submission cancels its job and deletes its file, but is refused once the job is accepted", async (t) => {
   const { intake, accepted, directory } = await createIntakeFixture(t);
   const idle = assertAccepted(await intake.open(buildSubmission()));
   const busy = assertAccepted(await intake.open(buildSubmission()));

@@ -71,7 +71,7 @@ test("a spool file is destroyed after two cleanup runs find it unneeded", () => 
   assert.deepEqual(second, { destroy: [c], watch: new Set() });
 });
 
-test("a finished job's file is destroyed within a minute, a held job's stays, and failed cancels are retried", async (t) => {
+test("the spool cleanup destroys a finished job's file within a minute, and leaves a held job's file", async (t) => {
   const spool = await openSpool(t, await createTempDirectory(t));
   const clock = new ManualClock();
   const held = buildSpoolJob();
@@ -220,7 +220,7 @@ test("jobs expire by elapsed time, not by changes to the clock", async (t) => {
   }
 });
 
-test("a job's hold time survives restarts, and includes downtime if the clock is trusted", async (t) => {
+test("the time that a job has been held survives restarts, and includes time switched off only if the clock is trusted", async (t) => {
   const job = { id: "j", createdAt: 0 };
   for (const [trusted, waitedMs] of [
     [true, 10 * hour],

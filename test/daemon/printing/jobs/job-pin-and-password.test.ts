@@ -120,7 +120,7 @@ test("five wrong document passwords block even the right one for 15 minutes", as
   assert.equal(jobs(world).length, 1);
 });
 
-test("a protected job is unlocked on the box that stores it, which is named if unreachable", async (t) => {
+test("a document's password entered on another box unlocks the job on the box that stores it, or fails if that is unreachable", async (t) => {
   const { parts, job, settled } = await lockedJob(t);
   let serve: Parameters<DocumentPeers["serve"]>[1] | undefined;
   const calls: string[] = [];
@@ -178,7 +178,7 @@ test("a job's PIN unlocks it for one session, and five wrong guesses block it", 
   assert.ok(isRefusal(refused) && refused.refused === "locked");
 });
 
-test("a job deleted or reassigned during its password check is not recreated for that user", async (t) => {
+test("a job that is deleted or reassigned while its document's password is checked stays deleted, or with its new owner", async (t) => {
   for (const meanwhile of ["deleted", "given away"] as const) {
     const { parts, world, job, settled } = await lockedJob(t);
     world.must({

@@ -95,7 +95,7 @@ async function setUpPool(
 
 const further = { partOf: "j1" as JobId };
 
-test("a printer that only warns of an empty tray does not count as stopped", () => {
+test("a printer is considered stalled when it reports no paper or no toner, but not when it only sends a warning", () => {
   const reasons = [
     "media-empty",
     "media-empty-error",

@@ -21,7 +21,7 @@ import {
 
 type SpoolRecoveryDeps = Parameters<typeof recoverSpool>[0];
 
-test("a spool file of unknown status is kept until the cluster is reachable, and then recovered", async (t) => {
+test("a spool file found at start-up is left alone until the cluster answers, and becomes a job if no other box knows it", async (t) => {
   const data = await createTempDirectory(t);
   const clock = new ManualClock();
   const box = "box-1" as BoxId;
@@ -60,7 +60,7 @@ test("a spool file of unknown status is kept until the cluster is reachable, and
   assert.equal(isUnsure(job.id), false);
 });
 
-test("a box recovering its highest job number counts the jobs that it numbered, not those that it only printed", () => {
+test("at start-up a box takes its highest job number from jobs that it received, not from those it printed for other boxes", () => {
   const rows = [
     { kind: "job", number: 7, spoolBox: "box-1", box: "box-2" },
     { kind: "job", number: 90, spoolBox: "box-2", box: "box-1" },

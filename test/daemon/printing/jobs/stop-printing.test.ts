@@ -131,7 +131,7 @@ test("if a printer is slow to stop, the charge and the job's deletion wait for i
   while (accounting.query({ name: "job", id: job.id })) await new Promise((turn) => setImmediate(turn));
 });
 
-test("a job printing on another box is stopped there, or its printer is named if that box is unreachable", async (t) => {
+test("a request to stop a job is forwarded to the box printing it, or refused with the printer's name if that box is down", async (t) => {
   const { parts, job, spendable } = await startStuckJob({ out: 1 });
   let serve: Parameters<DocumentPeers["serve"]>[1] | undefined;
   const peers: DocumentPeers = {

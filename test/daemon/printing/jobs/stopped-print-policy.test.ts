@@ -20,7 +20,7 @@ const stoppedAt = (at: number, more: Partial<DeliveryWatch> = {}): DeliveryWatch
 });
 const stepAt = (watch: DeliveryWatch, now: number) => decideNextStep(watch, now, defaultDeliveryLimits);
 
-test("a stalled print can be canceled after 2 minutes, and is canceled after 5 or once the user has left", () => {
+test("a stalled print offers a cancel after 2 minutes, and is canceled after 5, or after 2 if the user has left the terminal", () => {
   assert.deepEqual(stepAt(stoppedAt(minute), 2 * minute), { do: "wait", until: 3 * minute });
   assert.deepEqual(stepAt(stoppedAt(minute), 3 * minute), { do: "offer" });
   assert.deepEqual(stepAt(stoppedAt(minute, { offered: true }), 3 * minute), {

@@ -48,7 +48,7 @@ test("a job deleted with an undo delay is removed when the delay ends, unless th
   assert.deepEqual([deletions.has(firstJob), deletions.undo(firstJob, operator)], [false, false]);
 });
 
-test("during the undo delay, an operator's deletion of a job overrides the owner's, but not the other way round", async () => {
+test("an owner cannot undo an operator's deletion of a job, but an operator can undo the owner's", async () => {
   const { clock, deletions, done, begin } = setUp();
   begin(firstJob);
   clock.advance(5_000);

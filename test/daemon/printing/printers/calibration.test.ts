@@ -64,7 +64,7 @@ for (const [impressions, copies, duplex, derived] of table) {
   });
 }
 
-test("a printer that counts only sheets can be calibrated", () => {
+test("calibration tells from a sheet count alone whether a printer counts all copies or only one", () => {
   const evidence: Evidence = { source: "ipp", final: "completed", sent: true, sheets: 4 };
   assert.deepEqual(deriveProfile(evidence, { copies: 2, duplex: true }), total);
   assert.deepEqual(deriveProfile({ ...evidence, sheets: 2 }, { copies: 2, duplex: true }), single);
@@ -131,7 +131,7 @@ for (const [quirks, profile, prints] of printers) {
   });
 }
 
-test("printer calibration distinguishes a printer that prints only one of the copies from one that counts only one", async () => {
+test("calibration marks a printer that ignores the number of copies as needing one job for each copy", async () => {
   const { printer, calibration } = await calibrateFakePrinter({ ignoresCopies: true });
   assert.equal(printer.paper.length, 3);
   assert.partialDeepStrictEqual(calibration.profile, single);

@@ -47,7 +47,7 @@ test("increases of a printer's page counter are logged by hour, with colour page
   assert.deepEqual((await open()).of("hall"), pages.of("hall"));
 });
 
-test("a printer's page counter increase during a job is logged after the job, excluding pages that the box itself added", async (t) => {
+test("a rise of a printer's page counter during a job is logged only after the job has ended", async (t) => {
   const { state, pages, note, seen } = await setUpCounter(t);
   note(500);
   state.busy = true;
@@ -62,7 +62,7 @@ test("a printer's page counter increase during a job is logged after the job, ex
   await pages.close();
 });
 
-test("the log of a printer's page counter subtracts the box's own sheets between jobs, but none of the jobs' pages", async (t) => {
+test("pages that the box prints for itself, such as test pages, are subtracted from the logged rise of a printer's counter", async (t) => {
   const { pages, note, seen } = await setUpCounter(t);
   note(500);
   pages.printedOwn("hall", { min: 1, max: 1 });
@@ -83,7 +83,7 @@ test("the hourly log of a printer's page counter starts afresh when the counter 
   assert.equal((await open()).of("hall"), undefined);
 });
 
-test("a test page is subtracted from a printer's logged page count even if counted late, but not if never counted", async (t) => {
+test("a test page is subtracted from a printer's counter log if the counter rises late, but no longer after an hour", async (t) => {
   const { clock, open, pages, note } = await setUpCounter(t);
   note(500);
   pages.printedOwn("hall", { min: 1, max: 1 });

@@ -7,7 +7,7 @@ import { findOtherOpenPorts } from "../../../../daemon/printing/printers/open-po
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { Guard } from "../../../../daemon/runtime/outgoing/address-guard.ts";
 
-test("an open port 9100 is reported for an IPP printer, but not if the box itself prints through it", async (t) => {
+test("the check for a printer's other open ports lists port 9100, unless the box itself prints through that port", async (t) => {
   // A loopback address that no other test listens on.
   const host = "127.0.91.1";
   const guard = new Guard();

@@ -146,7 +146,7 @@ test("a slow copier is not reported as offline", async (t) => {
   assert.equal(monitor.condition(hall).state, "idle");
 });
 
-test("a sleeping printer that needs 18 s for its first answer is added", async (t) => {
+test("probing a sleeping printer returns its model even if its first answer takes 18 s", async (t) => {
   const clock = new ManualClock();
   const { monitor } = await setUp(t, await printerAt(t, {}), undefined, {
     clock: { ...systemClock, timeout: (ms) => clock.timeout(ms) },
@@ -177,7 +177,7 @@ test("shutdown does not wait for an unresponsive printer, or mark it as unreacha
   assert.equal(monitor.condition(hall).state, "unknown");
 });
 
-test("a job that ends after shutdown does not read the closed store", async (t) => {
+test("polling a printer after shutdown does not query the closed database", async (t) => {
   const { monitor, accounting } = await setUp(t, await printerAt(t, {}));
   monitor.close();
   const ask = t.mock.method(accounting, "query");
@@ -259,7 +259,7 @@ test("a changed printer certificate is reported, and trusted once the operator s
   assert.equal(monitor.conditions()[0]?.state, "idle");
 });
 
-test("a job's outcome is queried at its original device, even if the printer's address has changed", async (t) => {
+test("if a printer's address changes after a job was sent, the job's outcome is queried at the old address", async (t) => {
   const sentTo = await printerAt(t, { pages: 2 });
   const { delivery, world, sent } = await setUp(t, sentTo);
   const reservation = { id: "j1.r" as ReservationId, printer: hall, quote: { impressions: 2 } as Quote };

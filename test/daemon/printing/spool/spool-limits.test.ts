@@ -152,7 +152,7 @@ test("a closed spool refuses to record a print attempt, so nothing is sent after
   assert.deepEqual(await readdir(directory), ["numbers"]);
 });
 
-test('a torn last delivery record is ignored, but other damage is an error rather than "nothing sent"', async (t) => {
+test("a half-written record of a print attempt is ignored, but reading one with a flipped bit fails with an error", async (t) => {
   const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);
   const id = "0-job" as JobId;

@@ -210,7 +210,7 @@ test("job numbers continue without a gap after a clean shutdown", async (t) => {
   assert.deepEqual(given, [1, 2, 3, 4, 5, 6, 7, 8]);
 });
 
-test("job numbers are never reused, even after restarts with one corrupt counter slot", async (t) => {
+test("job numbers are never reused, even after restarts with one of the counter's two saved copies corrupt", async (t) => {
   const directory = await createTempDirectory(t);
   const seen = new Set<number>();
   for (let start = 0; start < 6; start++) {

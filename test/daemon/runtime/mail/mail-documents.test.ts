@@ -124,7 +124,7 @@ test("Thunderbird's text attachments are printed, but signatures, keys and vCard
     assert.deepEqual(await found(multipart("signed", content, signature)), ["Notes.txt"]);
 });
 
-test("attachments are extracted from forwarded mails five levels deep, and mails without any are reported", async () => {
+test("attachments are extracted from a mail forwarded up to five times, and a deeper one is reported as damaged", async () => {
   const lesson = mailWith(multipart("mixed", textPart, pdf("Lesson.pdf")), {
     from: "teacher@school.example",
   });

@@ -60,7 +60,7 @@ test("hundreds of deferred mails do not delay a new one, and are retried with ba
   assert.equal(flagsOf("waiting"), undefined);
 });
 
-test("incoming mails that are slow to process are handled once in the background, and marked as read at a later poll", async () => {
+test("incoming mails that are slow to process do not delay the next mail, and are not processed again at the next poll", async () => {
   const slow = Promise.withResolvers<"done">();
   let begun = 0;
   const { readRound, flagsOf } = mailboxWith([...many(40, "slow"), "good"], async (raw) => {

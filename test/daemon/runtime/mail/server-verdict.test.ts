@@ -33,7 +33,7 @@ test("Microsoft's headers authenticate senders within the tenant, and external o
     assert.equal(confirms(service, internal, verdict(dmarcPass)), false);
 });
 
-test("only a trusted server's newest Authentication-Results header counts, for the author's domain", () => {
+test("a mail's sender is confirmed only if the trusted server's newest Authentication-Results header passes their domain", () => {
   const isConfirmed = (checks: string): boolean =>
     confirms("google", verdict(`mx.google.com;\r\n       ${checks}`));
   assert.equal(isConfirmed("dkim=pass header.i=@school.example header.s=google"), true);

@@ -114,7 +114,7 @@ const facts = (more: Partial<PackedFacts>): PackedFacts => ({
   ...more,
 });
 
-test("copies set by both document and client are not multiplied, and the document fills in unset options", () => {
+test("when both the document and the client request several copies, the job gets the client's number, not their product", () => {
   const requested = (
     ticket: Partial<Ticket>,
     own: Partial<PackedFacts>,
@@ -138,7 +138,7 @@ test("copies set by both document and client are not multiplied, and the documen
   );
 });
 
-test("a PJL paper size applies unless the client chose another, while PCL keeps its own", () => {
+test("a PDF job takes the paper size in its PJL header, unless the client chose another", () => {
   const requested = (format: DocumentFormat, media?: string) => {
     const { ticket, facts: left } = mergeDocumentSettings(
       { ...plainTicket, ...(media ? { media } : {}) },
@@ -162,7 +162,7 @@ const able: Capabilities = {
   askedAt: 1,
 };
 
-test("a simplex printer ignores duplex requested by the document, but not by the user", () => {
+test("on a one-sided printer, duplex set inside the document is dropped, but duplex chosen by the user is refused", () => {
   const simplex = { ...able, duplex: false };
   const way = (own: Partial<PackedFacts>) =>
     planPrint({ ...plainTicket, sides: long }, facts(own), "application/pdf", simplex);

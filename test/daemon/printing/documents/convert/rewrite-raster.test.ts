@@ -110,7 +110,7 @@ test("a raster is upscaled by repeating pixels and downscaled by averaging them"
   ]);
 });
 
-test("a raster page keeps its pixels through both formats, and its size at any resolution", async (t) => {
+test("a raster page has the same pixels after conversion from PWG to URF and back, and the same size after rescaling", async (t) => {
   const rewrite = await rewriter(t);
   const size = fc.integer({ min: 1, max: 300 });
   const pages = fc.record({ width: size, height: size, run: size, dpi: fc.integer({ min: 40, max: 150 }) });
@@ -155,7 +155,7 @@ test("a colour raster is converted to the grey or black type that the printer su
   assert.deepEqual([...decodeRasterPage(await rewrite(bits, {}), 0).rgb], [0, 0, 0, 255, 255, 255]);
 });
 
-test("raster copies are written collated or uncollated, and no header requests more", async (t) => {
+test("a converted raster repeats its pages for each copy, collated or not, and its header requests one copy", async (t) => {
   const rewrite = await rewriter(t);
   const file = pwgFile(["1", "2", "3", "4"].map((dot) => ({ ...pageOf(dot), copies: 5 })));
   const pagesOf = async (more: Partial<ConversionSpec>): Promise<string> => {

@@ -11,7 +11,9 @@ import { startFakePrinter } from "../../../../fakes/printer.ts";
 import { needs } from "../../../../setup/tools.ts";
 import { createTestConversion } from "./conversion-fixture.ts";
 
-test("a printer without PDF support can be calibrated", { skip: needs("gs") }, async (t) => {
+test("a printer without PDF support is calibrated with a test document converted to its raster format", {
+  skip: needs("gs"),
+}, async (t) => {
   const printer = await startFakePrinter({
     formats: ["image/urf"],
     urf: ["CP99"],

@@ -70,7 +70,7 @@ function inkOf(pdf: Buffer): readonly [from: number, to: number] {
   ];
 }
 
-test("rendered text starts on its script's side of the page and is searchable", {
+test("plain text converted to PDF starts at the left margin in French, and at the right in Arabic and Hebrew", {
   skip: needs("pdftoppm"),
 }, async () => {
   for (const [text, from, to] of [

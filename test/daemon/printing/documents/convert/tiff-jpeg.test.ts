@@ -23,7 +23,7 @@ test("a TIFF's fourteen JPEG strips are joined into one standard JPEG", () => {
   assert.deepEqual(readBlocks({ width, height, rgb: data.filter((_, i) => i % 4 < 3) }), blocks);
 });
 
-test("a corrupt or truncated TIFF is decoded or left to libtiff, and never causes a crash", () => {
+test("extracting JPEG images from a corrupt or truncated TIFF never throws", () => {
   const whole = scan();
   fc.assert(
     fc.property(

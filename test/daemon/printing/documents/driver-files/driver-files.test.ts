@@ -111,7 +111,7 @@ test("copies, duplex, paper, greyscale and printer options are read from the dri
   });
 });
 
-test("a printer driver's output file counts as greyscale only if all its documents are", () => {
+test("a printer driver's output is recorded as greyscale only if every document in it requests greyscale", () => {
   const gray = pjl("SET RENDERMODE=GRAYSCALE");
   const color = pjl("SET RENDERMODE=COLOR");
   const isGray = (file: string): boolean => factsOf(file).driver?.gray === true;
@@ -133,7 +133,7 @@ test("a printer driver's output with a second document whose pages were not coun
   });
 });
 
-test("PostScript features count as print options only if they contain code", () => {
+test("a PostScript BeginFeature block is read as a print option only if it contains code", () => {
   const feature = (name: string, code: string): string => `%%BeginFeature: *${name}\n${code}\n%%EndFeature\n`;
   const setup =
     feature("Stapler Installed", "") +
@@ -208,7 +208,7 @@ test("only commands that reconfigure the printer, store the job or add unpaid pa
   assert.equal(await original(inPjl("") + exit + pjl("DEFAULT PAPER=A3")), inPjl("") + exit);
 });
 
-test("a PIN-locked print stays locked, and is stored on the printer only if locking requires it", async () => {
+test("a driver's PIN-locked job keeps its PIN, but HOLD=STORE becomes HOLD=ON unless the printer locks only stored jobs", async () => {
   const held = (mode: string): string =>
     inPjl(pjl(`SET HOLD=${mode}`, "SET HOLDTYPE=PRIVATE", "SET HOLDKEY=2468"));
   assert.deepEqual(factsOf(held("STORE")).driver?.options, ["locked-print"]);
@@ -227,7 +227,7 @@ test("PostScript commands that change or store on the printer are removed, but n
   assert.equal(factsOf(`%!PS\n${text}`).driver, undefined);
 });
 
-test("the box's greyscale command comes after the driver's settings, in PJL and PostScript", async () => {
+test("to force greyscale on a driver's output, the box inserts its PJL and PostScript commands after the driver's PJL settings", async () => {
   const sent = await original(inPjl(pjl("SET DATAMODE=GRAYSCALE"), `%!PS\n%%Title: x\n${page}`), {
     gray: true,
   });
@@ -245,7 +245,7 @@ test("stripping unsafe commands from a printer driver's output keeps all its PCL
   );
 });
 
-test("pages of PJL jobs nested in driver output are summed, and only the end of the box's enclosing job ends the print", () => {
+test("when a driver's output contains several PJL jobs, the pages that the printer reports for each are added up", () => {
   const jobs = new NestedJobs("token");
   const pages = [1, 2, 1, 1, 2].map((page) => jobs.translate({ kind: "page", page }));
   assert.deepEqual(
@@ -257,7 +257,7 @@ test("pages of PJL jobs nested in driver output are summed, and only the end of 
   assert.deepEqual(jobs.translate({ ...end, pages: 0 }), { ...end, pages: 5 });
 });
 
-test("pages of a driver's PostScript are counted without the printer's built-in procedures, noting greyscale and blank backs", {
+test("the pages of a driver's PostScript are counted even if it calls procedures that exist only in the printer", {
   skip: needs("gs"),
 }, async (t) => {
   const inspection = createInspection({ clock: systemClock, log: quietLog });

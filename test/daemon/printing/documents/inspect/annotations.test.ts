@@ -104,7 +104,9 @@ const expected: Readonly<Record<string, Readonly<Record<string, boolean>>>> = {
 };
 
 for (const [name, document] of Object.entries(markupDocuments))
-  test(`PDFium, poppler and the printed output agree on ${name}`, { skip }, async () => {
+  test(`PDFium and poppler find colour on exactly the pages that print in colour: ${name}`, {
+    skip,
+  }, async () => {
     const bytes = markupPdf(document);
     const titles = Object.keys(document.pages);
     const [small, large] = await Promise.all([inspect(pdfium, bytes), inspect(poppler, bytes)]);

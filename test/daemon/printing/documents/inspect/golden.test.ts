@@ -122,7 +122,7 @@ for (const engine of ["auto", "pdfium", "poppler"] as const) {
   });
 }
 
-test("a 16-bit scan may have as many pages as any other, because its pages are compressed", {
+test("a 16-bit TIFF scan of four pages is accepted under a size limit of 2 MiB", {
   skip: skipReasonFor("deep.tiff"),
 }, async () => {
   const inspection = createInspection({
@@ -140,7 +140,7 @@ test("a 16-bit scan may have as many pages as any other, because its pages are c
 });
 
 for (const name of psBombs) {
-  test(`${name}: an endless program is aborted, and its output is freed for the next document`, {
+  test(`${name}: an endless PostScript program is refused, leaves no temporary file and does not block the next document`, {
     skip: skipReasonFor(name),
   }, async () => {
     // This test checks that file-bomb.ps is stopped when it has filled its scratch folder. So do not give it

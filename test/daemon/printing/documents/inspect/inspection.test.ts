@@ -151,7 +151,7 @@ test("inspecting a large document leaves no plaintext file behind, even after SI
   assert.deepEqual(scratchFiles(), before);
 });
 
-test("a read error during inspection is passed on, and the next document is processed", async () => {
+test("a disk read error fails one document's analysis with that error, and the next document is still analysed", async () => {
   const inspection = single;
   const bytes = readFileSync((await fixture("document-a4.pdf")).path);
   const broken = async function* (): AsyncGenerator<Uint8Array> {

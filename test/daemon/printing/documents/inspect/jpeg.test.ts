@@ -60,7 +60,7 @@ for (const [name, bytes] of [
   });
 }
 
-test("a colour spot in a JPEG is judged by its printed size, not its size in pixels", () => {
+test("a red spot that prints 5 mm wide makes a JPEG a colour page, but one of a quarter of a millimetre does not", () => {
   const spot = (side: number, across: number): Buffer =>
     jpegOf(
       picture(across, Math.round(across * 1.4), (x, y) =>

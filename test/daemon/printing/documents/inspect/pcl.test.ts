@@ -104,7 +104,7 @@ test("in PCL a line feed on the last line ends the page, and a form feed after i
   assert.equal(summarize(`\x1bE${lines(3 * 64)}\f\x1bE`), "aaaa x1");
 });
 
-test("PCL page counting honours the line termination mode and cursor moves", () => {
+test("PCL text pushed past the last line by a cursor move, or by CR in line-feed mode, is counted as a second page", () => {
   assert.equal(summarize(`\x1bE\x1b&k1G${"line\r".repeat(65)}\x1bE`), "aa x1");
   assert.equal(summarize(`\x1bE${"line\r".repeat(65)}\x1bE`), "a x1");
   assert.equal(summarize(`\x1bE\x1b&a60Rlow${lines(5)}\x1bE`), "aa x1");
@@ -120,7 +120,7 @@ test("in PCL a change of side, paper, tray or orientation ends the page unless i
   assert.equal(summarize("\x1bEone\x1b&l0Otwo\x1bE"), "a x1", "it is upright already");
 });
 
-test("PCL macros count where they are called, and graphics or displayed control codes end no page", () => {
+test("a form feed in a PCL macro adds a page at each call, and one in graphics or display mode adds none", () => {
   const macro = "\x1b&f7Y\x1b&f0Xhead\fbody\x1b&f1X";
   assert.equal(summarize(`\x1bE${macro}\x1bE`), "document-empty");
   assert.equal(summarize(`\x1bE${macro}\x1b&f7y2X\x1b&f2X\x1bE`), "aaa x1");
@@ -183,7 +183,7 @@ test("form feed bytes inside fonts and images are not counted as pages", () => {
   assert.equal(summarize("\x1bE\x1b(s4W\f\f\f\f\x1b)s2W\f\f\x1b&p3X\f\f\fa\x1b*b5W\f\f\f\f\f\f"), "a x1");
 });
 
-test("page counting honours PJL headers and follows a switch of printer language", () => {
+test("the PCL page counter reads copies and duplex from the PJL header, with or without ENTER LANGUAGE", () => {
   const pjl =
     "\x1b%-12345X@PJL JOB\r\n@PJL SET DUPLEX=ON\r\n@PJL SET BINDING=SHORTEDGE\r\n@PJL SET QTY=4\r\n";
   assert.equal(

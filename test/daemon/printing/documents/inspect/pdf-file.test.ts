@@ -114,7 +114,7 @@ test("after a PDF's wrong page counts are repaired, poppler counts the same numb
   }
 });
 
-test("a PDF page tree leaf that any viewer prints counts as a page, and an ambiguous one is refused", () => {
+test("a PDF page with a wrong or missing /Type is still counted, but a page that has child pages gets the PDF refused", () => {
   const counted = (more: string): number | string => {
     const bytes = hiddenPages(more);
     const tree = walkPages(new PdfFile(sourceOf(bytes)), 100);

@@ -44,7 +44,7 @@ test("raster inspection gives the same result however the data is chunked", asyn
   }
 });
 
-test("raster inspection works when fed one byte at a time", async () => {
+test("a raster's pages and their colour are detected when it arrives one byte at a time", async () => {
   const page: RasterPageToWrite = {
     width: 100,
     height: 40,
@@ -89,7 +89,7 @@ function colouredCells({ width, height, dpi, pixel }: RasterPageToWrite): number
   ).length;
 }
 
-test("the fast raster colour check agrees with averaging all pixels", () => {
+test("a raster page is a colour page only if, averaged into small cells, it has more coloured cells than the threshold", () => {
   const spot = fc.record({
     x: fc.integer({ min: 0, max: 119 }),
     y: fc.integer({ min: 0, max: 79 }),
@@ -145,7 +145,7 @@ test("paper size, duplex and copies are read from the raster header", async () =
   });
 });
 
-test("copies that a client repeated inside a raster are counted, collated or not", () => {
+test("the number of copies is detected in a raster whose pages the client repeated, collated or not", () => {
   const repeats = (pages: string, duplex?: "long"): number | undefined => {
     const page = (letter: string): RasterPageToWrite => ({
       width: 8,

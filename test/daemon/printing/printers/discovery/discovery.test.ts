@@ -82,7 +82,7 @@ test("probing distinguishes a device that is not a printer from one that does no
   t.diagnostic(`${probed.length} paths were tried`);
 });
 
-test("probing finds a printer without IPP on its print port, but accepts a port that stays silent only if it was specified", async (t) => {
+test("probing a host finds a PJL printer on port 9100, but a silent one only if its socket:// address was given", async (t) => {
   const talking = await startPjlPrinter({ host: "127.0.91.7", port: 9100 });
   t.after(() => talking.close());
   const [found, ...others] = ((await discovery.at("127.0.91.7")) ?? []).filter(

@@ -64,7 +64,7 @@ test("the final page count never exceeds the highest that the printer reported",
   );
 });
 
-test("a printer's job attributes are parsed safely despite unexpected values", () => {
+test("negative counts, unknown states and malformed reasons in a printer's job attributes are dropped", () => {
   assert.deepEqual(readJob(undefined), { reasons: [] });
   assert.deepEqual(
     readJob(
@@ -91,7 +91,7 @@ test("a printer's job attributes are parsed safely despite unexpected values", (
   );
 });
 
-test("stopped and incomplete jobs are recognised from their IPP state", () => {
+test("a job's IPP state and reasons tell the box whether it is stopped at the printer or still awaits its document", () => {
   assert.ok(isStopped({ state: "processing-stopped", reasons: [] }));
   assert.ok(isStopped({ state: "processing", reasons: ["printer-stopped"] }));
   assert.ok(!isStopped({ state: "processing", reasons: ["job-printing"] }));

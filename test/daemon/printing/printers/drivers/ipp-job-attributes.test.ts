@@ -28,7 +28,7 @@ const old: Capabilities = {
   askedAt: 0,
 };
 
-test("a printer gets its own finishing codes for stapling, and an explicit none otherwise", () => {
+test("stapling is requested with the finishings code that the printer advertises, and an unstapled job requests none explicitly", () => {
   const numbers = (finishing: Ticket["finishing"], finishings: NonNullable<Capabilities["finishings"]>) =>
     ticketAttributes({ ...plainTicket, ...(finishing ? { finishing } : {}) }, { ...everything, finishings })
       .filter(({ name }) => name === "finishings")

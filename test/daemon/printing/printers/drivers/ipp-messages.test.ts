@@ -60,7 +60,7 @@ const answer: Message = {
 };
 const good = encode(answer);
 
-test("a valid printer response is parsed correctly", () => {
+test("capabilities, state, toner level and job id are read from a valid IPP response of a printer", () => {
   assert.deepEqual(readAnnouncedCapabilities(answer, 9), {
     makeModel: "Make Model",
     formats: ["application/pdf", "image/urf"],

@@ -35,7 +35,7 @@ async function sendAndDie(
 const countSends = (printer: FakePrinter): number =>
   printer.asked.filter((each) => each === operations.sendDocument || each === operations.printJob).length;
 
-test("after a restart, a job that finished meanwhile is confirmed by its id", async (t) => {
+test("a job that finished while the box was down is reported as completed with its page count, and is not sent again", async (t) => {
   const printer = await start(t, { pages: 4 });
   const order = buildPrintOrder(4);
   const handle = await sendAndDie(printer, order, () => printer.paper.length === 4);

@@ -105,7 +105,7 @@ test("stapling and punching are requested only from printers that advertise them
   assert.deepEqual(without.printer.jobs, []);
 });
 
-test("a capability that the printer lost since pricing is reported before a job is created", async (t) => {
+test("a job that needs an option its IPP printer lacks fails with the option's name, before anything is sent", async (t) => {
   const { printer, device } = await start(t, { pages: 2, maxCopies: 1 });
   const order = buildPrintOrder(4, { ticket: { copies: 2, numberUp: 16 } });
   const following = createRecordingWatcher();
@@ -121,7 +121,7 @@ test("the job name sent to a printer is a tracking token plus the sanitised, tru
   assert.ok(Buffer.byteLength(name) <= 255 && Buffer.byteLength(name) > 250);
 });
 
-test("a printer with only Print-Job gets the document once, under a traceable name", async (t) => {
+test("a printer without Create-Job gets the document once by Print-Job, and the job completes with its page count", async (t) => {
   const { printer, device } = await start(t, { pages: 2, createsJobs: false });
   const order = buildPrintOrder(2);
   const following = createRecordingWatcher();
@@ -231,7 +231,7 @@ test("an unreachable IPP printer causes an error before any data is sent", async
   assert.deepEqual([order.pulled, following.handles], [0, []]);
 });
 
-test("a connection lost mid-document gives a print result, not an error, and is not retried", async (t) => {
+test("if the connection to an IPP printer breaks mid-document, the job's outcome is unknown and it is not sent again", async (t) => {
   const { printer, device } = await start(t, { pages: 3 }, 50);
   printer.vanish({ bytes: 300_000 });
   const evidence = await device.print(buildPrintOrder(3, { chunks: 500 }), createRecordingWatcher());
@@ -252,7 +252,7 @@ test("polling resumes when a printer disappears mid-job and comes back", async (
   assert.deepEqual([evidence.final, evidence.impressions, printer.paper.length], ["completed", 6, 6]);
 });
 
-test("if a printer disappears for good, its last count stands and the rest is unknown", async (t) => {
+test("if a printer stays unreachable mid-job, the job ends with an unknown outcome and the last page count reported", async (t) => {
   const { printer, device } = await start(t, { pages: 60, pageMs: 50 }, 50);
   const following = createRecordingWatcher();
   const printing = device.print(buildPrintOrder(60), following);
@@ -268,7 +268,7 @@ test("if a printer disappears for good, its last count stands and the rest is un
   );
 });
 
-test("if a printer forgets the job, its last reported count stands", async (t) => {
+test("if a job vanishes from the printer's job list, it ends with an unknown outcome and the last page count reported", async (t) => {
   const { printer, device } = await start(t, { pages: 60, pageMs: 50 }, 20);
   const following = createRecordingWatcher();
   const printing = device.print(buildPrintOrder(60), following);

@@ -56,7 +56,7 @@ test("paper types are read from names and vendor keywords, and duplicate tray en
   });
 });
 
-test("a printer that lists only staple and punch positions gets the usual position by default", () => {
+test("a job without a staple or punch position gets a top-left staple and two left holes if the printer lists only positions", () => {
   const printer = {
     ...defaultCapabilities,
     copies: 1,

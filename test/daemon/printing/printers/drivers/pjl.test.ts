@@ -71,13 +71,13 @@ test("PJL capability lists are parsed with and without indentation", () => {
   );
 });
 
-test("a host-based printer supports no format, and one that lists no language is assumed to take PDF", () => {
+test("a PJL printer that lists only proprietary languages supports no format, and one that lists none is assumed to take PDF", () => {
   const hostBased = entriesIn("@PJL INFO CONFIG\r\nLANGUAGES [2 ENUMERATED]\r\n\tZJS\r\n\tPJL\r\n\f");
   assert.deepEqual(readPjlAbilities({ config: hostBased }, 1).capabilities.formats, []);
   assert.deepEqual(readPjlAbilities({ model: "x" }, 1).capabilities.formats, ["application/pdf"]);
 });
 
-test("a PCL 5-only printer is asked for copies only if it can repeat whole jobs", () => {
+test("a PCL 5-only printer is considered able to make copies if it has the PJL variable QTY, but not with COPIES alone", () => {
   const old = entriesIn("@PJL INFO CONFIG\r\nLANGUAGES [1 ENUMERATED]\r\n\tPCL\r\n\f");
   const copies = (name: string): number => {
     const parsed = entriesIn(`@PJL INFO VARIABLES\r\n${name}=1 [2 RANGE]\r\n\t1\r\n\t99\r\n\f`);

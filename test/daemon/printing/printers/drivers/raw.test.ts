@@ -91,7 +91,7 @@ const counting: readonly [name: string, options: PjlPrinterOptions, impressions:
   ["only when polled", { omittedStatus: ["JOB", "PAGE", "DEVICE"] }, 6],
 ];
 for (const [name, options, impressions] of counting) {
-  test(`a printer that reports pages ${name} still gives a usable count`, async (t) => {
+  test(`a job completes with ${impressions} sides counted on a PJL printer that reports pages ${name}`, async (t) => {
     const { device } = await start(t, { pages: 3, pageMs: 5, ...options });
     const evidence = await device.print(
       buildPrintOrder(6, { ticket: { copies: 2 } }),
@@ -188,7 +188,7 @@ test("canceling mid-transfer stops sending and reports the pages printed", async
   assert.ok(order.pulled < order.bytes && printer.paper.length < 500);
 });
 
-test("an uncleared jam ends the job with its page count and a warning that more may print", async (t) => {
+test("a job canceled during a jam on a raw TCP printer reports the pages printed, and warns that more may come out", async (t) => {
   const { printer, device } = await start(t, { pages: 5 }, 50);
   printer.jam(2);
   const following = createRecordingWatcher();
@@ -276,7 +276,7 @@ test("a PJL printer that is busy with another client is waited for", async (t) =
   assert.deepEqual(await waiting, { source: "pjl", final: "completed", sent: true, impressions: 1 });
 });
 
-test("after a restart the printer's counter gives the pages printed, but never proves completion", async (t) => {
+test("after a restart, an interrupted raw TCP job gets its page count from the printer's counter and is marked unconfirmed", async (t) => {
   const { printer } = await start(t, { pages: 8, pageMs: 30, omittedStatus: ["JOB"] });
   const order = buildPrintOrder(8);
   const following = createRecordingWatcher();

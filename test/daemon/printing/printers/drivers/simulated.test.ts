@@ -51,7 +51,7 @@ test("a simulated printer's URI is refused when simulation is off", async (t) =>
   assert.doesNotMatch(String(refused.with?.["known"]), /simulated/);
 });
 
-test("a simulated printer's URI sets its missing features, and unknown parameters are refused", async (t) => {
+test("color=no and a3=no in a simulated printer's URI remove those features, and an unknown parameter is refused", async (t) => {
   const { device } = await openSimulated(t, "?color=no&a3=no");
   const { color, colorModes, duplex, media } = await device.capabilities(soon);
   assert.deepEqual({ color, colorModes, duplex }, { color: false, colorModes: ["monochrome"], duplex: true });

@@ -81,7 +81,7 @@ const counters: readonly Counter[] = ([1, 2] as const).flatMap((a3): Counter[] =
   ]),
 ]);
 
-test("a complete job is charged whole, and a jammed one never more than came out", async () => {
+test("whatever unit a printer's SNMP counter uses, a complete job is charged in full and a jammed one at most what came out", async () => {
   for (const counter of counters)
     for (const job of jobs.filter(({ duplex }) => duplex || counter.adds[0] === 1)) {
       const about = JSON.stringify([counter, job]);
@@ -97,7 +97,7 @@ test("a complete job is charged whole, and a jammed one never more than came out
     }
 });
 
-test("one complete job reveals what an SNMP counter labelled as sheets really counts, so a later jam is counted correctly", async () => {
+test("after one complete duplex job, a jammed job's sides are counted exactly even if the SNMP counter misstates its unit", async () => {
   for (const counter of counters.filter(({ unit }) => unit === "sheets")) {
     const print = printerWith(counter);
     await print(twoSided);

@@ -77,7 +77,7 @@ test("SNMP supplies toner levels and stop reasons when the driver has none", {
   assert.deepEqual(await ask(idle), { state: "processing", reasons: [], supplies: [] });
 });
 
-test("the driver's toner levels take precedence over SNMP, and survive a silent agent", {
+test("toner levels reported by the printer's driver are not replaced by those from SNMP", {
   skip,
 }, async (t) => {
   const { agent, ask } = await agentOf(t, { supplies: [{ name: "Black", level: 50 }] });
@@ -111,7 +111,7 @@ test("the SNMP lifetime counter is read between jobs, with colour counts for kno
   assert.deepEqual(await askAll(fromDriver), { ...fromDriver, lifeCount });
 });
 
-test("SNMP tray levels respect their unit, and special codes are never read as levels", {
+test("SNMP paper tray levels are converted to percentages, and negative codes to states such as unknown", {
   skip,
 }, async (t) => {
   const { ask } = await agentOf(t, {

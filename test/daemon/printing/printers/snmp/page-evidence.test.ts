@@ -49,7 +49,7 @@ async function printerOf(t: TestContext, first: FakePrinterMib = {}) {
   return { agent, look, print, play: (count: number) => agent.play({ ...first, count }) };
 }
 
-test("the SNMP counter confirms the printed pages of complete and jammed jobs", {
+test("if the driver reports no page count, a complete or jammed job gets it from the rise of the printer's SNMP counter", {
   skip,
 }, async (t) => {
   const { print } = await printerOf(t);
