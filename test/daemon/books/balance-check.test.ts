@@ -31,7 +31,7 @@ const endsOf = (rows: readonly Row[]) => {
   return new Map(legs.length === 0 ? [] : [[ann, { n: legs.length, balance }]]);
 };
 
-test("ledger and account balances agree, whether rows are written or still pending", () => {
+test("comparing account balances with the ledger finds no mismatch when some rows are still queued for writing", () => {
   const { rows, accounts } = threePayments();
   for (const [kept, waiting] of [
     [3, 3],
@@ -52,7 +52,7 @@ test("ledger and account balances agree, whether rows are written or still pendi
   );
 });
 
-test("the balance check reports missing ledger rows, and a ledger ahead of the accounts", () => {
+test("comparing an account's balance with the ledger reports a mismatch if the ledger lacks rows or has extra ones", () => {
   const { rows, accounts } = threePayments();
   const sentence = (end: number, n: number): string =>
     `Account ${ann} stands at 7000 after its row 3; the books end at ${end} after its row ${n}.`;

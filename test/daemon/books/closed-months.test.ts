@@ -97,7 +97,7 @@ test("the first monthly budget statement opens with the balance of all earlier e
   ]);
 });
 
-test("a budget left out of a month's closing still gets a statement, and erasing personal data changes no total", () => {
+test("closing a month gives every budget a statement, whose amounts stay the same after users' names are erased", () => {
   const world = createBudgetSchool(50_000);
   allocate(world, theatre, 7_000);
   print(world, 4);

@@ -40,7 +40,7 @@ function booksOf(rows: readonly Row[], pieces: readonly number[] = [rows.length]
 }
 
 describe("appending to the ledger", () => {
-  test("the ledger keeps its rows, their numbers and its position after reopening", () => {
+  test("a ledger that is closed and reopened still has all its rows, and numbers new rows without a gap", () => {
     const file = newLedgerPath();
     const { rows } = new Ledger().fill(40);
     let books = openBooks(file);
@@ -100,7 +100,7 @@ describe("appending to the ledger", () => {
     assert.equal(dumps[0], dumps[2]);
   });
 
-  test("a row's canonical serialisation is deterministic and lossless", () => {
+  test("a ledger row serialises to the same JSON whatever the order of its keys, and parses back unchanged", () => {
     const dictionary = fc.dictionary(fc.string(), fc.jsonValue() as fc.Arbitrary<unknown>);
     fc.assert(
       fc.property(dictionary, (value) => {
@@ -246,7 +246,7 @@ describe("querying the ledger", () => {
     kept.close();
   });
 
-  test("the ledger reports each job's output on a printer, including uncharged pages", () => {
+  test("the ledger lists the sides and sheets that each job used on a given printer, including uncharged ones", () => {
     const some = new Ledger();
     const hall = { printer: "hall" as PrinterName, impressionsColor: 1 };
     some.addPrintedJob("ann", 500, "both sides, the last one blank", undefined, {

@@ -73,7 +73,7 @@ describe("ledger verification reports the first inconsistency", () => {
     );
   });
 
-  test("verification detects columns that differ from their row, and an incomplete index", () => {
+  test("ledger verification reports a row whose SQL columns were edited to differ from its stored text", () => {
     assert.match(
       corrupt("UPDATE row SET reservation = 'another' WHERE seq = 3"),
       /^Row 3 .*its columns say something else than its text/,
@@ -233,7 +233,7 @@ describe("a damaged ledger file", () => {
     }
   };
 
-  test("16 flipped bytes anywhere in the ledger file are detected or harmless", {
+  test("16 random bytes corrupted in the ledger file are either reported as damage or change none of its rows", {
     timeout: 60_000,
   }, () => {
     const flips = fc.array(

@@ -49,7 +49,7 @@ const changedIn = (books: Books, seq: number, change: (row: KeptRow) => object):
     .run(toCanonicalJson(change(row as KeptRow)), seq);
 };
 
-test("old unsalted ledger rows stay unchanged beside salted ones, and restore to the same hash chain", () => {
+test("a ledger whose older rows have no hash salt and whose newer rows do passes verification, also after a restore", () => {
   const { rows } = new Ledger().fill(60);
   const file = newLedgerPath();
   const before = booksOf(rows.slice(0, 30), file);
@@ -166,7 +166,7 @@ test("the same personal text hashes differently in each ledger row", () => {
   assert.equal(new Set(rows.map((row) => withoutPersonalFields(row, ["by"]).deleted?.by)).size, rows.length);
 });
 
-test("job details are stored in columns for reports, which stay empty for jobs without them", () => {
+test("the ledger's reporting table sums pages and charges by department, omitting jobs recorded without such details", () => {
   const ledger = new Ledger();
   const report = {
     department: "3eB",

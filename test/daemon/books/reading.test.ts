@@ -60,7 +60,7 @@ test("a user's timeline can be filtered by expired jobs, printer and period", as
   assert.deepEqual(await found({ from: letter.at, to: deleted.at }), [expired.id, letter.id]);
 });
 
-test("the ledger's worker thread sees new rows at once and matches each result to its query", async (t) => {
+test("concurrent queries to the ledger's worker thread each get their own answer, which includes rows just written", async (t) => {
   const { reading, keep } = openLedgerAndReader(t);
   const some = new Ledger();
   some.addPrintedJob("ann", 500, "Essay");

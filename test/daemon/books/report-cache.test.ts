@@ -171,7 +171,7 @@ test("the report cache is rebuilt when the ledger is replaced", async (t) => {
   assert.deepEqual(before, computeReport(books, year));
 });
 
-test("reports by day, by department and for department heads use cached totals", async (t) => {
+test("once usage totals are cached, reports by day, department or printer no longer read the individual jobs", async (t) => {
   const { kept, books, add } = await createLedger(t, 13);
   add(300);
   const period = { from: startTime + 10 * dayMs, to: startTime + 200 * dayMs };

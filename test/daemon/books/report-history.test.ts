@@ -32,7 +32,7 @@ function print(world: World, name: string, pages: number) {
   return reserved.id;
 }
 
-test("usage is split when a user changes department mid-month, and refunds follow the charge", () => {
+test("after a user changes department, reports show their earlier prints, and refunds of those, under the old department", () => {
   const world = createSchool();
   const join = (department: string): void =>
     void world.must({ name: "change-user", by: operator, user: amelie, change: { department } });

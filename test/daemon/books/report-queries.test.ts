@@ -145,7 +145,7 @@ test("a report filtered by people and departments includes only their prints", (
   assert.deepEqual(pagesOf({ users: [] }), []);
 });
 
-test("the department volume report has eleven exact columns and a correct total", () => {
+test("the CSV export of the department report gives each department's pages, scans and percentages, then a total line", () => {
   const lines = sampleDepartments.map(([key, mono, color, scans, twoSided, a4, copies]) => ({
     ...noSums,
     key,
@@ -178,7 +178,7 @@ test("the department volume report has eleven exact columns and a correct total"
   ]);
 });
 
-test("reports count copies as pages but not scans, and give each a column", () => {
+test("the department report includes photocopies in its page total, and shows scans separately", () => {
   const books = ledgerOf(
     { department: "Physics", mono: 6 },
     { department: "Physics", mono: 2, service: "copy" },
@@ -192,7 +192,7 @@ test("reports count copies as pages but not scans, and give each a column", () =
   );
 });
 
-test("a print is reported once, under its owner's department on that day or as unknown", () => {
+test("a print by a member of two groups is listed under both in the group report, but only once in its total", () => {
   const books = ledgerOf(
     { department: "Physics", groups: ["staff", "choir"], mono: 4, a4: 2, twoSided: 1 },
     { mono: 2 },
@@ -287,7 +287,7 @@ test("the underused printer report lists those with under 100 pages, including u
   assert.equal(table.total.values[0], 99);
 });
 
-test("a report compares two periods, even for a department that printed in only one", () => {
+test("the report comparing two periods gives each department's change in pages, with 0 for a period without prints", () => {
   const now = ledgerOf({ department: "Physics", mono: 30 }, { department: "Music", mono: 5 });
   const earlier = ledgerOf({ department: "Physics", mono: 20 }, { department: "Art", mono: 8 });
   const before = computeReport(earlier, { by: "department", from: 0, to: 100 });

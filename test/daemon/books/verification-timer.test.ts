@@ -18,7 +18,7 @@ const log: Log = { debug: () => {}, info: () => {}, warn: () => {}, error: () =>
 
 const lastOf = (verifier: Verifier): Verifier["last"] => verifier.last;
 
-test("the latest ledger verification result is kept with its time, whatever the outcome", async () => {
+test("the result and time of the latest ledger verification can be read afterwards, whether it passed or failed", async () => {
   const clock = new ManualClock();
   const { accounting, books, topUp, close } = await openBooksFixture(join(root, "place"));
   await topUp("c-1", 500);

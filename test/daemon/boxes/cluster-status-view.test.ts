@@ -138,7 +138,7 @@ test("the cluster status shows which boxes an upgrade waits for, and then that t
   assert.deepEqual(at([2, 2, 2], 2), [undefined, []]);
 });
 
-test("an outdated box that the cluster's upgrade skipped holds nothing up, and its status says to update it", () => {
+test("a box that the cluster was upgraded without is shown as needing an update, and no upgrade is shown as pending", () => {
   const drawer = box("attic", "observer", { level: 1, passedOver: { at: 5_000 } });
   const { upgrade, boxes } = buildView([box("here", "voter", { level: 2 }), drawer], {}, { level: 2 });
   assert.equal(upgrade, undefined);

@@ -132,7 +132,7 @@ test("a non-voting box copies the ledger without delaying the voting boxes, and 
   assert.ok(observer.together.isComplete());
 });
 
-test("a box whose ledger has rows that the cluster lost starts a new ledger without reporting damage", async (t) => {
+test("a box whose ledger has a row that the cluster lacks is marked as diverged when syncing, and its ledger is untouched", async (t) => {
   const site = await setUpLedger(t);
   const { place } = site;
   const voter = await startReplica(site, "voter");

@@ -276,7 +276,7 @@ test("a box interrupted while being promoted to a voting cluster member ends up 
   assert.deepEqual(ends, new Set([undefined, "vote"]));
 });
 
-test("a box that loses its vote in the cluster keeps neither etcd nor the CA, and an obsolete ledger is moved aside", async () => {
+test("a box demoted to a non-voting cluster member deletes its etcd data and certificate authority, but not its ledger", async () => {
   for (const over of [undefined, "i-1"]) {
     await interruptAtEachWrite(
       prepareAsMember(voterRole),

@@ -46,7 +46,7 @@ test("a voting box that was off for ten years rejoins as non-voting, and the clu
   );
 });
 
-test("a box that returns with a valid certificate learns the voting boxes' new certificates and changes nothing in the cluster", async (t) => {
+test("a box switched on after 250 days learns the voting boxes' current certificates without writing to the cluster", async (t) => {
   const it = await putAway(t, "observer", 250);
   const standing = it.switchOn();
   const { revision } = it.world;
@@ -161,7 +161,7 @@ test("a box whose copy of the CA certificate has expired gets the renewed one", 
   assert.equal((await readIdentity(it.data, attic)).ca, certificate);
 });
 
-test("a voting box signs its own certificate only if the cluster's other boxes have no majority without it", async (t) => {
+test("a voting box renews its expired certificate by itself only if the other boxes have no majority without it", async (t) => {
   const it = await putAway(t, "voter", 31 * 365);
   const nobody = { ...it.copy, scan: (prefix: string) => it.copy.scan(prefix).map(withoutAddresses) };
   assert.deepEqual(await it.switchOn().check(it.place, nobody), {}, "nobody answers");

@@ -60,7 +60,7 @@ test("after the cluster is restored from backup, a box keeps showing its offline
   assert.deepEqual([cluster.account.balance, place.seen.balance], [50_000, 53_000]);
 });
 
-test("a reconnected box reports itself as offline until its replica has caught up", async (t) => {
+test("a reconnected box reports itself as offline until its copy of the cluster's data is up to date", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.cut();
@@ -80,7 +80,7 @@ test("a reconnected box reports itself as offline until its replica has caught u
   assert.deepEqual([place.seen.balance, place.offline.status.cutOff], [53_500, false]);
 });
 
-test("a box can start while its replica is still behind its own earlier writes", async (t) => {
+test("a box that restarts before its copy of the cluster's data includes its offline payments ends with the right balance", async (t) => {
   const cluster = await new Cluster().found();
   for (let reads = 1; reads <= 6; reads++) {
     const place = await OfflineBox.open(t, cluster, `box-${reads}`);
@@ -105,7 +105,7 @@ test("a box can start while its replica is still behind its own earlier writes",
   }
 });
 
-test("a box's logged offline transactions that are covered by a backup are dropped, and restoring an older backup is detected", async (t) => {
+test("a box deletes its offline transactions once they are backed up, and stops syncing if an older backup is restored", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   const old = cluster.backup();
@@ -170,7 +170,7 @@ test("of two boxes cloned from one disk, the second to sync is quarantined", asy
   assert.equal(cluster.account.balance, 53_000);
 });
 
-test("an operator can release a quarantined box, which then starts afresh", async (t) => {
+test("a box blocked for running from an outdated disk image can print and sync again once an operator resets it", async (t) => {
   const { cluster, place, directory } = await setUpCopiedDisk(t);
   await place.cut();
   await place.pay("c-2", 1_000);

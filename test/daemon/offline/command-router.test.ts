@@ -133,7 +133,7 @@ test("a top-up at an offline box can be spent there immediately", async (t) => {
   assertNoBreaches(cluster);
 });
 
-test("restarting a box during a network outage loses nothing", async (t) => {
+test("a box restarted while offline still has the same user balance and running print, and charges it on reconnection", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   for (const id of ["j1", "j2"]) await place.accept(id);
@@ -282,7 +282,7 @@ test("an offline box promptly refuses commands that need the cluster, with advic
   await assert.rejects(place.offline.propose(asks[0]), (error) => isFault(error, "store-ambiguous"));
 });
 
-test("sign-ins, failed attempts and messages work offline and are recorded later", async (t) => {
+test("sessions opened and failed sign-ins at an offline box are stored in the cluster after reconnection", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.cut();

@@ -125,7 +125,7 @@ test("a request to print a job that was reported as refused never takes effect l
   assert.equal(cluster.account.balance, 48_500);
 });
 
-test("a print that costs more than a box has reserved for outages waits until its offline transactions reach the cluster", async (t) => {
+test("at a box that just reconnected, a print above its offline credit waits for syncing to finish instead of being refused", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1", 60);

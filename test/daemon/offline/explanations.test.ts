@@ -25,7 +25,7 @@ function explain(place: OfflineBox, job: string): Explanation {
 
 const codeOf = (outcome: object): string | undefined => (isRefusal(outcome) ? outcome.refused : undefined);
 
-test("the explanation of whether a job can print counts credit reserved by other boxes, but only local credit when offline", async (t) => {
+test("the check of whether a job can print uses the user's whole credit at a connected box, and only a share at an offline one", async (t) => {
   const cluster = await new Cluster().found();
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");

@@ -177,7 +177,7 @@ test("a crash while pruning the offline transaction log loses neither entries no
   assert.equal(listJournalFiles(directory).length, 1, "what was being forgotten is gone");
 });
 
-test("a box detects whether its offline transaction log matches the last entry that the cluster received from it", async (t) => {
+test("a box's offline transaction log refuses new entries if it is shorter than, or differs from, what the cluster received", async (t) => {
   const { directory } = await createTwoGroups(t);
   const marks = new Map<number, string>([[0, ""]]);
   const reader = await openNumberJournal(directory);

@@ -87,7 +87,7 @@ test("free pages that other boxes reserved for outages are taken back before a j
   assert.deepEqual(paidAndUsed(cluster), [0, 20]);
 });
 
-test("during a network split each box uses its reserved share of a user's free pages, and charges for more only with consent", async (t) => {
+test("during a network split, a job that exceeds a box's share of the user's free pages prints only once its price is accepted", async (t) => {
   const { cluster, north, south } = await setUp(t, "credit");
   await south.cut();
   for (const [place, id] of [
@@ -117,7 +117,7 @@ test("an offline box holds a direct-print job whose free pages it cannot reach, 
   assert.deepEqual(paidAndUsed(cluster), [0, 12]);
 });
 
-test("an offline box records a tracking-only queue's job without charging for free pages that it could not reach", async (t) => {
+test("on a tracking-only queue, an offline box charges nothing for pages beyond its share of the user's free pages", async (t) => {
   const { cluster, south } = await setUp(t, "credit", "tracked");
   await south.cut();
   await send(south, "s1", 12);
@@ -126,7 +126,7 @@ test("an offline box records a tracking-only queue's job without charging for fr
   assert.deepEqual(paidAndUsed(cluster), [0, 10]);
 });
 
-test("if nobody pays for extra pages, an offline box refuses those beyond its share of free pages and cites the outage", async (t) => {
+test("if a quota allows no paid pages, an offline box refuses a job beyond its share of the free ones and cites the outage", async (t) => {
   const { south } = await setUp(t, "refuse");
   await south.cut();
   await send(south, "s1", 11);

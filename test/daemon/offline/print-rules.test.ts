@@ -68,7 +68,7 @@ test("an offline box honours earlier print approvals, accepts no new ones and fo
   assert.deepEqual(cluster.breaches(), []);
 });
 
-test("at an offline box, print rules see the last known remaining quota minus local prints, not just the box's reserved part", async (t) => {
+test("at an offline box, a rule refusing jobs when under 98 quota pages remain applies after 3 of 100 are printed there", async (t) => {
   const cluster = await new Cluster().found(50_000);
   const quota = {
     owner: { kind: "user", name: amelie },

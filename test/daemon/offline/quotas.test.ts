@@ -218,7 +218,7 @@ test("an offline box applies the quota of the group that contains a pupil's clas
   assert.equal(await printAll(south, "s", 10), 3);
 });
 
-test("a box keeps a past period's quota usage until the cluster deletes the period, so a restore grants no extra pages", async (t) => {
+test("restoring a backup does not let an offline box print quota pages that it had already handed back to the cluster", async (t) => {
   const cluster = await setUpDepartment(40);
   const south = await OfflineBox.open(t, cluster, "south");
   const lendAndReturn = async (): Promise<void> => {

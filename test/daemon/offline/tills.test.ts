@@ -13,7 +13,7 @@ import { amelie, Cluster, OfflineBox, operator } from "./offline-box.ts";
 
 const { name: till } = desk;
 
-test("a till works while its box is offline, including a payment sent just before the outage", async (t) => {
+test("a till whose box goes offline still takes payments, closes and reopens, with consecutive receipt numbers", async (t) => {
   const cluster = await new Cluster().found(0);
   const place = await OfflineBox.open(t, cluster);
   await cluster.must({ name: "set-till", by: operator, till: desk }, place.box);

@@ -44,7 +44,7 @@ function createStore(activities: number) {
   return store;
 }
 
-test("a cached record list follows additions, changes and removals, even during loading", () => {
+test("records added, changed or removed while the cache is loading are listed by the cache exactly as in the database", () => {
   const store = createStore(900);
   const records = new KeptRecords(store);
   const change = (name: string, title?: string): void => {
@@ -93,7 +93,7 @@ test("cached lists need no store reads, and an index is rebuilt only when its re
   assert.equal(store.reads, 0);
 });
 
-test("a cached multi-part record is refreshed when only one part changes", () => {
+test("the cache returns the new value of a record split across several database keys when only one of those keys changes", () => {
   const store = createStore(0);
   const key = "/q/queue/all";
   const printers = Array.from({ length: 2_000 }, (_, n) => `printer-${n}`);

@@ -98,7 +98,7 @@ test("500 printers that fail at once are 500 incidents, and each is mailed once"
   assert.deepEqual([...world.scan("/q/mail-order/mail/")], []);
 });
 
-test("mails and incidents recorded before an upgrade are still handled after it", () => {
+test("an incident opened before an upgrade and resolved after it queues both its alert mail and its all-clear mail", () => {
   const world = createSchool();
   const report = { name: "report-incident", by: byBox, box, incident: "offline hall" } as const;
   const receive = { name: "claim-received-mail", by: byBox, mail: "m1" } as const;

@@ -102,7 +102,7 @@ test("no stored record grows when the site becomes four times as large", () => {
   assert.ok(repeated.length >= 25, `only ${repeated.length} kinds of records were made in every life`);
 });
 
-test("the test for database records that grow with the site does flag the large records kept for older boxes", () => {
+test("in the storage format for older boxes, the records of rights, incidents and mails are detected as growing with the site", () => {
   const { grown } = furnish(1, 4, 2);
   for (const kind of ["/q/rights", "/q/grant-plans", "/q/incidents", "/q/received-mails"])
     assert.ok(grown.includes(kind), `${kind} is not among ${grown.join(", ")}`);

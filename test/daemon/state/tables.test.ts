@@ -75,7 +75,7 @@ test("a group can have individual rights on 5,000 printers", () => {
   assert.equal(Object.keys(readAllRights(readerOf(world))["Staff"]?.printers ?? {}).length, 5_000);
 });
 
-test("rights read the same from the old storage format, the new one, and a mix after an upgrade", () => {
+test("groups have the same print permissions whether these were set before, after or on both sides of a storage upgrade", () => {
   const change = fc.record({
     group: fc.constantFrom("*", "staff", "Staff", "pupils", "constructor"),
     where: fc.constantFrom(

@@ -120,7 +120,7 @@ test("a card buyer who cancels or walks away is refunded", async () => {
   }
 });
 
-test("a card dispenser asks for a coin even if cards cost nothing, and counts money inserted before a crash", async () => {
+test("a card dispenser issues a card only once money was inserted, before a crash or after, even if cards cost nothing", async () => {
   const free = await setUpTerminal({ price: money(0) });
   await free.key("##");
   assert.match(free.text(), /Put in your coins/);

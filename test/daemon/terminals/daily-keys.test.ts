@@ -222,7 +222,7 @@ test("on a keypad, # confirms a rule's prompt, a digit picks a billing code and 
   assert.equal(request(activity).press("*").at, "result");
 });
 
-test("keys pressed while the box looks up a card are not lost, and accept no price that nobody saw", () => {
+test("keys typed while a terminal looks up a card still select a job, but printing needs another # once the price is shown", () => {
   const visitor = new Visitor(withMessages("info"));
   visitor.slow = true;
   visitor.card().press("1##");

@@ -164,7 +164,7 @@ test("a card tap never confirms a job that its owner has not seen", async () => 
   assert.deepEqual(asked(), []);
 });
 
-test("a user who confirms by card is signed out as quickly as after an automatic release", async () => {
+test("a user who confirmed a print by a second card tap is signed out within eight seconds after the print ends", async () => {
   const { service, terminal, card, settle } = await startSession({ elsewhere: 500 });
   await card();
   await card();

@@ -7,7 +7,7 @@ import { money } from "../../../daemon/domain/money/money.ts";
 import { buildScreen } from "../../../daemon/terminals/session-screen.ts";
 import { press, startSessionWithCard } from "./terminal-simulation.ts";
 
-test("a key press after a long jam does not revive the session, which ends when printing resumes", () => {
+test("after a long jam, a terminal ignores job selection keys and signs the user out as soon as printing resumes", () => {
   const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const release = life.lastId;

@@ -27,7 +27,7 @@ async function signInWithLongList() {
   return terminal;
 }
 
-test("keys pressed while a long job list is being priced are handled in order", async () => {
+test("keys pressed at a terminal while a long job list is being priced lead to the same screen as when pressed slowly", async () => {
   const patient = await signInWithLongList();
   const hurried = await signInWithLongList();
   const draw = (terminal: typeof patient): string =>

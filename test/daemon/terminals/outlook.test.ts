@@ -85,7 +85,7 @@ test("a job on an unreachable box is listed with the start of the outage and adv
   );
 });
 
-test("if a printer jams before confirmation, the terminal suggests the one beside it on key 5", async () => {
+test("if a printer jams before the user confirms a job, the terminal offers the printer next to it, which key 5 selects", async () => {
   service.job({ owner: "hugo", title: "a.pdf", pages: "Aa" });
   await terminal.card("H1");
   await press("#");

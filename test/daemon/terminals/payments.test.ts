@@ -83,7 +83,7 @@ async function setUpTerminal({ guest = false, credit = 0, cards = true } = {}) {
   return { service, payments, terminal, key, text, settle, acts: payments.acts };
 }
 
-test("coins are accepted while a user is signed in, are shown, and extend the session", async () => {
+test("each coin that a signed-in user inserts raises the total on the terminal's screen and delays the automatic sign-out", async () => {
   const { payments, key, text, settle, acts, terminal } = await setUpTerminal();
   assert.deepEqual(acts, ["open u-hugo"]);
   await settle(25_000);
@@ -99,7 +99,7 @@ test("coins are accepted while a user is signed in, are shown, and extend the se
   assert.deepEqual(acts, ["open u-hugo", "give 25000", "close"]);
 });
 
-test("a bank card pays the missing credit, and its transaction ends when the print does", async () => {
+test("a user short of credit is asked for a bank card at the terminal, and the job prints once the payment is approved", async () => {
   const { service, payments, key, text, settle, acts } = await setUpTerminal({ credit: 300 });
   await key("##");
   assert.match(text(), /Hold your card to the card terminal: €0\.05/);

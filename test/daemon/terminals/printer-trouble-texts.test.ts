@@ -71,7 +71,7 @@ for (const review of ["printer-lost", "stopped-without-count"]) {
   });
 }
 
-test("a job that is held again shows why it did not print, if that reason has a message", () => {
+test("when a printer is unreachable, the terminal says that it does not answer and that nothing was printed or charged", () => {
   const silent = resultScreen({ waits: true, reasons: ["printer-unreachable"], refunded: money(1500) });
   for (const text of [screenText(silent), twoLineText(silent)])
     assert.match(text, /hall: it does not answer\./);

@@ -10,7 +10,7 @@ import { buildScreen } from "../../../daemon/terminals/session-screen.ts";
 import { amelie, buildDocumentFacts, hall, jobOf } from "../state/school.ts";
 import { press, startSessionWithCard } from "./terminal-simulation.ts";
 
-test("finishing a jammed print elsewhere closes the job list at the first terminal and sends nothing more", () => {
+test("when a jammed print is ended to be resumed elsewhere, the terminal shows only its result and prints no further job", () => {
   const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const id = life.lastId;

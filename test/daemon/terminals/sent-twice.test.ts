@@ -79,7 +79,7 @@ test('"print all" skips a job marked as a duplicate, which can still be selected
   assert.deepEqual(asked(), [first.id, again.id]);
 });
 
-test("automatic release never prints a duplicate job, even after the first is gone", async () => {
+test("when a user sent the same document twice, automatic printing on a card tap prints only the first job", async () => {
   const { service, terminal, settle, first, asked } = await startSession("automatic");
   await settle();
   assert.deepEqual(asked(), [first.id]);

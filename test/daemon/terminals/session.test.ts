@@ -266,7 +266,7 @@ test("jobs released together print one at a time, oldest first, each with its ow
   assert.equal(life.released, 2);
 });
 
-test("prices requested in the previous terminal session do not affect the current one", () => {
+test("a terminal ignores job prices that arrive late for the previous sign-in, and waits for those of the current one", () => {
   const life = new TerminalSimulation();
   const open = (number: string): number => {
     life.now += 5_000;

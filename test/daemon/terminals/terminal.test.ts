@@ -49,7 +49,7 @@ const soon = async (): Promise<void> => {
   for (let turn = 0; turn < 5; turn++) await new Promise((resolve) => setImmediate(resolve));
 };
 
-test("a card tap is answered only when the user's job list is ready", async () => {
+test("by the time a terminal has finished processing a card tap, its screen lists the user's jobs with their prices", async () => {
   service.job({ owner: "amelie", title: "a.pdf", pages: "aaa" });
   await terminal.card("A1");
   const screen = terminal.screen();
@@ -143,7 +143,7 @@ test("a burst of changes refreshes the terminal's job list once", async () => {
   assert.equal(lists, 1);
 });
 
-test("a user who signs out of a terminal just as a print is starting is marked as having left, and the print is charged", async () => {
+test("a print is still charged, and the terminal stays idle, if the user signs out just as the print is starting", async () => {
   service.job({ owner: "amelie", title: "a.pdf", pages: "a" });
   const release = service.release.bind(service);
   const gate = Promise.withResolvers<void>();
@@ -260,7 +260,7 @@ test("an idle terminal shows that its box is offline until it reconnects", () =>
   hallway.close();
 });
 
-test("a job's PIN is valid for the session in which it was typed, and for prints started in it", async () => {
+test("a terminal asks for a job's PIN again at the next sign-in, but PIN-protected jobs already released still print", async () => {
   for (const title of ["a.pdf", "b.pdf", "c.pdf"])
     service.job({ owner: "amelie", title, pages: "a", pin: "2468" });
   await terminal.card("A1");

@@ -29,7 +29,7 @@ test("single sign-on accepts names in the provider's domain or in an added domai
   assert.ok(getsIn("leo@other.example", {}, { fence: "off" }));
 });
 
-test("single sign-on checks the domain of a login that has none by using the identity provider's other claims", () => {
+test("single sign-on refuses a login without a domain if the user's principal name, or else email, is in a foreign domain", () => {
   assert.ok(getsIn("amelie"));
   assert.ok(!getsIn("amelie", { email: "amelie@other.example" }));
   assert.ok(getsIn("amelie", { eduPersonPrincipalName: amelie, mail: "amelie@home.example" }));

@@ -53,7 +53,7 @@ test("a hardware clock that was right before is trusted unless it jumps back or 
   assert.equal(judgeClock({ ...dark, last: noon - 500 * day }).trusted, false);
 });
 
-test("an accounting period never goes back, and advances only with a trusted clock", () => {
+test("the current accounting period never moves back when the clock jumps, and advances only while the clock is trusted", () => {
   const steps = fc.array(
     fc.record({
       ms: fc.nat(3 * day),

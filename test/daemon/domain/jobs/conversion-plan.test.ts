@@ -60,7 +60,7 @@ test("a printer that supports the requested options gets the document unconverte
   assert.deepEqual(ask(ticket, all), { ticket, printerTicket: ticket, format: "application/pdf" });
 });
 
-test("a printer without PDF gets the first format that it supports, and handles paper and duplex itself", () => {
+test("a PDF for a printer that cannot read PDF is converted to a format that it can, with copies and page ranges applied", () => {
   const { making, printerTicket, ticket } = planConversion(
     { copies: 2, sides: "two-sided-long-edge", pageRanges: [[2, 3]] },
     pwgOnly,
@@ -232,7 +232,7 @@ test("copies are concatenated into one document only if each starts on a new she
   );
 });
 
-test("an option stays unsupported if there is no converter or conversion cannot emulate it", () => {
+test("a job is unprintable if it needs duplex, colour, A3 or staples that the printer lacks, or an unavailable conversion", () => {
   assert.deepEqual(ask({}, pwgOnly, undefined, []), { lacks: ["document-format"] });
   assert.deepEqual(ask({}, { ...all, formats: ["image/x-strange"] }), { lacks: ["document-format"] });
   assert.deepEqual(ask({ sides: "two-sided-long-edge" }, { ...pwgOnly, duplex: false }), {

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { type HoldPeriod, holdPeriods, isInHoldPeriod } from "../../../../daemon/domain/jobs/hold-until.ts";
 import { localHourAndWeekday } from "../../../../daemon/runtime/clock.ts";
 
-test("each job-hold-until period covers its hours, including those across midnight", () => {
+test("each IPP job-hold-until period has fixed hours, such as 18:00 to midnight for evening and 22:00 to 06:00 for night", () => {
   const of = (period: HoldPeriod, weekday = 3): string =>
     Array.from({ length: 24 }, (_, hour) => (isInHoldPeriod(period, hour, weekday) ? "x" : ".")).join("");
   assert.deepEqual(Object.fromEntries(holdPeriods.map((period) => [period, of(period)])), {

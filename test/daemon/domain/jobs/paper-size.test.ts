@@ -80,7 +80,7 @@ for (const [what, facts, has, media, expectedPaper, price] of table) {
   });
 }
 
-test("without a converter the printer is sent the paper size and scales the page itself", () => {
+test("without a converter, a Letter PDF goes unchanged to an A4-only printer, with A4 as the requested paper", () => {
   assert.deepEqual(planPrint(plainTicket, pages("l"), "application/pdf", withMedia(a4)), {
     ticket: { ...plainTicket, media: a4 },
     printerTicket: { ...plainTicket, media: a4 },

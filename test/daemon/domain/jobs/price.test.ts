@@ -122,7 +122,7 @@ test("a scheduled price fully replaces the previous one at its start time", () =
   assert.deepEqual(pricesAt(dated, 1_000), { name: now.name, version: 2, mono: 600, color: 2500, sizes: {} });
 });
 
-test("ten pages cost a student 0.50, staff 0.25 and a visitor 1.00, and each price breakdown shows why", () => {
+test("with group rates of 100 %, 50 % and 200 %, ten pages at 0.05 cost a student 0.50, staff 0.25 and a visitor 1.00", () => {
   const profiled = { ...profile("0.05", "0.20"), groups: { student: 1000, staff: 500, visitor: 2000 } };
   const ten = pages(..."kkkkkkkkkk");
   const paidBy = (...groups: string[]) => quoteDocument(ten, plainTicket, pricesFor(profiled, 0, groups));

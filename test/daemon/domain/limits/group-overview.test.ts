@@ -82,7 +82,7 @@ test("a group's ban overrides another group's permission, and the overview count
   assert.deepEqual(disagreementsOf({ rights }), [{ ...clubLoses, freesOnlyThem: true }]);
 });
 
-test("the group overview suggests lifting a colour ban only if that affects just the people whom another group allows colour", () => {
+test("the group overview does not suggest lifting a group's colour ban if that would affect other people or change nothing", () => {
   const rights = { "6e": color("never"), Club: color(true) };
   assert.deepEqual(disagreementsOf({ rights: { ...rights, Élèves: color(true) } }), [clubLoses]);
   assert.deepEqual(disagreementsOf({ rights: { ...rights, "*": { all: { fax: false } } } }), [clubLoses]);
@@ -93,7 +93,7 @@ test("the group overview suggests lifting a colour ban only if that affects just
   );
 });
 
-test("the group overview reports no conflict for a subgroup's ban, but does for a denial that the parent group overrules", () => {
+test("the group overview reports a conflict if a group allows colour and its subgroup says `no`, but not if it says `never`", () => {
   assert.deepEqual(disagreementsOf({ rights: { Élèves: color(true), "6e": color("never") } }), []);
   assert.deepEqual(disagreementsOf({ rights: { Élèves: color(false), Club: color(true) } }), []);
   assert.deepEqual(disagreementsOf({ rights: { Élèves: color(true), "6e": color(false) } }), [
@@ -108,7 +108,7 @@ test("two groups' printer-specific permissions conflict only if they concern the
   assert.deepEqual(disagreementsOf({ rights: { "6e": never, Club: yesAt("cdi") } }), [clubLoses]);
 });
 
-test("when several quotas compete, the group overview shows the one that is enforced at printing", () => {
+test("when two groups give the same people different quotas, the group overview names the group whose quota is enforced", () => {
   const offered = { offered: { beyond: "refuse" } } as const;
   for (const quotas of [
     [quota("6e", 100), quota("Club", 200)],
@@ -177,7 +177,7 @@ test("with 100,000 people in 1,000 groups, the overview stops checking a group a
   assert.deepEqual([cards.length, cards[0]?.people, checks], [1001, 200, 999]);
 });
 
-test("a group's allowed printers depend on its own, its parents' and the default rights", () => {
+test("the group overview shows how many printers each group may use, given its own, inherited and default permissions", () => {
   const printers = [...school.printers, { name: "lab" as PrinterName, groups: ["Library"] }];
   const countsOf = (rights: GroupFacts["rights"]) =>
     Object.fromEntries(cardsOf({ rights, printers }).map(({ name, openPrinters }) => [name, openPrinters]));

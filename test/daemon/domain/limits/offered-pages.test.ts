@@ -40,7 +40,7 @@ function walk(colors: readonly boolean[], isDuplex: boolean, count: number, room
   return use;
 }
 
-test("the sides of a job that a free-page quota covers match a simple reference calculation, also for partial prints", () => {
+test("a free-page quota makes a job's sides free in printing order, until its page, sheet, colour or money limit is reached", () => {
   const rooms = fc.record(
     { pages: fc.nat(20), sheets: fc.nat(12), color: fc.nat(8), amount: fc.nat(20_000) },
     { requiredKeys: [] },

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { immediateTerms, type Quota } from "../../../../daemon/domain/limits/quota.ts";
 
-test("a quota changed from sheets to unlimited and then to sides no longer counts sheets", () => {
+test("a limit on printed sides takes effect at once if the quota's earlier limit on sheets had already been removed", () => {
   const monthly = { owner: { kind: "group", name: "pupils" }, span: "month", zone: "UTC" } as const;
   const change = (before: Quota | undefined, after: Quota): Quota => ({
     ...after,

@@ -11,7 +11,7 @@ import {
 } from "../../../../daemon/words/format.ts";
 import { fc } from "../../../runner/properties.ts";
 
-test("an amount is parsed in all the ways that people write it", () => {
+test("a typed amount is accepted with a decimal point or comma, thousands separators and a currency sign on either side", () => {
   const ways: readonly (readonly [number, readonly string[]])[] = [
     [
       50_000,

@@ -16,7 +16,7 @@ const resolveLogin = (typed: string, domains: Domains = "any"): string | undefin
     byEmail: (address) => emails.get(address),
   });
 
-test("a login is found in every spelling that systems give it", () => {
+test("a user is found by their login in any letter case, with a Windows domain prefix or with an @domain suffix", () => {
   for (const typed of [
     "amelie",
     "AMELIE",

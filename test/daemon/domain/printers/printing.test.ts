@@ -139,7 +139,7 @@ test("a printer without A3 prints and charges A3 pages on its own paper, unless 
   assert.deepEqual(adaptTicketToPrinter(a3, factsOfPages("bb"), old), plainTicket);
 });
 
-test("A4 and Letter are swapped for whichever is loaded, and other sizes are sent as requested", () => {
+test("a Letter job goes on A4 if only A4 is loaded, and the reverse, but an A3 job stays on A3", () => {
   const letter = "na_letter_8.5x11in";
   const a3 = "iso_a3_297x420mm";
   const stocked = { ...everything, media: [a4.media ?? "", letter, a3], mediaReady: [a4.media ?? ""] };

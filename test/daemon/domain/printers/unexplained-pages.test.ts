@@ -66,7 +66,7 @@ for (const [name, counts] of Object.entries(counters))
     );
   });
 
-test("if a printer may count sheets or sides, the unit leaving fewer pages unaccounted for is assumed until history tells", () => {
+test("a printer's counter is read as sides when estimating untracked pages, until an earlier day shows that it counts sheets", () => {
   const rows = [row(day + 10, 10, { sheets: 5 }), row(2 * day + 10, 10, { sheets: 5 })];
   assert.deepEqual(pagesOf({ stretches: [move(2 * day, 25)] }, rows), [0, 15]);
   assert.deepEqual(pagesOf({ stretches: [move(day, 5), move(2 * day, 25)] }, rows), [0, 20]);
@@ -111,7 +111,7 @@ test("another box's cover sheets and a stopped job's pages are not reported as p
   assert.deepEqual(pagesOf({ stretches: [move(day, 3 + 2 + 6 + 1 + 20)] }, rows), [20, 0]);
 });
 
-test("blank backs added by a driver and jobs of unknown length count as explaining a rise in the printer's page counter", () => {
+test("a driver's blank back pages and jobs of unknown length are not reported as printing that bypassed the box", () => {
   const rows = [
     row(day + 10, 3, { sheets: 2 }),
     row(day + minute + 10, 3, { sheets: 2 }),
@@ -126,7 +126,7 @@ test("blank backs added by a driver and jobs of unknown length count as explaini
   );
 });
 
-test("a PIN-locked print is matched to the printer's counter once, on the day it is collected", () => {
+test("a PIN-locked job collected at the printer a day later is not reported as printing that bypassed the box", () => {
   const rows = [
     row(day - 60 * minute, 4, { lockedPrint: true }),
     row(day + 60 * minute, 6, { lockedPrint: true }),

@@ -186,7 +186,7 @@ test("each non-voting box has its own daily limit on payments", () => {
   assert.deepEqual(world.breaches(), []);
 });
 
-test("offline payments beyond a week's limit go to the suspense account and raise a warning", () => {
+test("a box's offline top-ups beyond seven times its daily limit go to the suspense account instead of the user", () => {
   const world = createCluster();
   const chain = new JournalBuilder(world, otherBox);
   const balance = (): number => (world.get(`/q/account/user.${amelie}`) as { balance: number }).balance;

@@ -38,7 +38,7 @@ const tooShort = (world: World): string[] =>
     },
   ).map((user) => user.login);
 
-test("a new sign-in code needs one spare digit, so that it stays valid with ten times as many users", () => {
+test("a new sign-in code is refused unless it is one digit longer than the current number of users requires", () => {
   const world = createSchool();
   grow(world, 10);
   assert.deepEqual(

@@ -109,7 +109,7 @@ test("an imported list cannot take an administrator's login or change a director
   assert.equal(resultOf(world, { name: "set-source", by, source: { name, kind: "list" } }), "no right");
 });
 
-test("nobody shuts an administrator out by giving their sign-in address to a second person", () => {
+test("an API key for managing users cannot give another user the email address with which an administrator signs in", () => {
   const world = createSchool();
   const by = addKey(world, "people");
   const holders: Record<string, UserId> = {

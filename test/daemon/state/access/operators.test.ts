@@ -51,7 +51,7 @@ const topUp = (login: string, user: UserId = amelie): Command => ({
   reason: "cash",
 });
 
-test("each role can change only what it is responsible for", () => {
+test("each staff role is refused commands outside its job: a cashier may top up but not edit printers, an auditor neither", () => {
   const price: Omit<Command<"set-price">, "by"> = {
     name: "set-price",
     profile: { name: "special" as PriceName, mono: money(1), color: money(1), sizes: {} },

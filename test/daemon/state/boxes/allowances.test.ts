@@ -144,7 +144,7 @@ test("a box asked to return the credit that it reserved for outages gets no more
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a box asked mid-print to return its reserved credit returns what is unspent, and even zero satisfies the request", () => {
+test("a request that a box return its offline credit is cleared when a running print spends all of that credit", () => {
   const world = createCluster(10_000);
   grant(world);
   const chain = new JournalBuilder(world, otherBox);
@@ -165,7 +165,7 @@ test("a box asked mid-print to return its reserved credit returns what is unspen
   assert.deepEqual(world.breaches(), []);
 });
 
-test("declaring a box dead frees its reserved credit, puts its job back on hold and charges its prints to the suspense account", () => {
+test("declaring a box dead frees the credit that it reserved, and prints that it reports later are not charged to the user", () => {
   const world = createCluster(20_000);
   grant(world);
   const chain = new JournalBuilder(world, otherBox);
@@ -232,7 +232,7 @@ test("a box that returns after being declared dead starts with no credit reserve
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a cluster restored from backup adopts a box's newer generation number from that box's offline transaction log", () => {
+test("the cluster accepts a box's offline payment with a higher generation number than it knew, and adopts that number", () => {
   const world = createCluster(20_000);
   const chain = new JournalBuilder(world, otherBox);
   chain.epoch = 3;

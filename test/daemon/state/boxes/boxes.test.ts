@@ -153,7 +153,7 @@ test("a box that loses its vote in the cluster can no longer access etcd with it
   assert.deepEqual(revoked(), ["0v", "02"], "its new one is good");
 });
 
-test("forcing one box to run the cluster alone starts a new generation of its data, and the other boxes lose their votes", () => {
+test("when one box is forced to run the cluster alone, the other boxes lose their votes and their certificates are revoked", () => {
   const world = createCluster();
   world.must(joinCommand());
   world.must({ name: "promote-box", by, box: second });

@@ -79,7 +79,7 @@ const assertNoBreaches = (world: World): void => assert.deepEqual(world.breaches
 const moneyRows = (world: World): MoneyRow[] => world.rows.filter(isMoneyRow).slice(1);
 const jobRows = (world: World): JobRow[] => world.rows.filter((row) => row.kind === "job");
 
-test("an offline print is charged as the box decided, from the credit set aside for it", () => {
+test("an offline print is charged the price agreed at the time, even if prices rise before the box reconnects", () => {
   const { world, chain } = setUpCutOffBox();
   const reservation = chain.reserve("j1");
   chain.settle(reservation);
@@ -116,7 +116,7 @@ test("an offline print by a user who was removed meanwhile goes to the suspense 
   assert.deepEqual([...world.scan("/q/reservation/")], []);
 });
 
-test("an offline print uses the group, VAT rate and month of the time when it was printed", () => {
+test("an offline print synced 40 days later is recorded with the discount, VAT rate and date of when it was printed", () => {
   const { world, chain } = setUpCutOffBox();
   const price = (permille: number, vat: number) =>
     world.must({
@@ -227,7 +227,7 @@ test("a payment in a box's offline transaction log is not credited again if the 
   assertNoBreaches(world);
 });
 
-test("a print's credit reservation whose response was lost is voided, whether or not it was committed", () => {
+test("if a box prints offline after its request to reserve credit went unanswered, syncing cancels that reservation", () => {
   for (const wasCommitted of [true, false]) {
     const { world, chain } = setUpCutOffBox();
     const command = {
@@ -257,7 +257,7 @@ test("a print's credit reservation whose response was lost is voided, whether or
   }
 });
 
-test("a job printed offline is charged once, and a competing reservation elsewhere is voided", () => {
+test("syncing a job printed offline charges it once, and frees credit that the cluster had also reserved for that job", () => {
   const { world, chain } = setUpCutOffBox();
   chain.settle(chain.reserve("j1"));
   const elsewhere = world.from;
@@ -391,7 +391,7 @@ test("if a restore loses the credit reserved for an offline box, its prints are 
   assertNoBreaches(world);
 });
 
-test("offline actions that involve no money are replayed as far as still possible", () => {
+test("syncing applies a box's offline job changes and failed sign-ins, skipping changes to jobs that no longer exist", () => {
   const { world, chain } = setUpCutOffBox();
   const act = (command: unknown): void =>
     void chain.write({ kind: "act", command: command as JournaledCommand<PlainAct> });

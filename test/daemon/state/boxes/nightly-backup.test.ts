@@ -74,7 +74,7 @@ test("a failed backup is retried after an hour, but a rejected password only nex
   );
 });
 
-test("two nights without a backup count as overdue, and pruning never deletes the newest", () => {
+test("backups are reported overdue after two missed nights, and the newest backup never expires however old it is", () => {
   const { world, backup, made } = setUpPlan();
   for (const name of ["a", "b", "c", "d"]) made(north, name);
   assert.deepEqual(

@@ -83,7 +83,7 @@ test("a box whose software is too old for the features enabled in its cluster ex
   assert.equal(world.revision, before);
 });
 
-test("commands that are unknown, or not yet supported by every box, are refused safely", () => {
+test("a command that is unknown, or not yet supported by every box, is refused as `upgrade-under-way` and writes nothing", () => {
   const world = createThreeBoxes();
   const before = world.revision;
   for (const name of ["print-on-the-moon", "toString", "__proto__"])

@@ -127,7 +127,7 @@ function takeWay(world: World, id: JobId, way: WayOut): number | string {
   return isRefusal(outcome) ? outcome.refused : outcome.quote.total;
 }
 
-test("the explanation of whether a job can print agrees with really releasing it, and its suggested alternatives work", () => {
+test("the check of whether a job can print predicts the same price or refusal as really releasing the job", () => {
   const seen = new Set<string>();
   for (let seed = 1; seed <= (isSweep ? 5_000 : 250); seed++) {
     const pick = createPicker(seed);

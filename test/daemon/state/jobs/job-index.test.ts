@@ -5,7 +5,7 @@ import type { JobRow } from "../../../../daemon/domain/money/ledger.ts";
 import { JobIndex } from "../../../../daemon/state/job-index.ts";
 import { buildSpoolJob } from "../../printing/spool-fixture.ts";
 
-test("a job number used twice finds the newer job, even after the older one ends", () => {
+test("when two jobs have the same number, looking it up returns the newer job, even after the older one ends", () => {
   const index = new JobIndex();
   const first = buildSpoolJob({ number: 7 });
   const second = buildSpoolJob({ number: 7 });

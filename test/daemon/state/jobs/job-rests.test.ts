@@ -108,7 +108,7 @@ test("the unprinted part of a stopped job keeps its PIN and confidentiality, and
   assert.deepEqual([...world.scan("/q/resolve/")], []);
 });
 
-test("a stopped job's unprinted pages are not kept if the printer was working or vanished, or the cluster has an older box", () => {
+test("a job is not offered for resuming if it was canceled at a working printer, its outcome is unknown, or a box is outdated", () => {
   const stopped = { ...printedEvidence(2, "canceled"), stoppedBy: asAmelie };
   const old = createHall();
   old.apply(new Map([[keys.meta, { ...(old.get(keys.meta) as object), level: 2 }]]));
@@ -216,7 +216,7 @@ test("the unprinted part of a jammed job on a one-printer direct queue is held i
 const lateReport = (reservation: Reservation | undefined, evidence: Evidence) =>
   ({ name: "settle-late-pages", by: byBox, reservation: reservation as Reservation, evidence }) as const;
 
-test("pages that print after a cancel are charged once and removed from the part of the job kept for resuming", () => {
+test("a page that a jammed printer still prints after a cancel is charged once, and not again when the job is resumed", () => {
   const world = createHall();
   const report = lateReport(settleUnconfirmed(world, j1), jamAfter(2));
   world.from = "box-2" as BoxId;
@@ -232,7 +232,7 @@ test("pages that print after a cancel are charged once and removed from the part
   ]);
 });
 
-test("the part of a jammed job kept for resuming is dropped if its pages print after all, and only counted pages are charged", () => {
+test("if a jammed printer later reports that it printed every page, the job is no longer offered for resuming", () => {
   const world = createHall();
   const reservation = settleUnconfirmed(world, j1);
   assert.deepEqual(world.must(lateReport(reservation, printedEvidence(undefined))), { impressions: 0 });
@@ -253,7 +253,7 @@ test("pages that a jammed printer prints late never overdraw credit already spen
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a budget pays for all parts of a resumed job, including pages that print late", () => {
+test("when a job paid by a budget jams and is resumed, all its pages are charged to that budget", () => {
   const world = createHall();
   world.must({ name: "change-user", by: operator, user: amelie, change: { department: owner.name } });
   world.must({ name: "set-budget", by: operator, owner, change: { pays: true } });
@@ -274,7 +274,7 @@ test("a budget pays for all parts of a resumed job, including pages that print l
   );
 });
 
-test("free pages carry over between the parts of a resumed job, and none is used twice", () => {
+test("with two free pages left, a three-page job that jams and is resumed is charged for exactly one page", () => {
   const world = createHall();
   const quota = {
     owner: { kind: "user", name: amelie },
@@ -425,7 +425,7 @@ test("the print room's estimate for a jammed job's unprinted part charges bindin
   assert.equal(buildOrderView(core, order)?.estimate, 24_000);
 });
 
-test("a jammed job's unprinted part that was extended or reassigned is kept even if the first printer finishes after all", () => {
+test("a jammed job's remainder stays held when the printer finishes after all, if it was given more pages or a new owner", () => {
   const user = "u-ann" as UserId;
   for (const change of [{ copies: 2 }, { resumeAt: { page: 1, copy: 1 } }, undefined]) {
     const world = createHall();

@@ -198,7 +198,7 @@ test("a job moved to another queue uses its printers and prices, and cannot move
   assert.ok(isRefusal(nobodys), "nobody's job is assigned first");
 });
 
-test("a price profile can be deleted once unused, and deleting a terminal unpairs its touch screens", () => {
+test("deleting a price profile is refused while a printer uses it, and deleting a terminal unpairs its touch screens", () => {
   const world = createSchool();
   const remove = {
     name: "remove-price",
@@ -232,7 +232,7 @@ test("a price profile can be deleted once unused, and deleting a terminal unpair
   );
 });
 
-test("a conflicting concurrent edit is refused instead of overwriting", () => {
+test("saving a printer, price, user or queue is refused if somebody else changed it since it was read", () => {
   const world = createSchool();
   const uri = "folder:/paper/hall";
   const set = (comment: string, version: number) =>

@@ -192,7 +192,7 @@ test("blank backs between copies are free, whether the printer counts them or no
   assert.deepEqual(wayOf(world, send(world, copies), { change: { sides: "one-sided" } }), [undefined, 4_000]);
 });
 
-test("if unconverted driver output prints more pages than were priced, its user's jobs are converted until that is cleared", () => {
+test("after a vendor driver's job prints more pages than priced, that user's jobs are converted until an operator lifts this", () => {
   const world = createWithQueue({ driver });
   const job = send(world, copierJob);
   assert.equal(print(world, job, { impressions: 500 }).charged, 4_500);
@@ -235,7 +235,7 @@ const inBlack = (world: World) =>
     rules: [{ id: "black", when: {}, action: { do: "black" } }],
   });
 
-test("a job PIN-locked by its driver is charged without a confirmed page count, and no rule auto-prints it without the lock", () => {
+test("a job that its driver PIN-locks in the printer is charged in full, although the printer reports no pages printed", () => {
   const world = createWithQueue({ driver, mode: "direct" });
   const { charged, verified, review } = print(
     world,
@@ -249,7 +249,7 @@ test("a job PIN-locked by its driver is charged without a confirmed page count, 
   assert.deepEqual(wayOf(world, send(world, lockedJob)), [["locked-print"], 1_500]);
 });
 
-test("a print rule forces conversion of driver output and lists lost options, or refuses PCL that cannot be made monochrome", () => {
+test("when a black-only rule converts a vendor driver's job, the user is told which of the driver's options were lost", () => {
   const world = createWithQueue({ driver, mode: "direct" });
   inBlack(world);
   print(world, send(world, copierJob), { impressions: 3 }, { by: byBox });

@@ -318,7 +318,7 @@ const acts: fc.Arbitrary<Act> = fc.oneof(
   ),
 );
 
-test("three duplex pages at 0.05 with factor 0.9 cost 0.135 in both the reference model and the box", () => {
+test("three pages at 0.05 printed duplex with a 10 % duplex discount cost 0.135", () => {
   const list: Tariff = {
     mono: 500,
     color: 2000,
@@ -348,7 +348,7 @@ test("three duplex pages at 0.05 with factor 0.9 cost 0.135 in both the referenc
   assert.equal(office.notebook.own, 0);
 });
 
-test("random prints, gifts of credit and refunds match a reference model written from the manual", () => {
+test("after any mix of prints, free credit and refunds, a user has the credit and quota left that the manual's rules give", () => {
   fc.assert(
     fc.property(limits, tariff, fc.array(acts, { maxLength: 25, size: "max" }), (given, list, all) => {
       const office = new SchoolOffice(given, list);

@@ -215,7 +215,7 @@ test("a price changed today also applies to scheduled future price lists that do
   assert.deepEqual([finishing, vat], [200, 200]);
 });
 
-test("each field of a price list scheduled for a future date can be set separately", () => {
+test("scheduling a black price and then a colour price for one future date stores both, and leaves today's prices unchanged", () => {
   const world = createSchool();
   const name = "default" as PriceName;
   const from = world.now + 12 * 24 * 3_600_000;

@@ -59,7 +59,7 @@ const ticket = (options: Partial<Ticket>): Ticket => ({ ...plainTicket, ...optio
 const extraFor = (options: Partial<Ticket>): number =>
   quoteDocument(fourPages, ticket(options), prices).total - 4 * 500;
 
-test("a finishing option costs its own price, or else the general finishing price once", () => {
+test("finishing options with their own price each add it to a job, and those without add the general finishing price once", () => {
   assert.equal(extraFor({ finishes: ["punch-dual-left"] }), 10);
   assert.equal(extraFor({ finishes: ["staple-dual-left", "punch-dual-left", "fold-z"] }), 70 + 10 + 300);
   assert.equal(extraFor({ finishes: ["staple", "saddle-stitch"] }), 70);
@@ -91,7 +91,7 @@ test("a job that names only a tray is printed and priced as the paper in it", ()
   assert.deepEqual(listOmittedOptions(ticket({ tray: "tray-2" }), fourPages, printer), ["on-a3"]);
 });
 
-test("uncollated copies need a printer that makes them all itself, unless their order makes no difference", () => {
+test("uncollated copies of a multi-page PDF are refused at a printer that cannot make copies itself", () => {
   const uncollated = ticket({ copies: 3, uncollated: true });
   const singleCopies = { ...printer, copies: 1 };
   assert.ok("ticket" in planPrint(uncollated, fourPages, pdf, printer));
@@ -173,7 +173,7 @@ test("a queue's default options must be supported by its printers", () => {
   assert.equal(setDefaults({ options: { fold: "staple" } }), "“fold” isn't valid: one of none, fold-half.");
 });
 
-test("a raw queue cannot force black, so it does not price its jobs as black", () => {
+test("a queue's black-and-white default is ignored if the queue passes files to the printer unchanged", () => {
   const defaults = { color: "monochrome" } as const;
   assert.deepEqual(
     [defaultTicket({ defaults }).color, defaultTicket({ defaults, raw: true }).color],

@@ -47,7 +47,7 @@ const reserve = (
     settler: box,
     ...(shown === undefined ? {} : { shown: money(shown) }),
   });
-test("three pages at 0.05 come out and cost 0.15", () => {
+test("printing three pages at 0.05 takes 0.15 from the user's balance when the print ends, not before", () => {
   const world = acceptTestJob(createSchool());
   const reservation = reserve(world, "j1", 1500) as Reservation;
   assert.equal(balance(world), 50_000);
@@ -200,7 +200,7 @@ test("an unlimited user can print into a negative balance", () => {
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a price that changes before the user confirms is shown again with the new total", () => {
+test("releasing a job is refused, giving the new total, if its price changed since it was shown to the user", () => {
   const world = acceptTestJob(createSchool());
   world.must({
     name: "set-price",
@@ -380,7 +380,7 @@ test("an account cannot be closed mid-print, and closing it deletes held jobs bu
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a jam during two copies with one colour page is charged for the cheapest possible sides", () => {
+test("when two copies of a partly colour job jam after four sides, the user pays for the four cheapest sides", () => {
   const world = acceptTestJob(createSchool(), jobOf("j1", buildDocumentFacts(2, 1)));
   const reservation = world.must({
     name: "reserve",
@@ -399,7 +399,7 @@ test("a jam during two copies with one colour page is charged for the cheapest p
   assert.deepEqual([reservation.quote.total, settled.charged], [6000, 2000]);
 });
 
-test("a jam during an A3 job is charged for the fewest and cheapest possible sides", () => {
+test("when a mixed A3 and A4 job jams, the user pays for the fewest and cheapest sides that fit the printer's count", () => {
   const a3 = { color: false, size: "a3" } as const;
   const world = acceptTestJob(
     createSchool(),

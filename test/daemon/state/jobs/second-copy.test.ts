@@ -59,7 +59,7 @@ function setUpCopiedJob(mode: "pull" | "direct" = "pull"): { world: World; chain
 const keep = { name: "keep-copy", by: byBox, job: j1 } as const;
 const reserve = { name: "reserve", by: asAmelie, job: j1, printer: hall, settler: keeper } as const;
 
-test("only another box can register a backup copy of a job, and not for a job that prints automatically", () => {
+test("a held job's backup copy cannot be registered by the box that stores the original, nor for a direct-print job", () => {
   const { world } = setUpCopiedJob();
   world.from = spoolBox;
   assert.deepEqual(world.execute(keep), { refused: "job-not-possible" });

@@ -142,7 +142,7 @@ test("a tracking-only queue ignores a print rule that refuses the job, but still
   assert.deepEqual(quote.ruled?.watermark, { diagonal: true, message: "Exam" });
 });
 
-test("a job that gets a watermark needs a new confirmation if its user was not told of the watermark", () => {
+test("releasing a job that will be watermarked is refused unless the user's confirmation mentioned the watermark", () => {
   assert.equal(release({ effect: "none" }), "price-changed");
   assert.equal(typeof release({ effect: "watermark" }), "object");
 });
@@ -174,7 +174,7 @@ test("an offline box watermarks a job or refuses it, and the ledger records that
   assert.partialDeepStrictEqual(cluster.rows, [{ kind: "job", job: "exam", watermarked: true }]);
 });
 
-test("the tracing number in a job's watermark is stable, and is parsed as people type it", () => {
+test("a watermark's tracing number is derived from the job id, and recognised when typed in lower case or with O for 0", () => {
   const number = watermarkNumberOf("0193f2a1-7c40-7abc-8def-0123456789ab" as JobId);
   assert.equal(number, "01JFS-A2Z20-DW890");
   assert.equal(jobIdPrefixOf(number), "0193f2a1-7c40");

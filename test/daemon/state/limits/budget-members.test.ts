@@ -150,7 +150,7 @@ test("a spending quota can be converted, once, into a budget that holds its rema
   assert.equal(accountOf(world, owner).balance, 19_000);
 });
 
-test("a deleted budget reopened by a refund has no added members and pays for nobody", () => {
+test("a deleted budget that a refund brings back does not pay for its former members until they are added again", () => {
   for (const way of ["added", "payer"] as const) {
     const world = createSchoolWithHead();
     changeAmelie(world, { department: "Sciences" });

@@ -96,7 +96,7 @@ test("a budget pays for copies, scans and faxes, and the copier is told what the
   assert.deepEqual(balancesOf(world), [39_000, 6_000]);
 });
 
-test("copies exceeding a budget first reclaim money that boxes reserved from it, and the excess goes to review, not the user", () => {
+test("when photocopies cost more than their budget has available, the excess is listed for review, not charged to the user", () => {
   const world = withCopier(createBudgetSchool(20_000));
   const account = accountOf(world, letters).id;
   world.must({ name: "grant-allowance", by: byBox, box, account, wanted: money(0) });

@@ -42,7 +42,7 @@ function balanceIn(world: World, month: number): number {
   return accountOf(world, letters).balance;
 }
 
-test("a budget is funded once per period up to its ceiling, including missed periods", () => {
+test("a budget's monthly refill is added once for each month, including missed ones, until the balance reaches its ceiling", () => {
   const world = createBudgetSchool(10_000);
   const refill = { ...monthly("add", 20_000), ceiling: money(100_000) };
   setBudget(world, letters, { refill });
@@ -65,7 +65,7 @@ test("a budget is funded once per period up to its ceiling, including missed per
   assert.deepEqual(balancesOf(world), [20_000, 10_000], "the months without a refill are not made up for");
 });
 
-test("a budget is refilled before a period's first print, never lowered, and not after its department or project closes", () => {
+test("an empty budget with a monthly refill is full for the next month's first print, unless its department was closed", () => {
   const world = createBudgetSchool(80_000);
   setBudget(world, letters, { refill: monthly("fill-up", 50_000) });
   print(world, 160);

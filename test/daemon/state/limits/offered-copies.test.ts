@@ -101,7 +101,7 @@ test("a user with credit can copy beyond their free pages only if the quota allo
   assert.equal(openFunctions(offering({ color: 1 }, "refuse"), 0, 1), "copy");
 });
 
-test("copies covered by free pages reserved by an offline box are not charged, and the copier then locks", () => {
+test("photocopies are free within the user's quota even if an unreachable box has reserved those free pages", () => {
   const world = offering({ pages: 20 }, "credit");
   const lent = { by: byBox, box: box as BoxId, account: quotaAccount(person, "pages", "2026-01-01") };
   world.must({ name: "grant-allowance", ...lent, wanted: zero });
@@ -116,7 +116,7 @@ test("copies covered by free pages reserved by an offline box are not charged, a
   assert.deepEqual(world.breaches(), []);
 });
 
-test("for copies, credit reserved by other boxes is taken back along with free pages, unless the copies are all free", () => {
+test("photocopies beyond a user's free pages make the cluster ask boxes to return the pages and credit reserved for outages", () => {
   const world = offering({ pages: 20 }, "credit", 10_000);
   const accounts = [quotaAccount(person, "pages", "2026-01-01"), userAccount(amelie)];
   for (const id of accounts)
@@ -186,7 +186,7 @@ test("a print-room order over a quota that allows no paid extra pages is refused
   assert.deepEqual([openFunctions(world), world.breaches()], ["copy copy-color", []]);
 });
 
-test("a free print-room order finished by hand after a jam is recorded with its value, and can be refunded", () => {
+test("refunding a print-room order that was paid with free pages and finished by hand after a jam returns all those pages", () => {
   const world = offering({ pages: 10 }, "refuse", 0);
   const job = quoteOrder(world);
   answer(world, { price: money(20_000) });

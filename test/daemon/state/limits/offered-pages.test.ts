@@ -104,7 +104,7 @@ test("a quota of 20 free colour pages needs no credit, while black pages are cha
   assert.equal(paid(world), 1500);
 });
 
-test("a colour side is free only within both the page and colour quotas, and a paid one uses neither", () => {
+test("a colour side is charged once either the free-page or the free-colour quota is used up, and then reduces neither", () => {
   const world = offering({ pages: 6, color: 1 });
   settle(world, release(world, sendJob(world, 1, 2, ticket({ copies: 2 }))), 6);
   assert.deepEqual(
@@ -137,7 +137,7 @@ test("after a jam in a job of several copies, the user pays the lowest price con
   assert.deepEqual([paid(world), formatQuotaUsage(world, person)], [2500, "5/20 color a month"]);
 });
 
-test("a quota of free sheets covers both sides and the paper", () => {
+test("a duplex sheet within a quota of free sheets costs nothing: neither its two sides nor its paper are charged", () => {
   const world = offering({ pages: 3 }, { ...thenPaid, sheets: true });
   world.must({
     name: "set-price",
@@ -161,7 +161,7 @@ test("free pages reserved by a running print cannot be used twice", () => {
   assert.equal(quote(world, sendJob(world, 4)).total, 1500);
 });
 
-test("a department's free pages are shared, and count against its spending cap at list price", () => {
+test("a user pays for pages once their department's free pages run out, even with free pages of their own left", () => {
   const world = offering({ pages: 10 });
   changeAmelie(world, { department: physics.name });
   setQuota(world, physics, { pages: 4 }, thenPaid);
@@ -215,7 +215,7 @@ test("a refund returns paid pages as money and free pages as pages", () => {
   assert.deepEqual([paid(world), formatQuotaUsage(world, person)], [0, "0/5 pages a month"]);
 });
 
-test("when a quota of free colour pages is widened to all pages or money, only sides that were free count as already used", () => {
+test("when a free-colour quota is extended to all pages, black pages that the user already paid for are not deducted from it", () => {
   const world = offering({ color: 20 });
   print(world, 30, 2);
   setQuota(world, person, { pages: 100, color: 20, amount: money(10_000) }, thenPaid);
@@ -223,7 +223,7 @@ test("when a quota of free colour pages is widened to all pages or money, only s
   assert.deepEqual(offered?.left, { pages: 98, color: 18, amount: 6_000 });
 });
 
-test("sides paid by the establishment do not count against a free quota that later changes what it counts", () => {
+test("when a free quota is changed from money to pages, earlier prints paid by the establishment are not deducted from it", () => {
   const world = offering({ amount: money(40_000) });
   const owner = { kind: "user", name: amelie } as const;
   world.execute({ name: "set-payer", by: operator, owner, setting: { pays: "establishment" } });

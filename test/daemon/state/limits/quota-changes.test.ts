@@ -53,7 +53,7 @@ test("setting or removing a personal or group quota takes effect immediately", (
   assert.equal(formatQuotaUsage(world, person), "5/9 pages a month");
 });
 
-test("after a quota's period is changed, its usage counts the prints made on the days of the new period", () => {
+test("changing a monthly quota to weekly or yearly recomputes its usage from the prints of the current week or year", () => {
   const world = createQuotaSchool();
   setQuota(world, physics, { pages: 10 });
   print(world, 6);
@@ -76,7 +76,7 @@ test("after a quota's period is changed, its usage counts the prints made on the
   assert.equal(formatQuotaUsage(world, physics), "11/12 pages a year", "also those of months that are over");
 });
 
-test("pages reserved for a running print survive a change of quota period and count once", () => {
+test("a print that is running while its quota changes from monthly to yearly is deducted from the new quota exactly once", () => {
   const world = createQuotaSchool();
   setQuota(world, person, { pages: 10 });
   const printing = release(world, sendJob(world, 8));
@@ -88,7 +88,7 @@ test("pages reserved for a running print survive a change of quota period and co
   assert.deepEqual(world.breaches(), []);
 });
 
-test("changing what a quota counts recounts its usage, but a switch to sheets waits for the next period unless forced", () => {
+test("switching a quota from sides to sheets waits for the next period unless forced, which recomputes its usage in sheets", () => {
   const world = createQuotaSchool();
   setQuota(world, person, { pages: 10 });
   print(world, 4, 2, { ticket: { ...plainTicket, sides: "two-sided-long-edge" } });
@@ -100,7 +100,7 @@ test("changing what a quota counts recounts its usage, but a switch to sheets wa
   assert.equal(formatQuotaUsage(world, person), "2/2 color a month, 6000/10000 amount a month");
 });
 
-test("a quota change scheduled for later does not undo an earlier immediate one", () => {
+test("a quota lowered to 10 pages at once and then set to 20 from next month stays at 10 until the month ends", () => {
   const world = createQuotaSchool();
   setQuota(world, person, { pages: 100 });
   print(world, 1);
@@ -111,7 +111,7 @@ test("a quota change scheduled for later does not undo an earlier immediate one"
   assert.equal(formatQuotaUsage(world, person), "0/20 pages a month");
 });
 
-test("a quota reset clears only its own period, even after a change to a longer period", () => {
+test("when a monthly quota is reset in February and then made yearly, January's pages are still deducted from it", () => {
   const world = createQuotaSchool();
   setQuota(world, person, { pages: 10 });
   print(world, 7);
@@ -123,7 +123,7 @@ test("a quota reset clears only its own period, even after a change to a longer 
   assert.equal(formatQuotaUsage(world, person), "8/10 pages a year");
 });
 
-test("quota usage recorded by the previous version survives a change of group and period", () => {
+test("pages printed before an upgrade are still deducted after the user moves from a monthly group quota to a yearly one", () => {
   const world = createQuotaSchool();
   const printing = beforeUpgrade(world, () => {
     setQuota(world, group("pupils"), { pages: 5 });

@@ -235,7 +235,7 @@ test("a sheet quota counts sheets of paper, and a money quota the amount paid", 
   assert.ok(!isRefusal(reserve(world, "j1")));
 });
 
-test("quotas match a group however it is spelt, and only members use a project's quota", () => {
+test("a quota set for the group `eleves` limits members of `Élèves`, and a project's quota does not limit non-members", () => {
   const world = createSchool(money(1_000_000));
   world.must({ name: "change-user", by, user: amelie, change: { groups: ["Élèves"] } });
   limit(world, { kind: "group", name: "eleves" }, { pages: 3 });

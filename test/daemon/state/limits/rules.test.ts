@@ -235,7 +235,7 @@ test("a print rule sets the price and billing code only of the jobs that it matc
   }
 });
 
-test("each print rule condition matches one sample job and rejects another", () => {
+test("a rule refusing jobs by pages, size, colour, title, cost, group or hour refuses only jobs that meet its condition", () => {
   const world = createSchool(money(1_000_000));
   groups(world, "Temporary staff");
   const met = (when: Rule["when"], job: string): boolean => {
@@ -334,7 +334,7 @@ test("a print rule can match on how a job was submitted and on its classificatio
   assert.equal(refusedFor(reserve(world, "marked")), "rule-refuses", "an earlier rule's label counts");
 });
 
-test("a print rule checks the lowest remaining quota, and never matches a user without one", () => {
+test("a print rule for users low on quota looks at their lowest remaining quota, and never applies to a user without one", () => {
   const world = setUp();
   assert.equal(applies(world, { pagesLeftUnder: 1_000 }), false);
   world.must({ name: "change-user", by, user: amelie, change: { department: "maths" } });

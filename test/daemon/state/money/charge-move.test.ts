@@ -103,7 +103,7 @@ test("repeating a request to move a charge to another payer does nothing, even a
   assert.equal(world.rows.length, count);
 });
 
-test("a charge cannot be moved to a payer without funds, a foreign budget or its current payer", () => {
+test("a charge cannot be moved to a payer without funds, a budget that its user may not use, or its current payer", () => {
   const world = createBudgetSchool(15_000);
   allocate(world, theatre, 50_000);
   const large = print(world, 24);
@@ -191,7 +191,7 @@ test("a charge moved to another project's budget counts once against the user's 
   assert.deepEqual(usage(), ["2/10 pages a month", "0/10 pages a month", "2/10 pages a month"]);
 });
 
-test("what the establishment paid is reported at list price, less what is refunded or moved", () => {
+test("the reported total of prints paid by the establishment falls when one is refunded or its charge is moved to a budget", () => {
   const world = createBudgetSchool(50_000);
   setPayer(world, { kind: "user", name: amelie }, { pays: "establishment" });
   const [first, second] = [print(world, 4), print(world, 2)];
@@ -201,7 +201,7 @@ test("what the establishment paid is reported at list price, less what is refund
   assert.deepEqual(reportPayers(world), [0, 1_000, 1_500]);
 });
 
-test("a request for a refund follows its charge to the new payer", () => {
+test("if a charge is moved to a budget while its refund request is open, granting the request refunds that budget", () => {
   const world = createBudgetSchool(50_000);
   const reservation = print(world, 4, 0, ownCredit);
   const request = { reservation, job: "j", pages: 4, printed: 4, amount: money(2_000), reason: "streaks" };

@@ -107,7 +107,7 @@ test("a charge spends free credit before paid-in credit, and a refund restores p
   checkBooks(world);
 });
 
-test("a jammed print also spends free credit first", () => {
+test("the pages printed before a jam are charged to the user's free credit before the credit that they paid in", () => {
   const world = createSchool(money(10_000));
   grant(world, 3_000, "2026-09-01");
   print(world, "j1", 10, 4);

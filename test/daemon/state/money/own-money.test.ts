@@ -29,7 +29,7 @@ for (const [name, change] of [
     assert.equal(refusalOf(site.payOutCash(ann, 1)), "account-limit-reached");
   });
 
-test("once paid-in credit is transferred away, reversing a cash payment cannot take free credit, and a cheque leaves a debt", () => {
+test("after a user transfers their money away, reversing their cash top-up is refused, and reversing a cheque leaves a debt", () => {
   const site = new Bursary();
   const friend = site.add("friend");
   site.grant(amelie, 10 * euro);
@@ -61,7 +61,7 @@ test("a chargeback's debt is paid by the next payment, never by free credit", ()
   assert.equal(site.account(amelie).owed, undefined);
 });
 
-test("a visitor's voucher contains the coins that they paid, but no free credit", () => {
+test("the voucher for a visitor's leftover balance is worth only the money that they paid in, not their free credit", () => {
   const site = new Bursary();
   site.world.must({
     name: "set-grant-plan",
@@ -150,7 +150,7 @@ test("an offline print becomes a debt if the payment behind it was charged back"
   assert.deepEqual(site.world.breaches(), []);
 });
 
-test("refunding a print reverses its debt write-off, without affecting a later print", () => {
+test("refunding a print whose debt was written off cancels the write-off instead of giving the user credit", () => {
   const site = new Bursary();
   const ann = site.add("ann", { overdraft: euro });
   const forgiven = site.print(ann, 10);
@@ -185,7 +185,7 @@ test("several refunds of one charge return paid-in credit first, then the free c
   assert.deepEqual(partsOf(400, 600), [{ ...late, amount: 100 }, early]);
 });
 
-test("a credit transfer refused because a box reserved more than the balance reports the whole reserve as due back", () => {
+test("a transfer of credit that a box reserved for outages is refused, stating how much that box must first return", () => {
   const site = new Bursary();
   const ann = site.add("ann", { overdraft: 2 * euro });
   site.payAtTill(ann, euro / 2);

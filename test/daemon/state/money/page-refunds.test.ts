@@ -124,7 +124,7 @@ test("a refund goes to the department and billing code of the original print, ev
   assert.deepEqual(reportedCharges(world, "department"), { music: 1_000, physics: 500 });
 });
 
-test("refunded pages return to a quota only within their period, up to the used amount, in its current unit", () => {
+test("a refund never takes a quota's usage below zero, and refunding last month's print adds no pages to this month's quota", () => {
   const world = withQuotas();
   const first = print(world, 4);
   const second = print(world, 6);
@@ -263,7 +263,7 @@ for (const way of ["at a printer", "by hand", "by hand after a jam"] as const)
     assert.deepEqual(world.breaches(), []);
   });
 
-test("refunding a job that version 1 recorded without reporting details lowers the report's total for such jobs", () => {
+test("refunding an old job that was recorded without reporting details lowers the usage report's `unknown` total", () => {
   const world = createQuotaSchool();
   const charge = print(world, 4);
   print(world, 2);

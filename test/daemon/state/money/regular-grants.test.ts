@@ -71,7 +71,7 @@ test("rejoining a group or recreating its recurring free credit gives nothing ex
   assert.deepEqual(school.grantsAfter(), []);
 });
 
-test("switching recurring free credit to a longer period takes account of what was already given within that period", () => {
+test("when daily free credit is changed to 10 a month, a user who already spent 1 that month has 9 left", () => {
   const school = pupil(1, "day");
   school.spend(1);
   school.wait(1, amelie);
@@ -82,7 +82,7 @@ test("switching recurring free credit to a longer period takes account of what w
   assert.deepEqual(school.grantsAfter(), [[90, "2026-09-01"]]);
 });
 
-test("switching recurring free credit to a shorter period replaces the unspent amount", () => {
+test("when free credit of 120 a year is changed to 10 a month, a user who already spent 5 that month has 5 left", () => {
   const school = pupil(120, "year");
   school.spend(5);
   school.plan("pupils", 10);

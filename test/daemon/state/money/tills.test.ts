@@ -70,7 +70,7 @@ const bookedBalance = (world: World): number =>
     0,
   );
 
-test("a till records a whole day: opening cash, payments, a reversal, a deposit and a closing count with a discrepancy", () => {
+test("a till's opening, payments, reversal, deposits and closing discrepancy are recorded as consecutively numbered lines", () => {
   const world = createWithOpenTill();
   assert.deepEqual(pay(world, 10), { balance: euros(10), receipt: "desk-1" });
   assert.deepEqual(pay(world, 20, "cheque"), { balance: euros(30), receipt: "desk-2" });
@@ -173,7 +173,7 @@ test("a till that may not pay out gives nobody cash, whatever it holds", () => {
   assert.equal(bookedBalance(world), euros(50));
 });
 
-test("a till's days, months and years close automatically, with running totals that never reset", () => {
+test("a till records one closing line per finished day, month and year, with that period's takings and the all-time total", () => {
   const world = createWithOpenTill();
   world.now = Date.UTC(2026, 11, 30, 12);
   pay(world, 10);
@@ -235,7 +235,7 @@ test("an open till of a removed box continues at another, with a new receipt ser
   assert.deepEqual(pay(world, 10), { balance: euros(20), receipt: "desk-B2" });
 });
 
-test("VAT is charged on the top-up if the site is configured that way", () => {
+test("when 20 % VAT is set to be due on payment, a top-up of 12.00 is recorded as 10.00 net and 2.00 VAT", () => {
   const world = createWithOpenTill();
   world.must({ name: "set-vat", by: operator, vat: { due: "payment", permille: 200 } });
   pay(world, 12);

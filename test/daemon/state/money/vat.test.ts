@@ -210,7 +210,7 @@ test("credit bought before VAT applied to top-ups is taxed when it is spent", ()
   assert.deepEqual(vatByRate(world), { 200: 2, 100: 0.2 });
 });
 
-test("a guest's leftover credit is reversed at its original VAT rate, and its voucher taxed on redemption", () => {
+test("turning a guest's leftover credit into a voucher cancels its VAT, and redeeming the voucher adds VAT at the new rate", () => {
   const world = setUp();
   const user = "u-guest" as UserId;
   const session = { hash: "s", address: "", agent: "" };
@@ -259,7 +259,7 @@ test("an offline payment uses the VAT rate of when it was made, not of when it r
   assert.deepEqual(vatByRate(world), { 200: 2 });
 });
 
-test("refunded credit is taxed as it was before its charge, although other credit was spent since", () => {
+test("paying out a refunded charge cancels the VAT of the top-up that had paid for it, even after later top-ups and prints", () => {
   const world = setUp();
   setRule(world, 200);
   payAtTill(world, 6.6);
@@ -280,7 +280,7 @@ test("refunded credit is taxed as it was before its charge, although other credi
   assert.deepEqual(vatByRate(world), { 100: 1 });
 });
 
-test("a balance imported from a previous system has no VAT, and is taxed when spent only if top-ups were not taxed", () => {
+test("importing a balance records no VAT, and spending it does only if top-ups were untaxed at the time of the import", () => {
   for (const [rule, due] of [
     [200, {}],
     [undefined, { 100: 0.1 }],

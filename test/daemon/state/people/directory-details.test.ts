@@ -40,7 +40,7 @@ test("a directory can clear its own account expiry date, but not one set by an o
   assert.equal(world.must(syncJean({ fields: { name: "Jean" } })).user.endsAt, june);
 });
 
-test("directory data that older boxes cannot read is held back until the upgrade ends", () => {
+test("logins with spaces, fallback LDAP servers and scans to home folders are refused until every box is upgraded", () => {
   const world = createWithRun();
   const options = { address: "ldaps://dc1", fallbacks: [{ address: "ldaps://dc2" }] };
   const folder = { path: "{home}", servers: ["files"], user: "scan" };
@@ -57,7 +57,7 @@ test("directory data that older boxes cannot read is held back until the upgrade
   assert.deepEqual(runAll(3), ["done", "done", "done"]);
 });
 
-test("a long directory sync is taken over only when its heartbeat stops", async () => {
+test("a second sync of a user directory is refused until the running one has sent no heartbeat for 15 minutes", async () => {
   const world = createSchool();
   world.must({ name: "set-source", by, source: { name: source, kind: "directory" } });
   const run = world.must({ name: "begin-run", by, source, run: 1, box, full: true });

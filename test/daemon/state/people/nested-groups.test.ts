@@ -143,7 +143,7 @@ test("a group with subgroups cannot be deleted, and a deleted group leaves its p
   assert.deepEqual(world.breaches(), []);
 });
 
-test("a person with 1,000 groups is changed and prints within the limits of one transaction", () => {
+test("a user can be put in 1,000 groups and still release a job, but 1,001 groups are refused", () => {
   const world = createSchool();
   const namesOf = (stem: string, length: number): string[] =>
     Array.from({ length }, (_, i) => `${stem} ${i}`);

@@ -60,7 +60,7 @@ function readAllPages(index: PeopleIndex, query: PeopleQuery): { ids: string[]; 
   }
 }
 
-test("after random changes, the user index pages like a plain sort and filter of all users", () => {
+test("paging through the user list returns exactly the users that fit the search, in sort order, after any changes to users", () => {
   fc.assert(
     fc.property(
       fc.array(someone, { maxLength: 80 }),

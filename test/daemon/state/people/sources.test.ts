@@ -55,7 +55,7 @@ const sync = (
 
 const assertNoBreaches = (world: World): void => assert.deepEqual(world.breaches(), []);
 
-test("a user who predates the directory keeps their id and credit, even after a login change", () => {
+test("a directory sync reuses the existing local user with the same login, whose id stays the same after a later rename", () => {
   const world = createWithTwoSources();
   const first = sync(world, sciences, "7", "amelie", { fields: { name: "Amélie Martin" } });
   assert.equal(first.user.id, amelie);
@@ -124,7 +124,7 @@ test("an account closes only when it leaves all its directories, and returns wit
   assertNoBreaches(world);
 });
 
-test("a returning user cannot take a reused login, and no directory user is merged with an administrator", () => {
+test("a directory sync does not give a returning user their old login once somebody else has taken it", () => {
   const world = createWithTwoSources();
   const first = sync(world, sciences, "1", "martin");
   sync(world, sciences, "1", "martin2");
@@ -138,7 +138,7 @@ test("a returning user cannot take a reused login, and no directory user is merg
   assertNoBreaches(world);
 });
 
-test("directory fields are read-only, and the first directory wins when two supply a field", () => {
+test("an operator cannot change a user's department when a directory supplies it, but can still edit their comment", () => {
   const world = createWithTwoSources();
   const { user } = sync(world, sciences, "1", "amelie", { fields: { department: "Physics", name: "A" } });
   const refused = world.execute({ name: "change-user", by, user: user.id, change: { department: "Maths" } });

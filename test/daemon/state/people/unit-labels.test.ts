@@ -45,7 +45,7 @@ test("a group's member count includes each person once, however they belong to i
   }
 });
 
-test("counting group members follows nesting once per group, not once per user", () => {
+test("counting the members of nested groups takes no more group lookups for 1,000 users than for 100", () => {
   const countLookUps = (people: number): number => {
     const index = new PeopleIndex();
     for (let n = 0; n < people; n++) index.put(createPerson(n, 0), undefined);

@@ -118,7 +118,7 @@ test("copies beyond a user's credit are listed for review instead of overdrawing
   assert.deepEqual(world.breaches(), []);
 });
 
-test("copies with no user, or two possible users, are listed and charged to nobody", () => {
+test("photocopies made by no known user, or by either of two users, are listed for review and charged to nobody", () => {
   const world = withCopier();
   assert.equal(bookCopies(world, "c1", { mono: 3, nobody: true }).review, "copied-by-nobody");
   assert.equal(
@@ -172,7 +172,7 @@ test("copies made without the right to copy are charged and listed for review", 
   assert.equal(bookCopies(world, "c2", { color: 1 }).review, "copied-without-right");
 });
 
-test("scanning is blocked and flagged only if all three scan destinations are denied", () => {
+test("a copier stops offering a user scanning only when all three scan destinations are denied to them", () => {
   const world = withCopier();
   world.must({
     name: "set-right",
@@ -206,7 +206,7 @@ const terms = (world: World, query: Partial<Query<"copier-terms">> = {}) =>
     ...query,
   });
 
-test("print rules restrict a copier's colour and pages per session, and violations are listed", () => {
+test("print rules forcing black or refusing over 20 pages also limit photocopies, and copies that break them go to review", () => {
   const world = withCopier();
   rules(
     world,
@@ -231,7 +231,7 @@ test("print rules restrict a copier's colour and pages per session, and violatio
   assert.equal(bookCopies(world, "c4", { mono: 21, service: "scan" }).review, undefined);
 });
 
-test("at a copier, print rules that need approval block copying, rules on remaining quota apply, and rules on labels do not", () => {
+test("a copier blocks colour if a print rule requires approval for it, and all copying once a low-quota rule refuses the user", () => {
   const world = withCopier();
   rules(
     world,
@@ -251,7 +251,7 @@ test("at a copier, print rules that need approval block copying, rules on remain
   assert.deepEqual(terms(world)?.functions, ["scan", "fax"]);
 });
 
-test("a copier is locked outside its opening hours, and copies are judged by when they were made", () => {
+test("a copier is locked outside its opening hours, and photocopies made at a forbidden hour are listed for review", () => {
   const world = withCopier();
   const night = { from: "00:00", to: "00:01" };
   rules(world, { when: { hours: { from: "08:00", to: "18:00" } }, action: { do: "refuse" } });

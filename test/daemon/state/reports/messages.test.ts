@@ -28,7 +28,7 @@ const message = (id: string, notice: Message["notice"], at: number): Message => 
   notice,
 });
 
-test("a user's notifications follow the box's defaults unless the user has their own preference", () => {
+test("a user's notification preference is stored per event, and clearing one leaves their other preferences unchanged", () => {
   const world = createSchool();
   world.must({ name: "set-notices", by: operator, notices });
   const { revision } = world;
@@ -64,7 +64,7 @@ test("a user who acknowledges a notification on any device removes only that not
   );
 });
 
-test("only the newest informational messages are kept, for an hour, and those needing confirmation longer", () => {
+test("a user's message list holds at most 20 messages, with at most five informational ones, which expire after an hour", () => {
   let messages: readonly Message[] = [];
   for (let n = 0; n < 40; n++)
     messages = withMessage(messages, message(`m${n}`, n % 2 ? "confirm" : "info", n), n);
@@ -141,7 +141,7 @@ test("after a top-up, the user is reminded of a job that lacked credit until tha
   assert.deepEqual(listMessages(), []);
 });
 
-test("an unauthenticated sender is told why the job is held and what to do, not that they lack a right", () => {
+test("the unauthenticated sender of a direct-print job is told that the job is ready and needs their confirmation", () => {
   const world = acceptTestJob(createSchool(money(50_000), "direct"));
   world.must({ name: "set-notices", by: operator, notices });
   const job = "j1" as JobId;
