@@ -23,6 +23,7 @@ import {
   linkedPaths,
   listLookFaults,
   widerThanWindow,
+  // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
 } from "./in-page.mjs";
 import { findForeignTexts } from "./one-language.ts";
 

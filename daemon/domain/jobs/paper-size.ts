@@ -22,7 +22,10 @@ export type SizeClass =
 export const largeSizes = ["ledger", "a3", "large", "a2", "a1", "a0"] as const satisfies readonly SizeClass[];
 
 /** Says whether a size class is Ledger, A3 or larger. */
-export const isLarge = (size: SizeClass): boolean => largeSizes.some((each) => each === size);
+export const isLarge = (size: SizeClass): boolean => rankOfLarge(size) >= 0;
+
+/** The place of a size in `largeSizes`, or -1. */
+export const rankOfLarge = (size: SizeClass): number => (largeSizes as readonly SizeClass[]).indexOf(size);
 
 /** Portrait width and height in points (1/72 inch). */
 export type PaperSize = readonly [width: number, height: number];
@@ -196,9 +199,8 @@ function isPaperFor(media: string, size: SizeClass, odd: PaperSize | undefined):
 }
 
 function chooseLargePaper(size: SizeClass, { media }: PrinterPaper): string | undefined {
-  const rank = (sizeToRank: SizeClass): number => largeSizes.findIndex((each) => each === sizeToRank);
   const all = largePapers.filter((each) => media.includes(each));
-  return all.find((each) => rank(mediaSize(each)) >= rank(size)) ?? all.at(-1);
+  return all.find((each) => rankOfLarge(mediaSize(each)) >= rankOfLarge(size)) ?? all.at(-1);
 }
 
 function chooseStandardPaper({ media, mediaDefault = "" }: PrinterPaper): string | undefined {

@@ -22,7 +22,7 @@ import { type FinishKind, finishesOf, kindOfFinish } from "./finishings.ts";
 import type { PriceName, PrinterName } from "../ids.ts";
 import { applyPermille, type Money, money, zero } from "../money/money.ts";
 import type { Offer } from "../limits/offer.ts";
-import { isLarge, largeSizes } from "./paper-size.ts";
+import { isLarge, largeSizes, rankOfLarge } from "./paper-size.ts";
 import type { SharedPurse } from "../limits/purse.ts";
 import type { Savings } from "../reports/saving.ts";
 import { foldForSearch } from "../search-text.ts";
@@ -351,13 +351,7 @@ const unitPrice = (impression: Impression, profile: UserPrices): Money =>
 function sizeFactorOf({ size }: Impression, { sizes }: UserPrices): number {
   const own = sizes[size];
   if (own !== undefined || !isLarge(size)) return own ?? 1000;
-  const smaller = [
-    "a3" as const,
-    ...largeSizes.slice(
-      0,
-      largeSizes.findIndex((each) => each === size),
-    ),
-  ];
+  const smaller = ["a3" as const, ...largeSizes.slice(0, rankOfLarge(size))];
   return Math.max(
     smaller.map((each) => sizes[each]).findLast((each) => each !== undefined) ?? 1000,
     sizes.other ?? 0,
