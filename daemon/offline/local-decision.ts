@@ -125,10 +125,13 @@ function decideTopUp({ onlyHere, ...command }: Command<"top-up">, context: Decis
   const isLimited = account?.limited === true;
   const here = isLimited && !context.doubt && (onlyHere === true || command.till !== undefined);
   const paid = outcome as Exclude<Outcome<"top-up">, Refusal>;
+  const isRepeat = writes.size === 0;
+  const { holdings, epoch } = context.own;
+  // A repeat adds nothing, and the first attempt may have been deferred.
+  const isSpendable = here && (!isRepeat || holdings.paidIn(account.id, epoch) >= command.amount);
   return {
-    outcome: { ...paid, alone: true, ...(isLimited && !here ? { deferred: true } : {}) },
-    facts:
-      writes.size === 0 ? [] : [{ kind: "paid-in", command, here, ...defined({ receipt: paid.receipt }) }],
+    outcome: { ...paid, alone: true, ...(isLimited && !isSpendable ? { deferred: true } : {}) },
+    facts: isRepeat ? [] : [{ kind: "paid-in", command, here, ...defined({ receipt: paid.receipt }) }],
   };
 }
 

@@ -29,6 +29,7 @@ test("a payment whose response was lost is credited offline, but not spendable u
     place.copy.holds = true;
     await place.pay("c-1", 2_000);
     place.link = "cut";
+    assert.deepEqual(await place.pay("c-1", 2_000), { balance: 2_000, alone: true, deferred: true }, link);
     assert.deepEqual([place.seen.balance, place.spendable], [2_000, 0]);
     await place.heal();
     assert.deepEqual([cluster.account.balance, cluster.free, place.spendable], [2_000, 2_000, 2_000], link);

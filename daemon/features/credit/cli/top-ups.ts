@@ -10,8 +10,12 @@ const manualMovements: Record<MovementWith<{ manual: true }>, Command> = {
   "top-up": command("topup <login> <amount>", {
     options: movementOptions,
     route: "POST /api/v1/users/{login}/top-ups",
-    // A key that was typed may be typed at another box too.
-    input: ({ amount, reason, once }) => ({ amount, reason, onlyHere: once === undefined || undefined }),
+    // A key that was typed may be typed at another box too. A remote box may be too old for `onlyHere`.
+    input: ({ amount, reason, once }, { local }) => ({
+      amount,
+      reason,
+      onlyHere: (local && once === undefined) || undefined,
+    }),
     json: ({ balance, alone, deferred }, { login, amount }) => ({
       login,
       amount,
