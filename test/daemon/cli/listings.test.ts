@@ -160,7 +160,7 @@ test("validation errors give the field and the reason in the user's language", a
   }
 });
 
-test("a limited list of finished jobs starts with the newest", async () => {
+test("asking the API for two finished jobs returns the two newest, with the total count", async () => {
   for (let i = 0; i < 5; i++) await addPrintedJob(`Later ${i}`, { impressions: 2 });
   const { jobs, total } = (await requestApi(it.socket, "GET", "/api/v1/jobs?ended=true&limit=2")).json;
   assert.deepEqual(
@@ -184,7 +184,7 @@ test("a held job shows the billing code sent with it, but is charged to that cod
   assert.match(await runCommand("job", "show", own.id, "--language", "fr"), /Code d'activité\s+P-2026/);
 });
 
-test("a job shows its refunded amount, and a job on a tracking-only queue shows its cost", async () => {
+test("the CLI shows how much of a job was refunded, and the cost of a job that was only tracked", async () => {
   const { id } = await addPrintedJob("Stained", { impressions: 2 });
   assert.match(
     await runCommand("job", "refund", id, "--amount", "0.05", "--reason", "stained"),

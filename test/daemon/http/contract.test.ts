@@ -197,7 +197,7 @@ test("the API reports a system failure as such, and a bug's details go only to t
   assert.ok(!bug.text.includes("secret inside"));
 });
 
-test("releasing a job is idempotent, and the job is found by number or id even after it ends", async () => {
+test("two requests to release a job with the same idempotency key get the same response and reserve its price once", async () => {
   await using it = await startFurnishedApi();
   const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" });
   const job = it.box.hold("Thesis", ann?.id);
@@ -276,7 +276,7 @@ test("paging through the user list returns each user once", async () => {
   );
 });
 
-test("an unreachable printer is kept with a warning, and one used by a queue cannot be removed", async () => {
+test("adding an unreachable printer succeeds with a warning, and removing a printer that a queue uses is refused", async () => {
   await using it = await startFurnishedApi();
   const silent = (await put(it, "printers/attic", { uri: "ipp://silent/ipp/print" })).json;
   assert.equal(silent.reached, false);

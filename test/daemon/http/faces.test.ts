@@ -28,7 +28,7 @@ test("the box's landing page shows its status and three suggested CLI commands, 
   assert.equal(english.headers["x-content-type-options"], "nosniff");
 });
 
-test("the landing page's suggested commands depend on what is already set up", async () => {
+test("the box's landing page suggests commands to add a price, printer and queue, and once those exist a user, card and top-up", async () => {
   await using it = await startTestApi();
   const put = (path: string, body: unknown): Promise<unknown> =>
     requestApi(it.socket, "PUT", `/api/v1/${path}`, { body });
@@ -52,7 +52,7 @@ test("the landing page's suggested commands depend on what is already set up", a
   );
 });
 
-test("health probes distinguish liveness from readiness", async () => {
+test("while the box is not ready, /healthz returns 200 and /readyz returns 503", async () => {
   await using it = await startTestApi((box) => {
     box.status = { ready: false };
   });

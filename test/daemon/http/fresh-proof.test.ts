@@ -97,7 +97,7 @@ test("approving, lifting approval limits and submitting a request for approval n
   await must(boss, "PUT /me/password", { before: password, password: chosenPassword });
 });
 
-test("granting a role needs re-authentication on every route, unless its handler checks that itself", async () => {
+test("every API route refuses to grant a role without a recent sign-in, except seven that check the sign-in themselves", async () => {
   await using site = await startWithTwoAdministrators();
   const { deps } = site.it.box;
   const user = deps.accounting.query({ name: "user-by-login", login: "ann" })?.id as UserId;

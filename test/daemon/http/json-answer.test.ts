@@ -8,7 +8,7 @@ import { encodeAnswer } from "../../../daemon/http/json-answer.ts";
 const createRows = (length: number) => Array.from({ length }, (_, n) => ({ name: `Zoé 🖨 ${n}`, secret: n }));
 const row = z.object({ name: z.string() });
 
-test("a long JSON response written in steps equals one written at once, without undeclared fields", () => {
+test("a long API response encoded in chunks is the same JSON as one encoded at once, and omits fields not in its schema", () => {
   const schema = z.object({
     total: z.int(),
     rows: z.array(row),
@@ -25,7 +25,7 @@ test("a long JSON response written in steps equals one written at once, without 
   assert.throws(() => finishAtOnce(encodeAnswer(z.object({ rows: z.array(row).max(20) }), answer)), ZodError);
 });
 
-test("each step of writing a long JSON response validates at most one row", () => {
+test("encoding a long API response yields to other work after each row that it validates", () => {
   let checked = 0;
   const schema = z.object({ rows: z.array(row.refine(() => ++checked > 0)) });
   let before = 0;

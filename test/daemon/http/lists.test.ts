@@ -76,7 +76,7 @@ test("the lists of a user's jobs and of budgets are paginated only if the API cl
   assert.partialDeepStrictEqual(found.purses, [{ purse: "credit" }, { purse: "activity:P-69" }]);
 });
 
-test("the rights table filtered to one printer omits the rights at other printers", async () => {
+test("asking the API for groups' permissions at one printer omits their permissions at other printers", async () => {
   await using it = await startFurnishedApi();
   const [{ name: printer }] = (await must(it.socket, "GET /printers")).printers;
   await must(it.socket, "PUT /rights/club", { ticks: { fax: "never" } });

@@ -100,7 +100,7 @@ test("live updates are refused without a session, from other origins and at othe
   assert.match(String((await once(elsewhere, "error"))[0]), /404/);
 });
 
-test("a refused live-update client that disconnects abruptly does no harm", async () => {
+test("the box keeps serving HTTP after refused WebSocket clients reset their connections", async () => {
   await using it = await startFurnishedApi();
   const { hostname, port } = new URL(it.api.addresses.http);
   for (const path of ["/api/v1/live", "/nothing"]) {

@@ -80,7 +80,7 @@ type Plain<T> = T extends string | number | boolean | undefined
     ? Plain<Item>[]
     : { -readonly [K in keyof T]: Plain<T[K]> };
 
-test("every OpenAPI schema describes its content", () => {
+test("every schema in the OpenAPI document declares a type, every array its items and every object its fields", () => {
   // Compile-time check that the OpenAPI schemas describe everything in the TypeScript types of ledger rows
   // and terminal screens.
   const rows: (row: Plain<Row>) => z.input<typeof documentedSchemas.Row> = (row) => row;

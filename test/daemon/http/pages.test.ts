@@ -13,7 +13,7 @@ import { webAppOf } from "../../fakes/api-parts.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 
-test("each URL serves its web app, with compressed and cacheable assets", {
+test("the box serves its web pages uncached, and their scripts compressed and cacheable for a year", {
   skip: pagesAreBuilt() ? false : "needs npm run build",
 }, async (t) => {
   const data = await mkdtemp(join(tmpdir(), "quoin-api-"));

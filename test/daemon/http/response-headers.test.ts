@@ -56,7 +56,7 @@ test("an HTTP request with two lengths is refused, and data after it is not proc
   assert.deepEqual((await text(socket)).match(/HTTP\/1\.1 \d+/g), ["HTTP/1.1 400"]);
 });
 
-test("a parameter given twice, an undeclared field and a prototype in JSON are refused", async () => {
+test("the API answers 400 to a repeated query parameter, an undeclared body field or a `__proto__` key", async () => {
   await using it = await startFurnishedApi();
   const before = it.box.proposals.length;
   assert.equal((await requestApi(it.web, "GET", "/api/v1/users?limit=1")).status, 200);

@@ -5,7 +5,7 @@ import type { BoxId } from "../../../../daemon/domain/ids.ts";
 import { createLocalBackupFolder } from "../../../../daemon/features/backup/backup-destinations.ts";
 import { newDirectory, removeDirectory } from "../../../e2e/box-process.ts";
 
-test("a missing backup counts as deleted unless a box of the cluster may have it on its own disk", async (t) => {
+test("deleting a backup whose file is missing succeeds, unless another box still in the cluster wrote it", async (t) => {
   const data = await newDirectory();
   t.after(() => removeDirectory(data));
   const isRemoved = (box: BoxId): boolean => box === "replaced";

@@ -103,7 +103,7 @@ test("a backup into a missing directory fails and names the directory", async ()
 });
 
 describe("a backup of a running box", () => {
-  test("a backup is a consistent snapshot of state and ledger, and both continue after a restore", async () => {
+  test("a backup taken while users are paying restores to a valid ledger that accepts new payments", async () => {
     const place = await openBooksFixture(boxAt("busy"));
     const keeper = keeperOf(place);
     await Promise.all(Array.from({ length: 30 }, (_, i) => place.topUp(`before-${i}`, 100)));
@@ -178,7 +178,7 @@ describe("a backup of a running box", () => {
     await restored.close();
   });
 
-  test("payments still pending at backup time reach the restored ledger in order", async () => {
+  test("top-ups not yet written to the ledger at backup time are written to it in their original order after a restore", async () => {
     const place = await openBooksFixture(boxAt("waiting"));
     for (const id of ["z-first", "m-second", "a-third"]) await place.topUp(id, 100);
     const file = join(root, "waiting.backup");

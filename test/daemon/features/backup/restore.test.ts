@@ -93,7 +93,7 @@ async function prepareRestore(t: TestContext): Promise<string> {
 const sortByName = (all: Readonly<Record<string, string>>): Record<string, string> =>
   Object.fromEntries(Object.entries(all).sort(([a], [b]) => (a < b ? -1 : 1)));
 
-test("a restore keeps the box's other certificates, token and documents, and saves the replaced data", async (t) => {
+test("restoring a backup moves the box's previous database and secrets into a folder instead of deleting them", async (t) => {
   const data = await prepareRestore(t);
   await beginRestore(data, decision);
   assert.deepEqual(await resumeRestore(data), { is: "proving", asked: request });

@@ -78,7 +78,7 @@ async function* bytes(text = "a backup") {
   yield Buffer.from(text);
 }
 
-test("the restore preview shows the backup's contents, newer ledger rows and the effect on documents", async (t) => {
+test("before a restore, the preview counts the ledger rows, money and held documents that would be lost", async (t) => {
   const { restores } = await setUp(t);
   const view = await restores.upload(bytes());
   assert.ok(!isRefusal(view));

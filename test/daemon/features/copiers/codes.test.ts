@@ -117,7 +117,7 @@ test("importing an older export of a copier's per-user counters never charges a 
   assert.deepEqual(outcomes(true, [130, 45], [140, 900_000], [140, 45]), [175, "other", 10]);
 });
 
-test("copier counters that the operator has reset are counted from 0, once", () => {
+test("after an operator declares a copier's counters reset, the next imported counts are charged from zero, only once", () => {
   assert.deepEqual(outcomes(true, [130, 5], [4, 20, "all"], [4, 20, "all"], [130, 5, "all"]), [
     135,
     24,
@@ -213,7 +213,7 @@ test("copier counter columns that version 2 of the product misread cause no extr
   assert.deepEqual(after({ copy: 140 }, { copy: 101, "copy:a3": 40 }), [0]);
 });
 
-test("a copier's counter export is hashed over its sorted rows, as in version 2 of the product", () => {
+test("an imported copier counter file gets the same duplicate-detection hash as in the product's second release", () => {
   const rows = ["é", "b", "A"].map((code, copy) => ({ code, counts: { copy } }));
   const text = JSON.stringify(rows.map(({ code, counts }) => JSON.stringify([code, counts])).sort());
   const { record } = finishAtOnce(applyCodeReading({ visits: [], unbooked: [] }, { rows }, 1));

@@ -42,7 +42,7 @@ async function duringTrial<T>(
 const tryPart = async (place: ServedMachine, part: TrialPart, made: number, pages: Partial<CopierCounts>) =>
   (await duringTrial(place, pages, () => place.call("POST", "copiers/library/trial", { part, made }))).json;
 
-test("a copier's setup test checks colour copy, scan and A3 counters, and lists the remaining steps", {
+test("after the colour step of a copier's setup test passes, the CLI lists the scan and A3 steps still to do", {
   skip,
 }, async (t) => {
   const place = await startSnmpCopierBox(t, "konica-minolta");

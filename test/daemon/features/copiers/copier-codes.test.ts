@@ -78,7 +78,7 @@ test("an unreadable export of a copier's counters is refused, and A3 pages in a 
   assert.deepEqual([counters.sizes, counters.color, counters.scans], ["programs", "unknown", "unknown"]);
 });
 
-test("a printer's opening hours affect neither the list of users' copier codes nor charges from imported counters", async (t) => {
+test("outside a printer's opening hours, users' copier codes are still exported and imported copy counts still charged", async (t) => {
   const { world, by, list, upload, booked } = await startRicoh(t);
   const inThreeDays = ((new Date(testStart).getUTCDay() + 2) % 7) + 1;
   const open = { hours: [{ from: "08:00", to: "09:00", days: [inThreeDays] }], zone: "UTC" };

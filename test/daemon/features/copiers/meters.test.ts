@@ -151,7 +151,7 @@ test("reading a copier with another vendor's profile reports missing counters", 
   );
 });
 
-test("counter wrap-around is handled, while a decrease or a replaced copier is reported", () => {
+test("a copier counter that wraps past 2^32 gives the right page count, but a drop or a huge jump gives an error", () => {
   const end = 2 ** 32;
   assert.deepEqual(pagesMadeBetween({ copy: end - 2 }, { copy: 3 }), [
     { service: "copy", mono: 5, color: 0 },
@@ -166,7 +166,7 @@ test("counter wrap-around is handled, while a decrease or a replaced copier is r
   ]);
 });
 
-test("an I/O module wired to a copier counts copies while the box is down, unlocks it and measures copies made after locking", async (t) => {
+test("copies that a copier's wired pulse counter records while the box is disconnected are read when it reconnects", async (t) => {
   const module = await startModule();
   t.after(() => module.close());
   const io = openIoModule(module.address, () => new BlockList());

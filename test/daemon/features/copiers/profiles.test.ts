@@ -42,7 +42,7 @@ test("counters that a copier lacks are shown as unknown, and its scans are charg
   assert.match(profiles.stdout, /^sharp +counters +Sharp +Recording of a real device +Paper size$/m);
 });
 
-test("a Sharp copier read only by its lifetime page counter gets a warning, and a counter profile can be chosen by brand", {
+test("a Sharp copier set to read generic page counters raises a warning that recommends the Sharp counter profile", {
   skip,
 }, async (t) => {
   const place = await startSnmpCopierBox(t, "sharp", { profile: "standard" });
@@ -71,7 +71,7 @@ function afterUpgrade(stored: Counts, counts: Counts): readonly unknown[] {
   return [alarm?.why, ...unbooked.map(({ service, mono, color }) => `${service} ${mono}+${color}`)];
 }
 
-test("after an upgrade, unchanged copier counters continue and the others restart without an alert", () => {
+test("after an upgrade changes how a copier's counter is read, the jump in its value charges nobody and raises no alert", () => {
   const kyocera = { layout: "kyocera", copy: 12, "copy-color": 5, scan: 300, "copy:a3": 9 };
   assert.deepEqual(afterUpgrade({ copy: 10, "copy-color": 5, scan: 1_320 }, kyocera), [
     undefined,
@@ -98,7 +98,7 @@ test("after an upgrade, unchanged copier counters continue and the others restar
   ]);
 });
 
-test("a box rolled back to an older version rereads a copier's counters, and that reading is used after the next upgrade", async (t) => {
+test("a copier counter reading saved during a rollback to an older version is the baseline after the next upgrade", async (t) => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-copier-file-"));
   t.after(() => rm(directory, { recursive: true }));
   const path = join(directory, "library.json");

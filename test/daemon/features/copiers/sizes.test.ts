@@ -26,7 +26,7 @@ function copiesFor(moved: Counts, rule?: SizeRule): string {
     .join(", ");
 }
 
-test("a copier's paper-size counter only sets the size of copies, black ones first, and never raises their number", () => {
+test("a copier's A3 counter decides how many of the copies made are A3, but never adds copies", () => {
   assert.equal(copiesFor({ copy: 2, "copy:a3": 5 }), "2 a3");
   assert.equal(copiesFor({ copy: 0, "copy:a3": 1 }), "");
   assert.equal(copiesFor({ copy: 3, "copy:a3": -4 }), "3 a4");
@@ -40,7 +40,7 @@ test("large-format sides that belong to a print job are not charged as copies", 
   assert.equal(copiesFor({ copy: 4, "machine-black:a3": 3 }), "4 a4");
 });
 
-test("a copier that may count A3 twice is charged the lower count until it is tested", () => {
+test("until a copier is tested, an A3 copy that raises its total counter by two is charged as one A3 copy", () => {
   const assumed = { total: 2, size: 1, isAssumed: true } as const;
   assert.equal(copiesFor({ copy: 6, "copy:a3": 3 }, assumed), "3 a3");
   assert.equal(copiesFor({ copy: 3, "copy:a3": 3 }, assumed), "3 a3");
@@ -94,7 +94,7 @@ test("A3 copies cost A3 at the terminal and in the ledger, and count as one side
   assert.deepEqual(world.breaches(), []);
 });
 
-test("A3 copies that break a rule are charged and listed, and keep their size while the box is offline", {
+test("A3 copies made against a rule while the box is offline are later charged at the A3 price and flagged for review", {
   skip,
 }, async (t) => {
   const { it, machine, world, by, signIn, passUntil, record, booked } = await startSnmpCopierBox(

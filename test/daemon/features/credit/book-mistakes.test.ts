@@ -175,7 +175,7 @@ test("a year's accounting archive with faulty receipts passes verification once 
   assert.deepEqual([await review.mistakes(), await reviewOf(books).mistakes()], [[], []]);
 });
 
-test("if a VAT rule's text was erased, its rate is inferred from a later payment or the current rule", async (t) => {
+test("a payment's missing VAT is computed from a later payment's rate or today's if the rate of its time was erased", async (t) => {
   const taxed = tillPaymentRow(1, "desk-1", 6, { vat: vatIn(money(60_000), 200) });
   const { books } = booksWith(t, [
     rule("r.1/0", "", ""),
@@ -190,7 +190,7 @@ test("if a VAT rule's text was erased, its rate is inferred from a later payment
   );
 });
 
-test("the scan of the ledger for accounting mistakes yields to other work, reads each row once and reports uncorrectable errors", async (t) => {
+test("the ledger check reports a missing till entry and a wrong till closing, and proposes no correction for them", async (t) => {
   const closing = { span: "day", receipts: 2, taken: 1, back: 0 };
   const closed = {
     ...base,

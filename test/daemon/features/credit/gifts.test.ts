@@ -76,7 +76,7 @@ test("a gift is refused if the class grew since the preview, is empty, or the ex
   assert.deepEqual(listMovements(it), []);
 });
 
-test("the total of a gift of free credit decides if re-authentication and approval are needed, and roles limit who may give", async () => {
+test("giving a class a large total of free credit needs a recent sign-in and a second administrator's approval", async () => {
   await using site = await startWithTwoAdministrators();
   const { it, boss, other } = site;
   const users = await addClass(it);
@@ -111,7 +111,7 @@ test("the CLI gives a class free credit that statements show as a gift, while `t
   assert.match(await quoin("ledger statement lina"), /free credit .*Prize/);
 });
 
-test("a guest's credit is recorded as a payment, unless it is free credit for the whole stay", async () => {
+test("a new guest's starting credit is recorded as paid by default, or on request as free credit valid for their stay", async () => {
   await using it = await startTestApi();
   const guest = { endsAt: it.box.deps.clock.now() + 800 * dayMs, credit: 20_000 };
   assert.equal((await must(it.web, "POST /guests", guest)).user.own, 20_000);

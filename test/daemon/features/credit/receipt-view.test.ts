@@ -19,7 +19,7 @@ import { ownFeatureLevel } from "../../../../daemon/state/feature-levels.ts";
 import { requestApi, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 import { box } from "../../state/world.ts";
 
-test("a month's VAT report matches its receipts exactly", async () => {
+test("the monthly VAT report's totals for each rate equal the sums of that month's receipts", async () => {
   await using it = await startFurnishedApi();
   const { world, deps } = it.box;
   const ann = await signInBrowser(it, "ann");
@@ -155,7 +155,7 @@ test("refunding a print lowers the month's VAT once and shows on the job", async
   );
 });
 
-test("a job number shared by two boxes never refunds the wrong user", async () => {
+test("an operator's refund by job number is refused if several jobs have that number, and succeeds by job id", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const { id } = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;
@@ -210,7 +210,7 @@ test("a job number shared by two boxes never refunds the wrong user", async () =
   assert.match((await shown("9@south")).detail, /9@south/);
 });
 
-test("job numbers stay unambiguous when several boxes have the same name", async () => {
+test("jobs with the same number on boxes with the same name each get a distinct number@box reference that finds them", async () => {
   await using it = await startFurnishedApi();
   const { world } = it.box;
   const by = { kind: "operator", name: "cli" } as const;
@@ -310,7 +310,7 @@ test("users can read only their own receipts, and only for charges and top-ups",
   );
 });
 
-test("a receipt shows the unpaid part, on an unlimited account or when credit ran out", async () => {
+test("if a print costs more than the user's credit, its receipt shows the amount left unpaid", async () => {
   await using it = await startFurnishedApi();
   const { world, deps } = it.box;
   const ann = await signInBrowser(it, "ann");
@@ -351,7 +351,7 @@ test("a receipt shows the unpaid part, on an unlimited account or when credit ra
   assert.deepEqual([partly.total, partly.owed, partly.uncovered], [700, undefined, 300]);
 });
 
-test("months follow the site's time zone, including daylight saving changes", async () => {
+test("the VAT report assigns each charge to a month by the site's local time, also across daylight saving changes", async () => {
   await using it = await startFurnishedApi();
   const { rows } = it.box.world;
   const charged = (at: string): void => {
@@ -386,7 +386,7 @@ test("months follow the site's time zone, including daylight saving changes", as
   );
 });
 
-test("an operator refunds pages at their price, and can also refund free pages", async () => {
+test("refunding pages of a job gives back their price and their quota, or only the quota if the job was free", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const { id } = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;

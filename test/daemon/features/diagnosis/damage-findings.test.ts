@@ -54,7 +54,7 @@ test("the health check reports how many stored documents cannot be decrypted", a
   );
 });
 
-test("a box with an outdated replica is reported both locally and on the other boxes", async () => {
+test("a box that stops printing over outdated or damaged data raises a warning on itself and on the other boxes", async () => {
   assert.match(
     (await fetchFindings({ own: "copy" })).join(),
     /has stopped printing: its data is an old copy\. .* resume printing in the console of /,

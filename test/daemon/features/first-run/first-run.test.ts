@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { openFirstRun } from "../../../../daemon/features/first-run/first-run.ts";
 
-test("the setup assistant starts with the first administrator, resumes after a restart and ends for good", async (t) => {
+test("the setup assistant resumes at the furthest step reached after a restart, and does not reopen once finished", async (t) => {
   const data = await mkdtemp(join(tmpdir(), "quoin-first-run-"));
   t.after(() => rm(data, { recursive: true, force: true }));
   const open = () => openFirstRun(data);

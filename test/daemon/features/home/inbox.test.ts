@@ -146,7 +146,7 @@ test("the home page flags a department with no way to pay, but not one user with
   assert.deepEqual(await listTasks(administrator, "blocked"), []);
 });
 
-test("with 500 printers down, the home page's lists stay short and its live updates are reduced", async () => {
+test("with 500 printers down, the home page lists only 25 tasks and 9 printers, with the full totals", async () => {
   await using it = await startFurnishedApi();
   for (let n = 0; n < 500; n++) {
     const name = `p${n}`;

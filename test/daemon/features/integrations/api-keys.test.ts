@@ -30,7 +30,7 @@ async function createKeyEndpoint(
  */
 const letters = { read: "R", people: "P", jobs: "J", money: "M", counting: "C" } as const;
 
-test("every route enforces the resource and role scopes of API keys", async () => {
+test("every API route refuses an API key whose scopes do not allow it", async () => {
   await using it = await startFurnishedApi();
   const doors = new Map<KeyScope, readonly Endpoint[]>();
   for (const scope of keyScopes) {

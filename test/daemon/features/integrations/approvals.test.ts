@@ -211,7 +211,7 @@ const sizeOf = ({ kind, people, amount }: { kind: string; people: number; amount
   amount,
 ];
 
-test("bulk credit and bulk removal of limits need approval, and apply once per person", async () => {
+test("a bulk top-up or bulk switch to unlimited credit needs a second administrator, and the top-up credits each user once", async () => {
   const { it, boss, other, acts, judge } = await startWithApprovalRule();
   await using _it = it;
   const users = pupilsOf(it);

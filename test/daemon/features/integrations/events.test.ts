@@ -9,7 +9,7 @@ import { toWebhookEvent } from "../../../../daemon/features/integrations/webhook
 import { Bursary, euro, pagePrice } from "../../state/money/pockets.ts";
 import { operator as by } from "../../state/school.ts";
 
-test("each type of money movement in webhook events maps to its own pair of ledger row kind and account", () => {
+test("the type of money movement named in a webhook event is determined by the ledger row's kind and account", () => {
   for (const [name, { kind, account }] of Object.entries(movements))
     assert.equal(findMovement(kind, account), name);
 });

@@ -70,7 +70,7 @@ test("an old API key whose creator left before the upgrade keeps working, with a
   assert.deepEqual((await listKeyFindings(site.other)).toSorted(), ["key-ended", "key-orphaned"]);
 });
 
-test("an API key also ends with its creator's account in a cluster with older boxes", async () => {
+test("an API key expires when its creator loses their role, even while the cluster has boxes on an older version", async () => {
   await using site = await startWithTwoAdministrators();
   const { world, deps } = site.it.box;
   world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));

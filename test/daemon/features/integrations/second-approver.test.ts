@@ -85,7 +85,7 @@ test("new administrators, overdrafts and unlimited credit take effect only after
   await must(boss, "PATCH /users/new", { roles: ["cashier"] });
 });
 
-test("an administrator API key is issued once, when the request is repeated after approval", async () => {
+test("once its creation is approved, repeating the request for an administrator API key issues one key, and no second", async () => {
   await using site = await startWithTwoAdministrators();
   const { boss, other } = site;
   await site.switchOnApprovals();

@@ -10,7 +10,7 @@ const post = (it: ServedBox, path: string, body: unknown, key = "a-key-of-its-ow
 const idOf = async (it: ServedBox, login: string): Promise<UserId> =>
   (await requestApi(it.socket, "GET", `/api/v1/users/${login}`)).json.id;
 
-test("jobs are assigned, moved, released and deleted in bulk, and the total credit reserved for printing is returned", async () => {
+test("an operator can reassign, move, release or delete several jobs in one request, which lists those that failed", async () => {
   await using it = await startFurnishedApi();
   await requestApi(it.socket, "POST", "/api/v1/users", { body: { login: "bob", name: "Bob" } });
   await requestApi(it.socket, "PUT", "/api/v1/queues/other", { body: { mode: "pull", printers: ["hall"] } });

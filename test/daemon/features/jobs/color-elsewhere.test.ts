@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
 import { describeColorElsewhere } from "../../../../daemon/features/jobs/color-elsewhere.ts";
 
-test("a refusal of colour names the printers that allow it, and says that none does only if that is certain", () => {
+test("a user who may not print in colour at one printer is told at which other printers they may, or that there is none", () => {
   const hall = { title: "Hall", quote: refuse("right-missing", { function: "print-color" }) };
   const black = { title: "Office", quote: { impressionsColor: 0 } };
   const color = { title: "Library", quote: { impressionsColor: 1 } };

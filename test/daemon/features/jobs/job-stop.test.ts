@@ -88,7 +88,7 @@ test("no other box can release a job whose deletion is pending, and undo makes i
   assert.ok(!isRefusal(await release()));
 });
 
-test("a job with a pending deletion that another box has released is stopped and deleted", async () => {
+test("if a job is released while its deletion can still be undone, undo is refused and the job is deleted after the delay", async () => {
   const { clock, fake, deps: linked, job, isThere, deletion } = setUpHeldJob();
   fake.cameOut = 0;
   // A cut-off box cannot tell the other boxes about its pending deletion.
@@ -105,7 +105,7 @@ test("a job with a pending deletion that another box has released is stopped and
   assert.equal(isThere(), false);
 });
 
-test("a job stored on an unreachable box is deleted with no undo delay, and an offline box refuses to delete it", async () => {
+test("deleting a job stored on an unreachable box takes effect at once, with no time to undo", async () => {
   const { deps, job, isThere, deletion } = setUpHeldJob();
   const silent: BoxParts = { ...deps, unreachableBox: () => ({ box: "south" }) };
   const cutOff: BoxParts = {

@@ -25,7 +25,7 @@ async function print(it: ServedBox, endpoint: Endpoint, title: string): Promise<
   await new Promise(setImmediate);
 }
 
-test("a user's history pages through printed jobs, newest first, with their price breakdown", async () => {
+test("a user's print history lists their jobs newest first, page by page, each with its price breakdown", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   for (const title of ["One", "Two", "Three"]) await print(it, ann, title);

@@ -129,7 +129,7 @@ test("the first printer proposed is the cheapest that works, keeps colour and fi
   );
 });
 
-test("missing credit is shown before release, and a combined quote covers only the user's own jobs", async () => {
+test("a price quote for several jobs totals only the user's own jobs, and shows how much credit they lack", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const ben = await signInBrowser(it, "ben");
@@ -350,7 +350,7 @@ test("stapling is offered if a printer of the queue can staple, is priced per co
   assert.equal((await change({ finishing: "none" })).places[0].price, 2 * price);
 });
 
-test("a job offers only the options of its queue's printers, and is repriced when they change", async () => {
+test("choosing folding for a held job raises its price, and an option that its queue's printers lack is refused", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   const job = it.box.hold("Essay", userOf(it, "ann"));

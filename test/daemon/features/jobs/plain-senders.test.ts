@@ -45,7 +45,7 @@ test("the list of users printing without TLS covers a month and survives a resta
   await reopened.close();
 });
 
-test("the list of users printing without TLS respects site scope and drops closed accounts", async () => {
+test("the list of users printing without TLS omits closed accounts, and shows a site's operator only that site's users", async () => {
   await using it = await startFurnishedApi();
   const plainSenders = await openList(it);
   Object.assign(it.box.deps.plainSenders, { list: () => plainSenders.list() });

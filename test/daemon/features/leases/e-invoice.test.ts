@@ -54,7 +54,7 @@ test("meter readings are extracted from an invoice line's description", async ()
     ]);
 });
 
-test("an e-invoice line that may be only part of the page count or rent is flagged", async () => {
+test("reading a lease e-invoice skips and reports lines that are not clearly pages or rent, such as toner or insurance", async () => {
   for (const change of [
     { name: "Copies couleur A3" },
     { name: "Toner couleur" },

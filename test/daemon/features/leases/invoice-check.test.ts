@@ -44,7 +44,7 @@ test("a lease invoice that bills 340 pages too many is overcharged by 13.09, cou
   );
 });
 
-test("missing meter readings at a period's ends make its page count a range, or unknown", () => {
+test("without meter readings on a lease invoice's first and last days, the pages printed are given as a range or as unknown", () => {
   assert.deepEqual(check(tooMany, [-2, 1, 89, 91].map(readingOn)), {
     verdict: "over",
     counted: [88 * 43, 93 * 43],
@@ -87,7 +87,7 @@ test("a lease invoice that includes pages left unbilled earlier is not flagged a
   assert.equal(from(34_702 - 40).excess, 300);
 });
 
-test("the invoice check counts A3 by the lease's terms, and compares single-counter devices by total", () => {
+test("extra pages on a lease invoice that equal the A3 pages printed are accepted if the lease bills A3 as two pages", () => {
   const withA3 = [
     { ...readingOn(0), colorLarge: 10 },
     { ...readingOn(90), colorLarge: 350 },
@@ -173,7 +173,7 @@ test("gaps, resets and other meter problems never get a correct invoice flagged 
   assert.ok(caught > 20, "a dishonest invoice is found in the lives without a break");
 });
 
-test("by default, an invoiced reading that equals the device's counter does not count A3 twice", () => {
+test("if a lease invoice starts from the printer's own meter reading, double-counted A3 does not excuse extra billed pages", () => {
   const judge = (oldIndex: number, readings: readonly MeterReading[], difference = 4_210) =>
     check({ color: { clicks: 4_210, oldIndex, newIndex: oldIndex + difference } }, readings, { a3: "two" });
   const withA3 = dailyReadings.map((each, n) => ({ ...each, colorLarge: 7_000 + 4 * n }));
@@ -230,7 +230,7 @@ test("if a lease invoice has both a wrong price and a wrong page count, the refu
   assert.equal(at(420_000, { colorPerThousand: zero }), 340 * 420);
 });
 
-test("invoiced rent is checked against its own period, and not disputed if that is unclear", () => {
+test("rent on a lease invoice above what the lease sets for the same period is flagged, unless that period is unclear", () => {
   assert.equal(check({ color: { clicks: 3_870 }, rent: money(2 * terms.rent) }).verdict, "unproven");
   const days = (rentFrom: string, rentTo: string) => ({ rentFrom, rentTo });
   for (const [euros, invoice, own, verdict, excess] of [

@@ -80,7 +80,7 @@ for (const [name, lines] of Object.entries(layouts))
   test(`an invoice with ${name} is read`, async () =>
     assert.deepEqual((await read(...lines)).invoice, invoiceFigures));
 
-test("an invoice line that may hold only part of a page count is flagged instead of used", async () => {
+test("reading a lease invoice's table skips and reports lines that are not clearly a full page count, such as A3 copies", async () => {
   for (const line of [
     "Copieur couleur C450;2",
     "Toner couleur 5000 pages;3",

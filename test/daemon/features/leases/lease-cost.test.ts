@@ -7,7 +7,7 @@ import { money } from "../../../../daemon/domain/money/money.ts";
 import { readClickPrice, readClicks } from "../../../../daemon/words/clicks.ts";
 import { quarter, terms } from "./lease-fixture.ts";
 
-test("a lease's periods start from its first day, and its reminder comes three months before notice is due", () => {
+test("the reminder to give notice on a printer lease starts three months before the notice deadline", () => {
   assert.deepEqual(includedPeriodOn({ ...terms, starts: "2024-01-15" }, "2025-04-14"), {
     from: "2025-01-15",
     to: "2025-04-14",
@@ -50,7 +50,7 @@ test("a lease's included pages do not carry over to the next quarter", () => {
   assert.equal(total, 2 * terms.rent + 2_000 * 385);
 });
 
-test("the page forecast follows last year's pattern if known, and otherwise the current pace", () => {
+test("a lease's page forecast uses the same weeks of last year if they are known, and otherwise the current daily rate", () => {
   const own = { ...terms, colorIncluded: 2_000 };
   const january = { from: "2025-01-01", to: "2025-01-30", black: 0, color: 1_000 };
   assert.deepEqual(measureIncludedUse(own, [january], january, "2025-01-31").forecast, {

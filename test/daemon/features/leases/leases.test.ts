@@ -177,7 +177,7 @@ test("errors in a Factur-X invoice's page count, price and rent are claimed in o
   assert.equal(invoices.length, 2, "the rent's own invoice stands beside that of the clicks");
 });
 
-test("a page's true cost is shown beside its price and the charges for the same period", async () => {
+test("a printer's lease shows what a page really costs the site beside the price that users pay for it", async () => {
   await using it = await startLeasedHall([0, 90].map(readingOn));
   const asked: PeriodsQuery[] = [];
   const sums = [{ ...noSums, charged: 7_000_000, establishment: 500_000 }];
@@ -205,7 +205,7 @@ test("a page's true cost is shown beside its price and the charges for the same 
   );
 });
 
-test("a copier without meter readings is costed from its jobs, and its lease outlives its removal", async () => {
+test("a leased copier without meter readings gets its cost per page from the pages of its recorded jobs", async () => {
   await using it = await startLeasedHall([]);
   await must(it.socket, "PUT /copiers/office", { address: "simulated:office", interface: "none" });
   const periodSums = async ({ periods, only }: PeriodsQuery) => ({
@@ -222,7 +222,7 @@ test("a copier without meter readings is costed from its jobs, and its lease out
   assert.deepEqual((await must(it.socket, "GET /leases/copier:office")).cost, json.cost);
 });
 
-test("invalid lease terms and invoice figures are refused, and stored invoices are bounded", async () => {
+test("the CLI refuses impossible lease dates, prices and invoice figures, and says what is wrong", async () => {
   await using it = await startLeasedHall([]);
   for (const [words, reason] of [
     ["set hall --ends 2023-01-01", /first day comes before/],
@@ -252,7 +252,7 @@ test("invalid lease terms and invoice figures are refused, and stored invoices a
   assert.deepEqual([kept.length, kept[0]?.black, kept[1]?.black], [60, { clicks: 129 }, { clicks: 127 }]);
 });
 
-test("the home page shows a lease's notice deadline until it is dealt with, and again for a new end date", async () => {
+test("the home page shows a lease's notice deadline until an administrator marks it settled, and again for a new end date", async () => {
   await using it = await startLeasedHall([]);
   const administrator = await signInBrowser(it, "bernard", ["administrator"]);
   const remindersAfter = async (change: object): Promise<string[]> => {
@@ -279,7 +279,7 @@ test("an administrator of one site sees only that site's printer leases, without
     assert.equal((await requestApi(south, "GET", `/api/v1/leases/hall${path}`)).status, 404);
 });
 
-test("revising lease terms leaves earlier invoices and costs unchanged, but correcting them does not", async () => {
+test("new lease prices with a start date leave earlier invoice checks unchanged, but a corrected price recomputes them", async () => {
   await using it = await startLeasedHall([0, 90].map(readingOn));
   await quoin(it, `lease check hall ${days} --color 4210 --color-price 0,0385 --rent 450`);
   const set = async (options: string) => (await quoin(it, `lease set hall ${options} --json`)).json;

@@ -183,7 +183,7 @@ test("PaperCut's shared accounts are imported as billing codes, with their membe
   );
 });
 
-test("an account import gives each person one department and keeps existing quotas", async (t) => {
+test("importing shared accounts as departments overwrites neither an existing quota nor a user's department, and reports both", async (t) => {
   const { accounting, accounts, people, of, budgets } = await setUp(t);
   const owner = { kind: "department", name: "Letters" } as const;
   await accounting.execute({
@@ -258,7 +258,7 @@ test("a shared account's balance is imported as a quota while a box is too old t
   );
 });
 
-test("an imported account name is one line of text, or its row is reported", async () => {
+test("the import of shared accounts strips control characters from names, and refuses rows with overlong names", async () => {
   const rows = [
     ["Account", "Balance", "Notes"],
     ["<script>\u0007\nalert(1)</script>", "1,00", "n".repeat(10_000)],

@@ -92,7 +92,7 @@ test("generated logins can be typed on any keyboard, whatever the name", async (
   assert.deepEqual(whole.logins, ["anne-sophie.le-gall", "jean.de-la-tour", "paul.roux", "zoe.petit"]);
 });
 
-test("logins are derived from school mail addresses, but not from family addresses", async () => {
+test("a user import without logins takes them from school mail addresses, but from names if the addresses are Gmail's", async () => {
   const withMail = (a: string, b: string) => read(`Nom;Prénom;Mail\nALPHA;Léa;${a}\nBRAVO;Hugo;${b}`);
   assert.deepEqual((await withMail("LA@school.example", "hb@school.example")).logins, ["la", "hb"]);
   assert.deepEqual((await withMail("mum@gmail.com", "dad@gmail.com")).logins, ["lea.alpha", "hugo.bravo"]);

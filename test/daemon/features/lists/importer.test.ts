@@ -156,7 +156,7 @@ test("an import interrupted by a crash is listed after the restart and can be un
   }
 });
 
-test("imported credit is granted once and removed by undo, except for users who have paid since", async (t) => {
+test("importing users twice credits them once, and undo takes the credit back except from a user who has topped up since", async (t) => {
   const { accounting, importer } = await setUp(t);
   const balance = (login: string): number => {
     const user = accounting.query({ name: "user-by-login", login });

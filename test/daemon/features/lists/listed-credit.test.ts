@@ -43,7 +43,7 @@ test("a balance imported from a previous system is paid out to a user who leaves
   assert.equal((await must(it.web, "GET /pay-outs")).total, 125_000);
 });
 
-test("a user import accepts debts only as balances from a previous system, and a future expiry date only for free credit", async () => {
+test("a user import accepts a negative balance if carried over from a previous system, but not as free credit", async () => {
   await using it = await startTestApi();
   const debts = "login;credit;limited\nlina;-2;no\nnoe;3;yes";
   const offered = await must(it.web, "POST /imports/preview?creditAs=offered", debts);
@@ -55,7 +55,7 @@ test("a user import accepts debts only as balances from a previous system, and a
   assert.deepEqual([carried.added, carried.credit.after], [2, 10_000]);
 });
 
-test("while the cluster has older boxes, a user import transfers balances and refuses the options that those boxes lack", () => {
+test("while the cluster has older boxes, a user import can carry balances over but refuses to record them as new payments", () => {
   const deps = { accounting: { query: answerQueries({ level: () => 2 }) }, clock: systemClock, zone: "UTC" };
   const refused = { refused: "upgrade-under-way" };
   assert.deepEqual(chooseCreditTerms(deps, { creditAs: "carried-over" }), {});

@@ -118,7 +118,7 @@ test("the import accepts debts in accounting notation and mixed line endings", a
   });
 });
 
-test("a spreadsheet's computed balance and its percentages are read as they are shown", async () => {
+test("an Excel import reads a balance computed as 0.1 + 0.2 as 0.30, and a VAT cell of 0.2 as 20 %", async () => {
   const sheet = (rows: (string | number)[][]) =>
     writeXlsxFile(rows.map((row) => row.map((value) => ({ value })))).toBuffer();
   const balances = await sheet([

@@ -177,7 +177,7 @@ test("a new pupil does not inherit the account of a former pupil with the same n
   assert.deepEqual([teachers.added, teachers.changed, kinds(teachers)], [1, 0, ["2 doubt"]]);
 });
 
-test("the import asks about a changed surname, and treats a twin as another person", async () => {
+test("a user import asks if a pupil with a known first name and birth date but a new surname is the same person", async () => {
   await using school = await openSchool();
   const head = "Nom;Prénom;Né(e) le";
   await school.send("imports", [head, "MARTIN;Léa;24/03/2015"]);
@@ -204,7 +204,7 @@ test("a shared mail address does not match a sibling or a later namesake to an e
   assert.deepEqual([next.unchanged, kinds(next)], [2, ["4 doubt", "5 doubt", "2 by-name", "3 by-name"]]);
 });
 
-test("an import with logins is matched against accounts created by an import without logins", async () => {
+test("a user import with logins flags a row whose login or name clashes with an account that got a generated login", async () => {
   await using school = await openSchool();
   const { send, user } = school;
   await send("imports", ["Nom;Prénom;INE;Classe", "MARTIN;Léa;150000001AA;3A", "ROUX;Paul;;6A"]);

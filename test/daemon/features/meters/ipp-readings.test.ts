@@ -18,7 +18,7 @@ const parts = collection("printer-impressions-completed-col", [
   integer("full-color", 30),
 ]);
 
-test("the page counter of a printer without SNMP is read over IPP, unless it is a print server or had SNMP this week", async (t) => {
+test("a printer's page counter is read over IPP once SNMP has given no reading for a week, but never from a CUPS server", async (t) => {
   const printer = await startFakePrinter();
   t.after(() => printer.close());
   const clock = new ManualClock(Date.UTC(2026, 2, 1, 8));

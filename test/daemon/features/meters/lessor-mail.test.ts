@@ -59,7 +59,7 @@ test("each month a lessor is mailed the meter reading of its own device", async 
   assert.equal(server.mails.length, 2);
 });
 
-test("a device registered as two printers is reported to its lessor under the entry that still has meter readings", async () => {
+test("if one physical printer is registered twice, the mail to its lessor gives the more recent meter reading", async () => {
   await using server = await startSmtpServer();
   const { deps, world, record } = furnishSite(server.port, { hall: "a.example", tray: "a.example" });
   record("tray", -90, 20_000);

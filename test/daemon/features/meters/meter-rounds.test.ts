@@ -96,7 +96,7 @@ test("an offline box keeps its meter readings across restarts and records them o
   assert.deepEqual(rows(), ["hall 2026-03-01 100", "hall 2026-03-02 120", "hall 2026-03-03 130"]);
 });
 
-test("a copier gets its own meter reading unless it is also a registered printer", async (t) => {
+test("a copier's page counter is recorded only once a day if it is also registered as a printer at the same address", async (t) => {
   const { startBox, rows, world } = await createSite(t);
   for (const [name, address] of [
     ["same", "192.0.2.5"],
@@ -111,7 +111,7 @@ test("a copier gets its own meter reading unless it is also a registered printer
   assert.deepEqual(rows(), ["hall 2026-03-01 100", "copier:alone 2026-03-01 100"]);
 });
 
-test("a meter reading dated ahead by a wrong clock is superseded when that day comes", async (t) => {
+test("a meter reading given a future date by a wrong clock is replaced by the real reading of that day", async (t) => {
   const { record, world, deps } = await createSite(t);
   for (const [day, total] of [
     [9, 100],

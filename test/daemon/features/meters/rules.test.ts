@@ -34,7 +34,7 @@ for (const [name, values, total, causes] of series)
     assert.deepEqual([clicks?.total, clicks?.breaks.map(({ cause }) => cause)], [total, causes]);
   });
 
-test("a counter missing from a reading is flagged, and a single reading gives no page count", () => {
+test("the page count between two meter readings names the counters that are missing, and one reading alone gives no count", () => {
   const first = readingOf(0, { total: 10, black: 8, color: 2 });
   assert.deepEqual(countClicks([first, readingOf(1, { total: 30, black: 20 })]), {
     total: 20,
@@ -84,11 +84,11 @@ test("the toner forecast keeps counting down for a printer that reports levels i
   assert.deepEqual([play(levels).days, play([...levels, 40, 40]).days], [20, 18]);
 });
 
-test("a page counter reset does not disturb the toner forecast", () => {
+test("the forecast of days until toner runs out stays correct when the printer's page counter is reset", () => {
   assert.equal(play([60, 58, 56, 54, 52], (day) => 100 * (day % 3)).days, 26);
 });
 
-test("the toner forecast takes its pace from the first week after the holidays", () => {
+test("after a month without printing, the forecast of days until toner runs out uses only the last week's consumption", () => {
   const levels = [...Array<number>(30).fill(60), 58, 56, 54, 52, 50, 48, 46];
   assert.equal(play(levels, (day) => 100 * Math.max(0, day - 29)).days, 23);
 });

@@ -93,7 +93,7 @@ test("the proxy check distinguishes a working proxy, a password prompt, a web se
   );
 });
 
-test("hosts and ports are parsed in the forms that people type", () => {
+test("a typed server address is split into host and port, including IPv6, with a default if the port is omitted", () => {
   assert.deepEqual(parseHostAndPort(" ntp.example ", 123), { host: "ntp.example", port: 123 });
   assert.deepEqual(parseHostAndPort("ntp.example:1123", 123), { host: "ntp.example", port: 1123 });
   assert.deepEqual(parseHostAndPort("2001:db8::1", 123), { host: "2001:db8::1", port: 123 });

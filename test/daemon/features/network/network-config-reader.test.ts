@@ -53,7 +53,7 @@ test("external network interfaces are listed with their addresses", () => {
   ]);
 });
 
-test("the network configuration of the test machine can be read", async () => {
+test("reading the network configuration of the machine that runs the tests returns a host name", async () => {
   const facts = await readNetworkFacts();
   assert.notEqual(facts.name, "");
 });

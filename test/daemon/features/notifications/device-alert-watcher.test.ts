@@ -126,7 +126,7 @@ test("a printer unreachable from two boxes has one offline alert, until both rea
   assert.equal(rowsOf(fake).length, 2);
 });
 
-test("the alert report's totals per printer match the underlying alert lists", async () => {
+test("the report of alerts per printer gives as many jams, supply alerts and outages as that printer's alert list has", async () => {
   const { fake, clock, pass, stands } = boxWithPrinter();
   fake.conditions.set("hall", {
     name: "hall",
@@ -261,7 +261,7 @@ test("a printer's alert history is the same on a box that cannot reach the print
   assert.deepEqual((await readPrinterHistory(context, printer, 1)).alerts, [jam]);
 });
 
-test("a box keeps monitoring its printers even if checking its own downtime fails", async (t) => {
+test("a box still records a printer jam after a ledger read fails while it records its own downtime", async (t) => {
   const { clock, fake, stands } = boxWithPrinter();
   const data = await newDirectory();
   await writeFile(join(data, "alive"), String(start - hourMs));

@@ -78,7 +78,7 @@ async function openCloudMail(t: TestContext, mechanisms: string) {
   return { clouds, ...host, countTokens, ...(await openMail(t, settings, tokens)) };
 }
 
-test("Microsoft mail: missing setup steps are reported, and one renewable token sends and receives", {
+test("a Microsoft mail account reports a wrong secret or missing permission, and sends and receives once both are set", {
   skip,
 }, async (t) => {
   const { clouds, config, tryBoth, findings, remedies, countTokens, relay } = await openCloudMail(

@@ -167,7 +167,7 @@ test("an online payment is not removed from the live database until all its entr
   assert.equal(stored(), 1);
 });
 
-test("only an administrator, not a provider's report, can undo a manual payment reversal", async (t) => {
+test("a payment reversed by hand is credited again only when an administrator decides so, not when the provider reports it paid", async (t) => {
   const { accounting, forget, reverse, balance } = await openSite(t);
   await reverse(120_000, operator);
   await forget();
@@ -213,7 +213,7 @@ test("a lagging box cannot report a credited payment as unknown or get it credit
   assert.equal(balance(), 120_000);
 });
 
-test("a reversal based on an outdated payment status is refused once a newer notification from the provider was confirmed", async (t) => {
+test("a chargeback is not debited if the payment's status changed after the box read it, and is debited on a fresh read", async (t) => {
   const { accounting, balance } = await openSite(t);
   const reversal = { name: "reverse-payment", by: byBox, payment: first, user: ann, reason: "bank" } as const;
   const disputed = { ...reversal, id: reversalCommandId(first, money(120_000), 0), total: money(120_000) };

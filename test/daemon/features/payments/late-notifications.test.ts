@@ -106,7 +106,7 @@ test("a chargeback a year later is debited once and restored if won, and old eve
   assert.deepEqual([shop.balance(), shop.findings()], [0, []], "the same total again is another reversal");
 });
 
-test("a payment notification is kept when only a stale replica shows it as processed", async (t) => {
+test("a box with outdated data retries a payment provider's refund notification until the refund is debited", async (t) => {
   const shop = await openShop(t);
   const { accounting } = shop.box.deps;
   const payment = await shop.pay(2_000);
@@ -181,7 +181,7 @@ test("an online payment that the box has no record of raises one warning, and an
   assert.equal(shop.balance(), 0);
 });
 
-test("an erased user's payment and reversal raise warnings that stay resolved if the events repeat", async (t) => {
+test("an online payment or refund for an erased user raises a warning that, once resolved, a repeated notification does not reopen", async (t) => {
   const shop = await openShop(t);
   const early = await shop.pay(1_000);
   await shop.notify(early);
@@ -318,7 +318,7 @@ test("a non-voting box keeps payment notifications encrypted for weeks, and forg
   );
 });
 
-test("if the provider's secret changes while a box is offline, its queued payments are polled or flagged", async (t) => {
+test("payment notifications queued offline under a since-changed secret credit a known payment and flag an unknown one", async (t) => {
   const shop = await openShop(t);
   const lost = await shop.pay(1_000);
   shop.forget();

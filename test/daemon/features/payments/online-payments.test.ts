@@ -44,7 +44,7 @@ test("repeated, concurrent and forged notifications credit a payment exactly onc
   assert.equal(it.box.world.rows.filter((row) => row.kind === "top-up").length, 1);
 });
 
-test("a payment notification with the wrong amount credits nothing, and the right one counts even after expiry", async (t) => {
+test("a payment notification with the wrong amount credits nothing, and a later correct one credits even an expired checkout", async (t) => {
   await using stripe = await startStripe();
   const it = await createStripeFixture(t, stripe);
   stripe.now = it.now;

@@ -137,7 +137,7 @@ test("Stripe: a declined card leaves the checkout open, and a debit is pending u
   assert.deepEqual([...new Set(server.versions)], ["2026-12-16.endive"]);
 });
 
-test("Stripe: failed refunds are not counted, and an old event yields the current total", async () => {
+test("Stripe: a payment's refunded total excludes failed and canceled refunds, even when an old event is replayed", async () => {
   await using server = await startStripe();
   const box = contractWith(stripe, server);
   const payment = Object.assign(await box.begin(), { end: "paid" });
@@ -158,7 +158,7 @@ test("Stripe: failed refunds are not counted, and an old event yields the curren
   assert.deepEqual(await box.ask(payment), ["paid", 20, 12], "more refunds than a charge lists");
 });
 
-test("Stripe: an inquiry deducts nothing, and a dispute at most the amount paid until it is won", async () => {
+test("Stripe: a chargeback reverses at most the amount paid, and a bank's mere inquiry or a won dispute reverses nothing", async () => {
   await using server = await startStripe();
   const box = contractWith(stripe, server);
   const payment = Object.assign(await box.begin(), { end: "paid" });
@@ -227,7 +227,7 @@ test("amounts round-trip through each payment provider's currency units", async 
   assert.deepEqual([payfip.step("EUR", "live"), payfip.step("EUR", "activation")], [100, 10_000]);
 });
 
-test("PayZen: the adapter handles retried cards, direct debits and expired payment links", async () => {
+test("PayZen: a payment stays open after declined card attempts, until it is reported as pending, refused, expired or paid", async () => {
   await using server = await startPayzen();
   const box = contractWith(payzen, server);
   const payment = await box.begin();
@@ -259,7 +259,7 @@ test("PayZen: the adapter handles retried cards, direct debits and expired payme
   assert.deepEqual(await box.ask(payment), ["open", 0, undefined], "a forgotten order takes nothing back");
 });
 
-test("PayZen: partial refunds are summed, and reduced or canceled debits are recognised", async () => {
+test("PayZen: a payment's refunded total is the sum of its partial refunds, excluding canceled ones", async () => {
   await using server = await startPayzen();
   const box = contractWith(payzen, server);
   const payment = Object.assign(await box.begin(), { end: "paid" });
@@ -281,7 +281,7 @@ test("PayZen: partial refunds are summed, and reduced or canceled debits are rec
   assert.deepEqual(await box.ask(payment), ["canceled", 0, 20]);
 });
 
-test("PayFiP: the adapter handles each card and debit result, and the error codes P5 and P1", async () => {
+test("PayFiP: a card or direct debit payment is reported as open, paid, refused or canceled, and as expired once purged", async () => {
   await using server = await startPayfip();
   const box = contractWith(payfip, server);
   const payment = await box.begin({ purpose: `Crédit d'impression_№ ${"é".repeat(100)}` });

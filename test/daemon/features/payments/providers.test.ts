@@ -43,7 +43,7 @@ test("Stripe: a signed event is accepted for five minutes, and rejected if alter
   assert.equal(receive({ signature: "" }), "forged");
 });
 
-test("PayZen: a notification is verified with the REST password, whichever key it names", () => {
+test("PayZen: a payment notification signed with the shop's REST password is accepted, and an altered or unsigned one is not", () => {
   const answer = `{"orderStatus":"PAID","orderDetails":{"orderTotalAmount":1000,"orderCurrency":"EUR","mode":"PRODUCTION","orderId":"${payment}","_type":"V4/OrderDetails"},"_type":"V4/Payment"}`;
   // Made by openssl dgst -sha256 -hmac.
   const hash = "1be96e0435803df80782cd08b14536e36cd84aa65abc03eeac6a7d766761c6eb";
@@ -67,7 +67,7 @@ test("PayZen: a notification is verified with the REST password, whichever key i
   assert.equal(receive(answer, ""), "forged");
 });
 
-test("PayFiP: a notification yields only a payment id, however it is spelt", () => {
+test("PayFiP: the payment reference is read from a notification's idop parameter, in any letter case, in query or body", () => {
   const receive = (query: string, body = ""): NotificationResult =>
     payfip.parseNotification({ now: () => 0 }, {}, { query, body, signature: "" });
   const reference = "8c28ab3f-8f2a-4b3a-a6a1-000000000001";

@@ -126,7 +126,7 @@ test("users pay through their site's payment provider account, or through the de
   assert.equal(stripe.payments.length, 0, "another site's provider hears nothing");
 });
 
-test("an invalid field in a payment provider's settings is reported, and the checkout's return URL only redirects", async () => {
+test("saving a payment provider with a malformed client number or a non-HTTPS address is refused with the reason", async () => {
   await using it = await startTestApi();
   const wrong = await requestApi(it.socket, "PUT", cards, {
     body: { provider: "payfip", fields: { numcli: "12", mel: "regie@school.example" } },
@@ -241,7 +241,7 @@ test("users can transfer credit to each other where that is enabled", async () =
   assert.equal((await requestApi(it.socket, "GET", "/api/v1/users/hugo")).json.balance, 20_000);
 });
 
-test("an online payment that the box has no record of is flagged until an administrator credits it, and then behaves like any other", async () => {
+test("an online payment that the box has no record of shows a warning until an administrator credits it to a user", async () => {
   await using stripe = await startStripe();
   await using it = await startFurnishedApi();
   stripe.now = it.box.deps.clock.now;

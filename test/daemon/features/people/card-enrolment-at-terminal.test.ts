@@ -58,7 +58,7 @@ test("the offer to register an unknown card is not made at another terminal, a m
   assert.deepEqual(binding.question(bob), []);
 });
 
-test("enrolling a card that was taken meanwhile is refused, and administrators are notified for a week", async () => {
+test("a user's attempt to register a card that somebody else already has is listed for administrators for a week", async () => {
   const { binding, claims, clock } = setUp(refuse("card-taken"));
   binding.seen(hall, "C0FFEE");
   binding.signedIn(hall, ann);

@@ -16,7 +16,7 @@ function setUp() {
   return { clock, cards: new CardReading(clock) };
 }
 
-test("during card enrolment, only the first card read is kept, and only for the waiting user", () => {
+test("while a user waits at a reader to register a card, the first card tapped there is offered to them and others are ignored", () => {
   const { cards } = setUp();
   assert.equal(cards.seen(hall, "C0FFEE"), false, "nobody waits");
   assert.equal(cards.begin(ann, hall), true);

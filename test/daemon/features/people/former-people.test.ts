@@ -7,7 +7,7 @@ import { money } from "../../../../daemon/domain/money/money.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 
-test("a removed user's statement, export and erasure work by login until the login is reused", async () => {
+test("an operator can still get a removed user's statement, and export or erase their data, by their former login", async () => {
   await using it = await startFurnishedApi();
   const { world, deps } = it.box;
   const by = { kind: "operator", name: "cli" } as const;

@@ -73,7 +73,7 @@ test("the preview of a bulk action shows who leaves and joins which group, and c
   assert.equal((await get(it, "groups/Élèves")).members, 2);
 });
 
-test("a permission set to `never` appears as false to older API clients, and survives their updates", async () => {
+test("a group permission set to `never` reads as false in the API, and stays `never` when a client sends that false back", async () => {
   await using it = await startFurnishedApi();
   await addClasses(it);
   await call(it, "PUT", "rights/6A", { ticks: { "print-color": true } });

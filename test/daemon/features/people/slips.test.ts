@@ -141,7 +141,7 @@ for (const [event, request, body] of [
     assert.deepEqual([(await site.enter(password)).status, (await site.follow(link)).status], [401, 401]);
   });
 
-test("a password chosen via an initial password that an API key issued gives no access to a role granted later", async () => {
+test("a user whose initial password was issued by an API key signs in without roles granted later, even with a new password", async () => {
   await using site = await startSchool();
   await site.makeKey(site.boss, "intranet", "people");
   const { link } = site.giveSlip("key:intranet");
@@ -185,7 +185,7 @@ test("operators and directory users get no printed initial password, and an exis
   assert.equal((await ask(site.boss, "POST /slips", order)).json.code, "proof-needed");
 });
 
-test("a mailed sign-in link is limited to the rights of whoever set the address, and ends if it changes", async () => {
+test("a mailed sign-in link stops working when the user's mail address is changed", async () => {
   await using site = await startSchool();
   await using server = await startSmtpServer();
   site.it.box.config.mail = mailSettings(server.port);

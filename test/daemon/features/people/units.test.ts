@@ -13,7 +13,7 @@ const act = (it: ServedBox, users: string[], what: unknown, key: string) =>
     headers: { "idempotency-key": key },
   });
 
-test("a group or department exists once a user or price names it, and can get a title and a manager", async () => {
+test("a group is listed as soon as a user or a price refers to it, and a department can be given a title and a manager", async () => {
   await using it = await startFurnishedApi();
   await requestApi(it.socket, "PATCH", "/api/v1/users/ann", {
     body: { department: "Physique / chimie", groups: ["staff"] },

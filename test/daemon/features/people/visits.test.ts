@@ -33,7 +33,7 @@ const userOf = ({ box }: ServedBox, code: string) =>
   box.deps.accounting.query({ name: "user-by-code", indexes: [box.deps.secrets.codeIndex(code)] }) ??
   assert.fail("nobody has the code");
 
-test("an anonymous visitor sees only their own documents, for under an hour, and leftover credit is listed", async () => {
+test("an anonymous visitor sees only their own jobs, and is signed out and has those jobs deleted when the visit expires", async () => {
   const clock = new ManualClock();
   await using it = await startTestApi(undefined, fakeBox(clock));
   const url = it.api.addresses.http;
@@ -82,7 +82,7 @@ test("a six-digit code signs a visitor in at a terminal, however many accounts e
   assert.equal(!isRefusal(found) && found.id, visit.id);
 });
 
-test("anonymous visits are rate-limited per address and in total, and codes lengthen as they multiply", async () => {
+test("a new anonymous visitor session is refused after 40 from one IP address, or when the overall maximum is reached", async () => {
   const it = fakeBox();
   it.config.visits = { open: true, queue: "", group: "", offered: false };
   const begin = (address: string, n: number) =>
@@ -100,7 +100,7 @@ test("anonymous visits are rate-limited per address and in total, and codes leng
   assert.equal(isRefusal(full) && full.refused, "visits-full");
 });
 
-test("a visitor's leftover credit becomes exactly one voucher, which account holders cannot request", async () => {
+test("an anonymous visitor can turn their leftover credit into a voucher, and a repeated request returns the same voucher", async () => {
   await using it = await startTestApi();
   it.box.config.visits = { open: true, queue: "", group: "", offered: false };
   const endpoint = await visitAt(it);
@@ -177,7 +177,7 @@ test("a cashier can take a visitor's payment by six-digit code, which reveals no
   assert.equal((await paying("payments", { login: visit.login, amount: 4_000 })).json.balance, 4_000);
 });
 
-test("a visitor gets their group's free pages and paid-for printing only if a setting allows that for visitors", async () => {
+test("an anonymous visitor gets their group's free pages, or prints at the site's expense, only if a setting allows it", async () => {
   await using it = await startFurnishedApi();
   const tryPrinting = async (offered: boolean): Promise<string> => {
     it.box.config.visits = { open: true, queue: "", group: "visitor", offered };

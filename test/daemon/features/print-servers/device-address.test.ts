@@ -23,7 +23,7 @@ test("a CUPS network device URI becomes a printer address without its CUPS optio
   for (const [device, uri] of addresses) assert.deepEqual(addressOfDevice(device), { uri }, device);
 });
 
-test("the driver's page language is added to the address of a printer that may not report it", () => {
+test("importing a CUPS printer with a PCL driver adds `takes=PCL` to a socket address, but not to an IPP address", () => {
   assert.deepEqual(addressOfDevice("socket://10.0.0.5/", "application/vnd.hp-PCL"), {
     uri: "socket://10.0.0.5?takes=PCL",
   });

@@ -43,7 +43,7 @@ test("the print log import explains each skipped line and tolerates a slightly f
   );
 });
 
-test("a job that continued after its print log was imported adds only its new pages", async () => {
+test("importing a print log again after a job in it printed more pages adds only the new pages", async () => {
   await using it = await startTestApi();
   const now = it.box.deps.clock.now();
   const tries = ["total 3", "total 6", "total 6", "total 9"].map((pages, i) =>

@@ -56,7 +56,7 @@ test("Windows print event 307 yields the document, sender and page count", async
   assert.equal((await read(Buffer.from(`\ufeff${log}`, "utf16le"))).prints[0]?.title, "Cours & exercices");
 });
 
-test("page_log: a job's last total is used, and without one its pages are summed", async () => {
+test("a job's page count in CUPS's page_log is its last total line, or the sum of its page lines if it has no total", async () => {
   const log = [
     "salle amelie 1 [21/Dec/2026:02:19:14 +0000] total 0 P-2026 localhost Cours n° 1 - two-sided-long-edge",
     "salle amelie 1 [21/Dec/2026:02:19:15 +0000] total 4 P-2026 localhost Cours n° 1 - two-sided-long-edge",

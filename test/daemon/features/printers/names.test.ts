@@ -42,7 +42,7 @@ test("a user can sign in with login and domain, or with a unique address set by 
   );
 });
 
-test("an operator finds a user by any form of their login, and a former login matches nobody else", async () => {
+test("a top-up finds its user by a domain-qualified login, but a closed account's login never reaches a similar user", async () => {
   await using it = await startFurnishedApi();
   const topUp = (login: string, key: string) =>
     requestApi(it.web, "POST", `/api/v1/users/${encodeURIComponent(login)}/top-ups`, {

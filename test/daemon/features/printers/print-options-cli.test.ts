@@ -6,7 +6,7 @@ import { defaultCapabilities } from "../../../../daemon/domain/printers/printer-
 import { runQuoinInProcess } from "../../cli/quoin.ts";
 import { startFurnishedApi } from "../../http/api-fixture.ts";
 
-test("prices of finishing options and paper types are kept until their list is replaced", async () => {
+test("`quoin price set` sets prices for finishing and for paper types, and clearing one list leaves the other unchanged", async () => {
   await using it = await startFurnishedApi();
   const setPrice = (...options: readonly string[]) =>
     runQuoinInProcess(["price", "set", "default", ...options, "--data", it.data]);

@@ -213,7 +213,7 @@ test("a user's personal data is not erased while their account still has credit"
   await place.close();
 });
 
-test("a restore repeats the erasures and pay-outs made since the backup", async () => {
+test("a person erased after a backup was made is erased again, and their balance zeroed, when that backup is restored", async () => {
   const place = await withZoe("restored");
   await place.accounting.execute({
     name: "top-up",
@@ -259,7 +259,7 @@ test("names are deleted from audit rows after a year and from money rows after t
   await place.close();
 });
 
-test("pre-restore data and imported lists are deleted when they expire, but live data is not", async () => {
+test("clean-up deletes old import records, and after 90 days the data that a restore set aside, but never the live database", async () => {
   const place = await withZoe("leftovers");
   for (const name of ["replaced-1", "quarantine-2", "imports"]) mkdirSync(join(place.data, name));
   writeFileSync(join(place.data, "imports/1.json"), "{}");

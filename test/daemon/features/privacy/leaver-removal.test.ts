@@ -198,7 +198,7 @@ test("former users are kept if they have a balance, recent activity or a directo
   await here.close();
 });
 
-test("a closed account is kept while an offline box may still report its prints", async () => {
+test("a long-closed account is not deleted while an offline box may still report prints for it", async () => {
   const here = await openSchool("away");
   await here.must({ name: "add-join-token", by, hash: "h" });
   const facts = {

@@ -53,7 +53,7 @@ test("a budget's manager can read only that budget's statements, with or without
   }
 });
 
-test("moving a charge to another payer is idempotent, shown on the job and audited", async () => {
+test("an operator who moves a job's charge to a department's budget refunds the user and debits the budget, only once", async () => {
   await using it = await startFurnishedApi();
   const ann = await signInBrowser(it, "ann");
   await must(it.socket, "PATCH /users/ann", { department: "Lettres" });

@@ -78,7 +78,7 @@ test("the cost report warns that a budget will run out only if that happens befo
   assert.equal(forecastRunningOut(standing(300 * euro), 100 * euro, year), undefined);
 });
 
-test("the department volume report keeps its eleven columns, and the savings report its nine", async () => {
+test("the CSV reports of pages per department and of savings have fixed column headers in a fixed order", async () => {
   await using it = await startFurnishedApi();
   const readHeads = async (report: string): Promise<string[]> =>
     (await runQuoinInProcess(["report", report, "--as", "csv", "--data", it.data])).stdout

@@ -63,7 +63,7 @@ test("the cost report can be mailed only once every box in the cluster supports 
   assert.equal(save("costs", 3), "costs");
 });
 
-test("no report goes to a department head's address set by a less privileged operator until it is saved again", async () => {
+test("reports are not mailed to a department head's address set by a site administrator until a full administrator resaves it", async () => {
   await using server = await startSmtpServer();
   const { deps, world, config } = fakeBox(new ManualClock(Date.UTC(2026, 10, 20, 12)));
   config.mail = mailSettings(server.port);
@@ -222,7 +222,7 @@ test("charges reported late for an already mailed month get their own line in th
   assert.match(text.replaceAll("=\n", ""), /re=C3=A7u en retard/);
 });
 
-test("a report warns of boxes that have not synced, unless it is requested as of a fixed ledger entry", async () => {
+test("a report names the boxes that are out of contact, unless it is requested only up to a given ledger entry", async () => {
   await using it = await startTestApi();
   const view = it.box.deps.cluster.view;
   Object.assign(it.box.deps.cluster, {

@@ -160,7 +160,7 @@ test("the eSCL client waits for a slow feeder's pages, whatever it responds mean
   );
 });
 
-test("scanners with protocol quirks complete several scans in a row", async () => {
+test("two scans in a row return all pages from a scanner that stays busy, requires Host: localhost or gives a wrong host name", async () => {
   for (const model of [
     { staysProcessing: true },
     { name: "HP LaserJet MFP M630", needsLocalhost: true },
@@ -194,7 +194,7 @@ test("a half-scanned page is dropped with a warning, and the scanner's job is ca
   assert.deepEqual([pages, broken instanceof Error, device.canceled], [1, true, 1]);
 });
 
-test("a scanned page that declares its height only at the end gets the right height", async () => {
+test("a scanned JPEG that declares its height only at the end of the file gets the right page height in the PDF", async () => {
   const frame = page.indexOf(Buffer.from([0xff, 0xc0]));
   const lines = Buffer.concat([Buffer.from([0xff, 0xdc, 0, 4]), page.subarray(frame + 5, frame + 7)]);
   const late = Buffer.concat([page.subarray(0, -2), lines, page.subarray(-2)]).fill(0, frame + 5, frame + 7);

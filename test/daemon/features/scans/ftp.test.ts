@@ -229,7 +229,7 @@ answer(wrong, ftp.size("a.pdf"))`);
   assert.deepEqual(await python(`answer(refusal(lambda: put("a.pdf", b"more", "APPE")))`), ["550"]);
 });
 
-test("a broken FTP upload is kept uncharged with a warning until the copier resends it", {
+test("a scan whose FTP upload breaks off is marked incomplete and not charged, and is replaced when the copier resends it", {
   skip,
 }, async (t) => {
   const { python, mailedAfter, made } = await startSite(t);

@@ -70,7 +70,7 @@ test("scans are charged on arrival if the copier does not count them", async () 
     );
 });
 
-test("a scan with no permitted destination is still charged and listed", async () => {
+test("a scan by a user who has no right to send scans anywhere is still charged, and flagged for review", async () => {
   const [booked] = await commandsForScan({ interface: "none" }, { problem: "right-missing" });
   assert.equal(booked?.review, "copied-without-right");
 });

@@ -7,7 +7,7 @@ import { type Clock, systemClock } from "../../../../daemon/runtime/clock.ts";
 import { ManualClock, testStart } from "../../../fakes/clock.ts";
 import { amelie, createScanFixture, pdf, scanner, until } from "./scan-fixture.ts";
 
-test("a scan survives a clock jump, and expires after fourteen days even if the box was mostly off", async (t) => {
+test("a stored scan is deleted after fourteen days, but not because the box's clock jumps ahead", async (t) => {
   const steady = new ManualClock();
   let aheadMs = 0;
   const clock: Clock = {

@@ -202,7 +202,7 @@ test("a scan is mailed, or kept in the portal with an explanation if it is too l
   assert.equal((await documentOf(made.scans, large)).length, large.bytes);
 });
 
-test("a user's rights decide a scan's destination, and a user with none is told why", async (t) => {
+test("a user without any scan permission is offered no destination, and their scan is marked as lacking the right", async (t) => {
   const made = await createScanFixture(t);
   made.rights = { guests: { all: { "scan-mail": false, "scan-efile": false, "scan-file": false } } };
   made.visits.begin(hall, hugo);
@@ -322,7 +322,7 @@ test("scans go to each user's home folder, and a file server outage delays only 
   assert.equal(made.scans.of(hugo)[0]?.problem, "folder-away");
 });
 
-test("a scan deleted before it is charged keeps the data needed for charging and review", async (t) => {
+test("a scan deleted before it is charged stays in the list of scans to charge, without its file name", async (t) => {
   const { scans, visits, store } = await createScanFixture(t);
   visits.begin(hall, amelie);
   const { id } = await take(scans);

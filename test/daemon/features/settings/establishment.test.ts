@@ -42,7 +42,7 @@ test("the establishment's name and logo are public, and the logo can be kept, re
   assert.equal(accounting.query({ name: "issuer", box, at: 0 }), "Lycée Curie");
 });
 
-test("a cluster with an older box keeps working without an establishment name", async () => {
+test("setting the establishment's name is refused while the cluster has a box on an older version", async () => {
   await using it = await startTestApi();
   Object.assign(it.box.world.records.get(keys.meta)?.value ?? assert.fail(), { level: 2 });
   const { json } = await requestApi(it.web, "PUT", path, { body: { name: "Lycée Ampère" } });

@@ -105,7 +105,7 @@ test("free text is turned into a valid printer name", () => {
   assert.match(suggestUnusedName(`a${"-".repeat(80)}b`, new Set()), /^a-b$/);
 });
 
-test("the network routes show and test the settings, and say if the clock is ahead or behind", async () => {
+test("testing a time server through the API says by how many seconds the box's clock is slow", async () => {
   await using it = await startTestApi();
   const network = (await requestApi(it.web, "GET", "/api/v1/network")).json;
   assert.deepEqual(

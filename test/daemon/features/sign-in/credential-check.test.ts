@@ -85,7 +85,7 @@ const describeOutcome = (outcome: User | Refusal): string =>
   isRefusal(outcome) ? outcome.refused : `signed in as ${outcome.login}`;
 const failed: Refusal = { refused: "sign-in-failed" };
 
-test("each credential signs in its owner, and a failure does not reveal what was wrong", async () => {
+test("the right password, card, code or PIN signs its owner in, and every wrong one gets the same refusal", async () => {
   const { state, signIn, ann } = setUp({ slow: true });
   assert.equal(await signIn.byPassword(" Ann ", "right horse", from("10.0.0.1")), ann);
   assert.equal(await signIn.byCard("04:a1:b2:c3", "hall"), ann);
@@ -275,7 +275,7 @@ test("the same unknown card counts as one failed attempt, even after a restart",
   assert.deepEqual([state.tries("place.hall"), state.tries("box.box-1")], [1, 1]);
 });
 
-test("a card works with its PIN or password, and an unknown card fails and locks like a known one", async () => {
+test("wrong PINs for an unknown card get the same refusals, delay and lockout as for a registered card", async () => {
   const { clock, signIn, ann } = setUp();
   for (const secret of ["2580", "right horse"])
     assert.equal(await signIn.byCardAndSecret("04A1B2C3", secret, "hall"), ann);
@@ -318,7 +318,7 @@ test("thirty concurrent correct passwords all succeed without a lockout", async 
   assert.equal(state.locks.size, 0);
 });
 
-test("a store outage neither reveals wrong guesses nor allows more of them", async () => {
+test("five wrong PINs entered while the database is down still lock the user out, also after it is back", async () => {
   const { state, signIn, ann } = setUp();
   state.away = true;
   for (let tried = 0; tried < 5; tried++)

@@ -128,7 +128,7 @@ test("during a directory outage a cached password works for a week, and failed t
   );
 });
 
-test("an earlier version's cache of directory passwords is migrated, and one user's entry is never evicted by others", async (t) => {
+test("directory passwords cached by an earlier version still sign users in during an outage, even with 6,000 cached", async (t) => {
   const { clock, state, directory, start, data } = await setUp(t);
   for (const login of ["amelie", "bruno"]) state.add({ login });
   const first = await start();

@@ -63,7 +63,7 @@ for (const [power, change] of [
     assert.equal(await site.releaseOthers(), undefined);
   });
 
-test("a user need not confirm a card added to their account by an operator who may release any job anyway", async () => {
+test("a user whose card was added by an operator sees others' jobs once made an operator, without confirming that card", async () => {
   await using site = await startSchool();
   const secretary = await signInBrowser(site.it, "secretary", ["operator"]);
   await must(secretary, "POST /users/ann/cards", { number: "04A1B2C3" });
@@ -71,7 +71,7 @@ test("a user need not confirm a card added to their account by an operator who m
   assert.deepEqual([promoted.untrusted, site.listOthers()], [undefined, ["Salaries"]]);
 });
 
-test("a user restricted because an API key added a card to their account is freed by removing it; the key cannot confirm it", async () => {
+test("a new operator whose card was added by an API key cannot see others' jobs until that card is removed", async () => {
   await using site = await startSchool();
   await must(site.boss, "POST /users/ann/cards", { number: "04FFFFFF" });
   await must(site.key, "POST /users/ann/cards", { number: "04A1B2C3" });
@@ -82,7 +82,7 @@ test("a user restricted because an API key added a card to their account is free
   assert.deepEqual(site.listOthers(), ["Salaries"]);
 });
 
-test("credentials added under a password set by an API key stay untrusted until the user confirms them", async () => {
+test("a new operator must confirm cards and print URLs that were added while their password was one set by an API key", async () => {
   await using site = await startSchool();
   const intruder = await site.become(site.key, "ann");
   await must(intruder, "POST /me/cards", { number: "04A1B2C3" });

@@ -118,7 +118,7 @@ test("a common password is refused from its owner and from an administrator, and
   assert.equal((await signIn(it, "ann", password)).status, 200);
 });
 
-test("sign-in lockouts work in a cluster with older boxes, without storing anything that those cannot read", async () => {
+test("while the cluster has older boxes, sign-in lockouts are stored in the old format, with only the failed tries", async () => {
   await using it = await startWithLimits();
   const { world } = it.box;
   await signInBrowser(it, "ann");

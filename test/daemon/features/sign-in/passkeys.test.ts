@@ -104,7 +104,7 @@ test("a passkey for another origin, host or user is a failed attempt, and five c
   );
 });
 
-test("a passkey's signature counter must increase", async (t) => {
+test("sign-in with a passkey is refused if its signature counter is not higher than at the last sign-in", async (t) => {
   const { key, signInWith } = await startWithPasskey(t);
   assert.equal(await signInWith(key, { counter: 5 }), "signed in");
   assert.equal(await signInWith(key, { counter: 5 }), "passkey-refused");
@@ -216,7 +216,7 @@ test("several passkeys and an authenticator app coexist, and an administrator's 
   assert.equal((await signIn()).status, 200);
 });
 
-test("an operator who removes a user's only passkey is treated as having set their second factor", async (t) => {
+test("an administrator who removes a user's only passkey is recorded on the account as having changed its credentials", async (t) => {
   const { it } = await startWithPasskey(t);
   const bob = await signInBrowser(it, "bob", ["administrator"]);
   assert.equal((await requestApi(bob, "DELETE", "/api/v1/users/ann/second-factor")).status, 200);

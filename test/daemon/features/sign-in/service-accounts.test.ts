@@ -66,7 +66,7 @@ test("a sign-in service not trusted for operators cannot sign in anybody with a 
   assert.equal(await (await signIn("1")).status("/users"), 200);
 });
 
-test("a single sign-on provider not yet marked as trusted or untrusted for operators still signs them in, with a warning", async (t) => {
+test("an administrator can use a single sign-on provider whose trust for operators is not yet set, which raises a warning", async (t) => {
   const { socket, signIn } = await startWithService(t);
   await must(socket, "PUT /sign-in-services/sso", { title: "School" });
   await must(socket, "PATCH /users/amelie", { roles: ["administrator"] });

@@ -25,7 +25,7 @@ async function startWithService(t: TestContext, settings: object) {
   return { ...here.it, signIn };
 }
 
-test("single sign-on replaces the group memberships that it gave a user earlier, as far as the provider is trusted to", async (t) => {
+test("each single sign-on replaces the groups that the provider gave the user earlier, and leaves manually added groups", async (t) => {
   const { socket, api, box, signIn } = await startWithService(t, {
     groupsAttribute: "groups",
     departmentAttribute: "unit",

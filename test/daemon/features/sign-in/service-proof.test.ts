@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { startCasServer } from "../../../fakes/cas-server.ts";
 import { enter, logIn, setUp } from "./sign-in-services-fixture.ts";
 
-test("re-authentication by single sign-on forces a new login, and counts once, for the same user only", async (t) => {
+test("re-authentication by single sign-on forces a new login, and refuses another user's login or a reused one", async (t) => {
   await using here = await setUp();
   const cas = await startCasServer({ amelie: {}, bruno: {} });
   t.after(() => cas.close());

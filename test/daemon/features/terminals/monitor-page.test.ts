@@ -38,7 +38,7 @@ test("the box's monitor shows its addresses in the last row", () => {
   assert.deepEqual([shown.length, shown.at(-1)?.trim()], [25, "https://10.1.2.3"]);
 });
 
-test("80-column terminal lines keep their rows on a narrower monitor, using only its font's characters", () => {
+test("on a monitor under 80 columns, release terminal lines are narrowed without wrapping and missing characters are replaced", () => {
   const lines = [`${"Quoin".padEnd(59)}Amélie · Credit €5.00`, "─".repeat(80), "À bientôt…"];
   const shown = rowsOf(renderMonitorPage({ lines }, { columns: 64, rows: 3 })).map((row) => row.trim());
   assert.deepEqual(shown, [`${"Quoin".padEnd(36)}Amélie · Credit EUR 5.00`, "─".repeat(60), "A bientôt..."]);

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { openDiskKey } from "../../../../daemon/features/updates/disk-key.ts";
 
-test("the disk encryption recovery key is shown until it is written down, and a machine without encryption has none", async (t) => {
+test("the disk encryption recovery key can be read until the box is told to delete its copy, and never afterwards", async (t) => {
   const data = await mkdtemp(join(tmpdir(), "quoin-disk-"));
   t.after(() => rm(data, { recursive: true }));
   const placeFile = join(data, "key-place");

@@ -55,7 +55,7 @@ test("the self-test passes on a full disk, but fails with a broken document conv
   await assert.rejects(runDocumentSelfTest(unconfinable, conversion), /application\/pdf was refused/);
 });
 
-test("the self-test starts automatically only after an update, and repeats until it passes", async () => {
+test("the box runs its self-test by itself only during a software update's trial period, and repeats it until it passes", async () => {
   let runs = 0;
   let isBroken = true;
   const run = async (): Promise<void> => {

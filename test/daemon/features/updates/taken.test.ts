@@ -86,7 +86,7 @@ test("no other software update is accepted while the last one is still in its tr
   assert.deepEqual(await updates.take(chunks(bundle())), refuse("update-under-way"));
 });
 
-test("a request to install an update must name a file in the daemon's folder, and its trial ends while rollback is possible", () => {
+test("the update installer refuses a file outside the updates folder, and caps the update's trial period at eight minutes", () => {
   const file = "/var/lib/quoin/updates/quoin.update";
   assert.deepEqual(parseUpdateRequest(JSON.stringify({ file, trialMinutes: 60 })), { file, trialMinutes: 8 });
   assert.deepEqual(parseUpdateRequest(JSON.stringify({ file })), { file, trialMinutes: 5 });
@@ -195,7 +195,7 @@ test("the site's update server is checked at night, and an unneeded update is no
   assert.deepEqual(await orders(), []);
 });
 
-test("a USB stick configures a new box and joins it to a cluster, but a configured box takes only the stick's update, once", async (t) => {
+test("a USB stick sets a new box's network and joins it to a cluster, but only installs an update on a configured box", async (t) => {
   const { folder, bundle, directory, stateFile, updates } = await setUpAppliance(t);
   const stick = join(folder, "stick");
   const settings = join(folder, "network");

@@ -61,7 +61,7 @@ test("an older update or one for other hardware is refused, but the same version
   assert.equal(isOlderRelease({ version: "2.0.0", built: 1 }, { version: "1.9.9", built: 9 }), false);
 });
 
-test("a new boot slot is tried once and then confirmed, keeping the other boot loader variables", () => {
+test("marking a system partition for a trial boot, then as the default, leaves GRUB's other variables unchanged", () => {
   const before = new Map([
     ["slot", "a"],
     ["arguments", "console=ttyS0"],

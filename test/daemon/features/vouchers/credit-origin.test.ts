@@ -10,7 +10,7 @@ import { signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 import { ask, must, startWithTwoAdministrators } from "../../http/safeguards-fixture.ts";
 import { beforeUpgrade } from "../../state/limits/counted-jobs.ts";
 
-test("a voucher is recorded as a payment with VAT, free credit or a transferred balance, depending on its origin", async () => {
+test("a redeemed voucher is recorded as a payment with VAT if sold, free credit if given, or a carried-over balance if imported", async () => {
   await using it = await startFurnishedApi();
   const { world, deps } = it.box;
   world.must({

@@ -8,7 +8,7 @@ import type {
 import { signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 import { must } from "../../http/safeguards-fixture.ts";
 
-test("the warning that a group cannot print takes account of credit, free pages, who pays, quota and permissions", async () => {
+test("the group overview says why a group cannot print: no credit, an empty budget, no quota left or no permission", async () => {
   await using it = await startFurnishedApi();
   const call = (route: string, body?: object) => must(it.socket, route, body);
   for (const login of ["eve", "max"]) await call("POST /users", { login, name: login });
@@ -88,7 +88,7 @@ test("the group overview lists people with an individual quota or payer, within 
   await must(it.socket, "PUT /payers/user/bob", { pays: "credit", version: 0 });
 });
 
-test("the group overview returns details for the requested groups and an outline of all", async () => {
+test("the overview of groups' printing limits details only the groups searched for or requested, and summarises the rest", async () => {
   await using it = await startFurnishedApi();
   for (const name of ["art", "band", "choir"]) await must(it.socket, `PUT /groups/${name}`, {});
   await must(it.socket, "PATCH /users/ann", { groups: ["band", "choir"] });

@@ -17,7 +17,7 @@ test("restoring earlier print rules saves them unchanged as the newest version",
   assert.deepEqual([now.version, now.rules], [3, [black]]);
 });
 
-test("a print rule is simulated on recent prints without changing them", async () => {
+test("trying out a print rule lists the recent jobs that it would have affected and the sheets saved, without saving the rule", async () => {
   await using it = await startFurnishedApi();
   const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" });
   assert.ok(ann);

@@ -9,7 +9,7 @@ import { enterprise, source, startScim } from "./scim-fixture.ts";
 
 const setActive = (value: string) => ({ op: "Replace", path: "active", value });
 
-test("SCIM users are created by the attribute mapping, with nested groups, and unused attributes are listed", async () => {
+test("a user pushed by SCIM gets an account with their name, mail address, department, card and nested groups", async () => {
   await using site = await startScim({ attributes: { cards: "badge" }, groupNames: "Year*,Pupils" });
   const nora = await site.addUser("Nora", {
     name: { givenName: "Nora", familyName: "Vidal" },
@@ -79,7 +79,7 @@ test("mass deactivation by SCIM closes no account until an administrator confirm
   assert.equal(site.storedKeys().filter((key) => key.includes("/User/")).length, 31);
 });
 
-test("users removed over thousands of SCIM syncs are all counted, in a history of bounded size", () => {
+test("after 5,000 SCIM syncs that each remove a user, the removal history totals 5,000 in under 270 entries", () => {
   let left: ReturnType<typeof addRecentLeavers> = [];
   for (let n = 0; n < 5_000; n++) left = addRecentLeavers(left, { at: n * 100_000, people: 1 });
   assert.equal(

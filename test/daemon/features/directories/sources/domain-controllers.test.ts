@@ -139,7 +139,7 @@ test("sync accepts logins with a space or underscore, and reports system account
   );
 });
 
-test("the principal name and mail addresses become aliases, each for one user only", async () => {
+test("an Active Directory user's principal name and mail addresses become login aliases, unless another user has them", async () => {
   const proxyAddresses = [
     "SMTP:Ada@school.example",
     "smtp:team@school.example",

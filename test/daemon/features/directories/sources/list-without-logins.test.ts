@@ -32,7 +32,7 @@ async function openSchool() {
   return { it, accounting, send, waitForRun, user, [Symbol.asyncDispose]: () => it[Symbol.asyncDispose]() };
 }
 
-test("a synced user list without logins generates them, and recognises people who stay, leave or return", async () => {
+test("syncing a user list without logins generates them, and a pupil with a pupil number keeps their account in later lists", async () => {
   await using school = await openSchool();
   const { send, user } = school;
   const head = "Nom;Prénom;INE;Classe;Sortie";
@@ -96,7 +96,7 @@ test("erasure removes a person's row from a synced list, but not that of somebod
   assert.deepEqual([user("lea.martin"), user("lea.martin2")?.department], [undefined, "5A"]);
 });
 
-test("a user sync and its preview report a workbook's unused sheets, and erasing a person deletes those sheets", async () => {
+test("syncing users from an Excel workbook reads one sheet and names the sheets that it left out", async () => {
   await using school = await openSchool();
   const { web } = school.it;
   const sheets = Object.entries({ "6A": "ALPHA", "6B": "BRAVO", "6C": "ECHO" }).map(([sheet, name]) => ({

@@ -112,7 +112,7 @@ test("syncing a list creates and updates users, and leaves unchanged ones alone"
   assert.equal(accounting.query({ name: "user-by-card", indexes: [index("C1000")] })?.login, "amelie");
 });
 
-test("a synced user list sets credit and PIN only once, whatever later versions say", async (t) => {
+test("a synced user list gives a user their starting credit once, and other amounts in later uploads change nothing", async (t) => {
   const { read, named, accounting, given } = await setUp(t);
   const listed = (credit: string): string => `login;solde;pin\namelie;${credit};0420\npaul;-3,00;12`;
   const balance = (): number | undefined =>
@@ -257,7 +257,7 @@ test("if two synced directories list the same card, the first keeps it, and the 
   assert.equal(owner(), "bob");
 });
 
-test("user sync keeps cell values as text, and reports unusable ones with their row", async (t) => {
+test("syncing a user list reports damaged card numbers, overlong names, invalid logins and duplicates by row number", async (t) => {
   const { read, named, runs } = await setUp(t);
   const list = [
     "Élèves de l'année;;;",

@@ -19,7 +19,7 @@ const run = (startedAt: number, more: Partial<SourceRun> = {}): SourceRun => ({
 });
 const nightly = { at: "02:00" };
 
-test("the nightly sync runs once, whenever the schedule is polled", () => {
+test("the nightly directory sync becomes due at its local time, and not again until the next night", () => {
   const night = Date.UTC(2026, 0, 15, 1, 0); // 02:00 in Paris
   assert.equal(dueRun(nightly, undefined, night, "Europe/Paris"), "full");
   assert.equal(dueRun(nightly, run(night - 24 * hour), night - 1, "Europe/Paris"), undefined);

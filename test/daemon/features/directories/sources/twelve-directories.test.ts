@@ -33,7 +33,7 @@ const realmOf = (realm: string): Realm => ({
   ],
 });
 
-test("twelve directories sync into one box, and an empty or halved one closes no account by itself", {
+test("if one of twelve synced LDAP directories suddenly returns no users or only half, no account is closed automatically", {
   skip: needs("slapd", "openssl"),
 }, async (t) => {
   const data = await mkdtemp(join(tmpdir(), "quoin-twelve-"));

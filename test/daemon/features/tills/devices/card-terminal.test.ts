@@ -166,7 +166,7 @@ test("a bank card approval lost with the connection is refunded on reconnection"
   assert.deepEqual([hall.money, hall.terminal.isReady], [[1_000, 0, []], true]);
 });
 
-test("replugging the card terminal during a print leaves the payment open", async () => {
+test("a bank card payment is completed normally if the card terminal is unplugged and replugged during the print", async () => {
   const hall = await new CardTerminalFixture().start();
   assert.ok(await hall.pay());
   await hall.device?.close();

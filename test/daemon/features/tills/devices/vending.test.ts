@@ -88,7 +88,7 @@ test("a purchase that the vending machine cancels while the account is being deb
   );
 });
 
-test("a vending sale that ended while the box was down stays paid and is listed, and the next one works", async () => {
+test("a vending machine sale that finishes while the box is down stays charged and is listed for review", async () => {
   const hall = await new VendingFixture().start();
   hall.machine.outcome = undefined;
   await hall.buy();
@@ -100,7 +100,7 @@ test("a vending sale that ended while the box was down stays paid and is listed,
   assert.deepEqual([hall.credit, hall.machine.sold, hall.listed], [340, 2, [80]]);
 });
 
-test("after a crash at any step, a vending sale is correctly paid or listed for review", async () => {
+test("after a crash at any step of a vending machine sale, the user pays only for what came out or the charge is flagged", async () => {
   let kills = 0;
   for (let steps = 0; ; steps++) {
     const hall = await new VendingFixture().start();

@@ -71,7 +71,7 @@ test("directory sync follows no link to another host, and ignores incompletely r
   assert.deepEqual([(await read()).problem, named("nora")?.groups], ["cloud-incomplete", ["Choir"]]);
 });
 
-test("a synced group cannot take an older group's name, and hidden memberships are reported", {
+test("if two Microsoft directory groups have the same name, sync appends an id to the newer one's name", {
   skip,
 }, async (t) => {
   const { clouds, configure, read, runs, named } = await setUp(t, "entra");
@@ -147,7 +147,7 @@ test("testing a Google connection explains what is wrong", { skip }, async (t) =
   assert.equal(await problemOf({}), "api-disabled");
 });
 
-test("Google sync handles rate limits, the all-users group, custom fields and a rename between pages", {
+test("Google directory sync waits out a rate limit, then imports each user's groups, department and card", {
   skip,
 }, async (t) => {
   const { clouds, configure, read, named, logins, pauses } = await setUp(t, "google");
