@@ -37,7 +37,7 @@ const batchLimits = [
   "maxVouchersPerCommand",
 ];
 
-test("each documented limit appears once and matches its constant in the code", () => {
+test("each limit in the documentation has the same value as its constant in the code", () => {
   assert.ok(rows.length > 0);
   for (const { what, limit, name, file } of rows) {
     const value = read(file).match(new RegExp(`\\b${name}(?: =|:) ([\\d_]+)[;,]`))?.[1];

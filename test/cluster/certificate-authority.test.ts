@@ -119,7 +119,7 @@ test("a box cannot get a reserved name, another box's name or a wildcard into it
     );
 });
 
-test("certificates tolerate a wrong clock and are renewed at two thirds of their life, for decades", {
+test("a box's certificate is valid from years before its issue, and is due for renewal after two thirds of a year", {
   skip,
 }, async (t) => {
   const ca = await makeCa("House", tools);

@@ -24,7 +24,7 @@ testStoreConformance("embedded store", async () => {
   };
 });
 
-test("the embedded database reports which storage engine it uses, and its status", async () => {
+test("the embedded database's status gives its engine's name, its revision and its number of keys", async () => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-store-"));
   const store = await openEmbeddedStore({ directory });
   await store.commit({ compares: [], writes: [{ key: "/q/a", value: "1" }] });

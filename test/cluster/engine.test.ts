@@ -266,7 +266,7 @@ describe("the scan of LMDB's raw pages", () => {
 });
 
 describe("the store's read view", () => {
-  test("a database read shows committed data immediately, even during a long scan", async () => {
+  test("a read of the embedded database sees a write as soon as it is committed, and not before", async () => {
     const store = await openEmbeddedStore({ directory: join(root, "projection") });
     const before = store.commit({
       compares: [],

@@ -49,7 +49,7 @@ const withEtcd = (act: (etcd: Etcd) => Promise<void>) => async () => {
 };
 
 test(
-  "the etcd store reports its engine and status",
+  "the etcd database's status gives its engine's name, its revision, its number of keys and its size",
   { skip },
   withEtcd(async (etcd) => {
     const store = await etcd.open();

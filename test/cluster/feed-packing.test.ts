@@ -38,7 +38,7 @@ test("the stream of database changes between boxes delivers each message without
   assert.ok(bytes < received.length / 4, `${bytes} of ${received.length}`);
 });
 
-test("a stream of database changes that breaks off is not mistaken for one that ended normally", async () => {
+test("reading a compressed stream of database changes throws an error if the stream is cut short", async () => {
   const cut = async function* (): AsyncGenerator<Buffer> {
     for await (const part of compressFeed(
       (async function* () {

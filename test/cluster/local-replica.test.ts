@@ -238,7 +238,7 @@ describe("a replica of an embedded store", () => {
     assert.deepEqual(await replica.compare(), []);
   });
 
-  test("a non-voting box receives database changes through another box, but not the rows queued for the ledger", async () => {
+  test("a non-voting box replicates the database through a voting box, except for the keys hidden from it", async () => {
     await using nodes = await startNodes("voter", "observer");
     const shows = (key: string): boolean => key.startsWith("/q/");
     const relay = new Relay({

@@ -97,7 +97,7 @@ test("etcd members are defragmented one at a time, and the leader steps down bef
   assert.deepEqual(acts, ["own"], "nobody else can lead now");
 });
 
-test("a full etcd database is defragmented even on a member that reports an outdated size", async () => {
+test("when etcd is full, every member is defragmented, even one that reports a small database file", async () => {
   const defragmented: string[] = [];
   const small = { file: 10, used: 10, limit: 1_000 };
   const member = (name: string, file: number) => ({
@@ -337,7 +337,7 @@ if (isSweep)
     }
   });
 
-test("etcd's log is padded to push out erased data once per erasure, and again for a member that missed it", async () => {
+test("each data erasure writes 64 MB of filler to flush etcd's log, and does so again if an absent member returns", async () => {
   let bytes = 0;
   const rotation = new LogRotation({ padLog: async (size) => void (bytes += size) });
   const padAll = async (upTo: number, members: readonly string[]): Promise<number> => {

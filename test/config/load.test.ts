@@ -118,7 +118,7 @@ test("a USB id that YAML reads as a number gets a hint to quote it", () => {
   );
 });
 
-test("the settings allow simulated devices only if simulation is switched on", () => {
+test("a settings file with a simulated card reader is refused unless it also enables simulated devices", () => {
   const text = "terminals:\n  - name: hall\n    devices:\n      - driver: simulated-reader\n";
   assert.match(
     loadProblems(text)[0] ?? "",

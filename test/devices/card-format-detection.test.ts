@@ -41,7 +41,7 @@ for (const [what, text, known] of cases)
     assert.deepEqual(parseCardNumber(text, { ...rules, written: "hex", ...form }), { number: known });
   });
 
-test("a card number format learned from one card works for another", () => {
+test("a reader's number format, deduced from one card's printed number, decodes another card correctly", () => {
   const form = learnForm("C3B2A104", "77705923");
   assert.deepEqual(parseCardNumber("78563412", { ...rules, written: "hex", ...form }), {
     number: "305419896",

@@ -17,7 +17,7 @@ const pad = { path: "/dev/hidraw2", vendorId: 0x046d, productId: 0xc31c };
 const fault = (code: string, detail: RegExp) => (error: unknown) =>
   error instanceof DeviceFault && error.code === code && detail.test(error.detail);
 
-test("a plugged-in device is recognised by its driver's USB ids, configured USB ids, serial number or port", () => {
+test("among several USB devices, the box picks the card reader with the configured USB ids, serial number or port", () => {
   assert.equal(chooseDevice([pad, firstReader], {}, fits), firstReader);
   assert.equal(chooseDevice([pad, firstReader], { vendorId: 0x046d }, fits), pad);
   assert.equal(chooseDevice([firstReader, secondReader], { serialNumber: "B" }, fits), secondReader);
@@ -32,7 +32,7 @@ test("a plugged-in device is recognised by its driver's USB ids, configured USB 
   );
 });
 
-test("a different device on the configured port is not matched", () => {
+test("a card reader is reported absent if the hardware on its configured port has another USB vendor id", () => {
   assert.throws(
     () => chooseDevice([firstReader, pad], { port: "left", vendorId: 0x09d8 }, fits, "/dev/hidraw2"),
     fault("absent", /^left$/),
@@ -44,14 +44,14 @@ test("a different device on the configured port is not matched", () => {
   );
 });
 
-test("if two plugged-in devices match one device's settings, neither is used", () => {
+test("if two plugged-in card readers both fit one entry in the settings, the box reports the ambiguity and uses neither", () => {
   assert.throws(
     () => chooseDevice([firstReader, secondReader], {}, fits),
     fault("ambiguous", /^\/dev\/hidraw0, \/dev\/hidraw1$/),
   );
 });
 
-test("a stable device path resolves to the current device and detects replugging", async (t) => {
+test("a serial port's by-id link resolves to the new tty after the hardware is replugged", async (t) => {
   const directory = await realpath(await mkdtemp(join(tmpdir(), "quoin-port-")));
   t.after(() => rm(directory, { recursive: true, force: true }));
   const name = join(directory, "by-id");
@@ -73,7 +73,7 @@ test("a stable device path resolves to the current device and detects replugging
   assert.notEqual(await deviceIdentityOf(first), before);
 });
 
-test("plugged-in devices not yet set up are suggested once with their likely type, unless they might be a configured one", async () => {
+test("USB card readers and number pads that are plugged in but not configured are each suggested once, with a driver", async () => {
   const named = watchDevices({ "hall/keyboard-wedge": hidSettings("keyboard-wedge", { serialNumber: "A" }) });
   named.bus.plug("/dev/hidraw0", { serialNumber: "A" });
   named.bus.plug("/dev/hidraw1", { serialNumber: "B" });

@@ -27,7 +27,7 @@ test("both display lines are written in full at their own positions", () => {
   assert.equal(Buffer.from(bytes.subarray(24)).toString("latin1"), "0,35 E          ");
 });
 
-test("a serial display shows its terminal's text and follows changes", {
+test("a two-line serial display is sent the terminal's text at start-up and again when the text changes", {
   skip: needs("socat"),
 }, async (t) => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-display-"));

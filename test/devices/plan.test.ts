@@ -78,7 +78,7 @@ test("an address is required for network readers and refused for others", () => 
   assert.match(sentences(there, there)[0] ?? "", /could be the same/);
 });
 
-test("settings must identify a number pad explicitly, and distinguish any two devices", () => {
+test("settings are refused if a number pad has no USB ids, or if two entries could mean the same card reader", () => {
   assert.match(
     sentences({ driver: "number-pad" })[0] ?? "",
     /knows no device by itself\. Write vendorId and productId/,

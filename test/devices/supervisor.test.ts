@@ -137,7 +137,7 @@ test("an unknown keyboard is not used as a card reader unless it is configured",
   );
 });
 
-test("a device without access permission reports that, and works once it is granted", async () => {
+test("a card reader that the box has no permission to open is reported once, and becomes ready when access is granted", async () => {
   const { bus, pass, states } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   bus.fails = new DeviceFault("not-allowed", "/dev/hidraw0");
@@ -193,7 +193,7 @@ test("a box that stops while a device opens leaves nothing open", async () => {
   assert.deepEqual(reported.conditions, []);
 });
 
-test("a bank card's data is discarded, and only that fact is reported", async () => {
+test("swiping a bank card at a card reader reports a rejected payment card, and none of the card's data", async () => {
   const { bus, reported, pass } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   await pass(3000);
@@ -219,7 +219,7 @@ test("simulated devices are discovered and read through their drivers like real 
   assert.equal(devices.hand("hall/nothing"), undefined);
 });
 
-test("new device settings reopen only the devices that changed", async () => {
+test("adding or removing a card reader in the settings opens or closes that reader and leaves the other one open", async () => {
   const { bus, devices, reported, pass } = watchDevices({
     "hall/keyboard-wedge": hidSettings("keyboard-wedge", { serialNumber: "A" }),
   });

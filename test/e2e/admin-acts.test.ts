@@ -20,7 +20,7 @@ const consoleOn = shareConsole(shared);
 /** Finds the enabled Save button. Each form has one, but only a changed form's is enabled. */
 const save = (page: Page) => page.getByRole("button", { name: "Enregistrer", exact: true, disabled: false });
 
-test("the console reassigns, moves and releases jobs in bulk, with error reports and undo", {
+test("in the console an administrator gives a held job to another user, undoes that, and releases three jobs at once", {
   skip,
   timeout,
 }, async (t) => {
@@ -75,7 +75,7 @@ test("the console reassigns, moves and releases jobs in bulk, with error reports
   await page.getByText("3 impressions sont libérées sur hall, pour 0,90 €.").waitFor();
 });
 
-test("bulk credit and department changes can be undone, and concurrent edits lose nothing", {
+test("undoing a top-up made for several users at once in the console restores the earlier balance", {
   skip,
   timeout,
 }, async () => {

@@ -14,7 +14,7 @@ import { moveTo } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
 
-test("a backup saved from the console is whole, and restored by the command the page shows", {
+test("`quoin restore` brings back a user's account from an encrypted backup downloaded in the console", {
   skip,
   timeout,
 }, async (t) => {
@@ -51,7 +51,7 @@ test("a backup saved from the console is whole, and restored by the command the 
   assert.deepEqual(await fetchUser(await restartBoxProcess(t, data)), before);
 });
 
-test("the console sets up nightly backups, shows the key once and explains a failing folder", {
+test("turning on nightly backups in the console shows their key and writes a first backup to the chosen folder", {
   skip,
   timeout,
 }, async (t) => {
@@ -81,7 +81,10 @@ test("the console sets up nightly backups, shows the key once and explains a fai
 });
 
 if (isSweep)
-  test("the backup page works on a phone, in dark mode, in English", { skip, timeout }, async (t) => {
+  test("the backup page passes the accessibility check on a phone, in dark mode, in English", {
+    skip,
+    timeout,
+  }, async (t) => {
     const { box } = await startHall(t);
     const {
       page,

@@ -201,7 +201,7 @@ const looks: readonly WindowOptions[] = [
   { size: "phone", language: "fr", scheme: "light" },
 ];
 
-test("the cluster page explains refused actions, and its messages fit a phone", {
+test("the console shows an error when an administrator tries to join a cluster with an invalid token", {
   skip: needs("chromium-headless-shell"),
   timeout: browserTestMs,
 }, async (t) => {

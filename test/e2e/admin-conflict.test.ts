@@ -26,7 +26,7 @@ async function keepTheirs(page: Page): Promise<void> {
   assert.ok(await save.isVisible(), "the form stands open");
 }
 
-test("after an edit conflict, keeping the other version leaves the form open for the next change", {
+test("an administrator who accepts somebody else's concurrent edit sees its values in the form, and can edit and save again", {
   skip,
   timeout,
 }, async (t) => {

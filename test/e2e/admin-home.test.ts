@@ -16,7 +16,7 @@ import { startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
 
-test("the home page fits one screen, resolves a refund and a till shortage, and shows a faulty printer", {
+test("an administrator grants a refund request and explains a till's cash shortage from the console's home page", {
   skip,
   timeout,
 }, async (t) => {

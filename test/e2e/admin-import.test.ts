@@ -54,7 +54,7 @@ test("a pasted or dropped user list is previewed before import, and one click un
   await page.getByRole("link", { name: "Léa Morel" }).waitFor();
 });
 
-test("one form adds a user with card, code and credit, and can continue after a refused card", {
+test("if a new user's card number is taken, the form still adds the user, and saves card, code and credit once it is corrected", {
   skip,
   timeout,
 }, async () => {

@@ -80,7 +80,7 @@ async function openAsPaul(t: TestContext, box: TestBox): Promise<Window> {
   return window;
 }
 
-test("an administrator sets up an API key, a webhook and a required job field, which is exported", {
+test("an order number that a user types into a custom job field appears in the console's job list and its CSV export", {
   skip,
   timeout,
 }, async (t) => {

@@ -105,7 +105,7 @@ test("the home page combines many uncalibrated printers into one task", { skip, 
   await assertAccessible();
 });
 
-test("the console can resolve a permission conflict between two groups even if the search hides the overriding group", {
+test("the console's button to lift another group's ban on colour lifts it, even if the search filter hides that group", {
   skip,
   timeout,
 }, async () => {

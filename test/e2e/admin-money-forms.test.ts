@@ -21,7 +21,7 @@ async function readTotal(report: "costs" | "savings", ...heads: readonly string[
   return heads.map((wanted) => total.values[columns.findIndex(({ head }) => head === wanted) - 1]);
 }
 
-test("reports show a charge moved to a budget under that budget, and sheets saved by the cause of the saving", {
+test("moving a job's charge to a budget refunds the user and raises that budget's spending in the cost report", {
   skip,
   timeout,
 }, async () => {

@@ -9,7 +9,7 @@ import { startHall } from "./hall.ts";
 
 const skip = needs("window");
 
-test("two price changes for one day are merged, and one for another day replaces them with a warning", {
+test("price changes scheduled for the same day are merged, and scheduling another day warns that it replaces them", {
   skip,
   timeout,
 }, async (t) => {

@@ -225,7 +225,10 @@ test("a printer switched on during discovery is suggested with its model, but no
   assert.deepEqual(await added(), before);
 });
 
-test("one click changes a queue's mode, and another undoes it", { skip, timeout }, async () => {
+test("one click in the console switches a queue from held to direct printing, and Undo switches it back", {
+  skip,
+  timeout,
+}, async () => {
   const { box } = await shared();
   const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/queues");
   const mode = async () =>

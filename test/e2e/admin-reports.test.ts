@@ -66,7 +66,10 @@ test("a department's print appears in the report for its own period only", {
   await page.getByText("Rien n'a été imprimé sur cette période.").waitFor();
 });
 
-test("the audit of a price change is two clicks from the home page", { skip, timeout }, async () => {
+test("the audit log's entry for a price change is two clicks from the console's home page", {
+  skip,
+  timeout,
+}, async () => {
   const { page } = await consoleOn("/admin");
   await page.getByRole("link", { name: "Rapports", exact: true }).click();
   await page.getByRole("link", { name: "Qui a modifié quoi" }).click();
@@ -101,7 +104,7 @@ test("a report is mailed monthly, and immediately on request", { skip, timeout }
   await page.getByText(/Chaque mois · Excel/).waitFor({ state: "detached" });
 });
 
-test("a report line links to its jobs, and the other reports show what was printed", {
+test("clicking a department or a file format in a report opens the job list filtered to it", {
   skip,
   timeout,
 }, async () => {

@@ -58,7 +58,10 @@ test("the settings page searches, validates and saves settings, which apply afte
 });
 
 if (isSweep)
-  test("the settings page works on a phone, in dark mode, in English", { skip, timeout }, async (t) => {
+  test("the settings page passes the accessibility check on a phone, in dark mode, in English", {
+    skip,
+    timeout,
+  }, async (t) => {
     const { box } = await startHall(t);
     const {
       page,
@@ -121,7 +124,7 @@ test("the mail test's result survives a reload, and each server can be tested se
   if (isSweep) await accessible();
 });
 
-test("the old status URL leads to the box's page, which still works after a rename", {
+test("/admin/system redirects to the box's console page, whose heading shows the new name when the box is renamed", {
   skip,
   timeout,
 }, async () => {

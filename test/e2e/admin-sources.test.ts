@@ -33,7 +33,7 @@ const buildRealms = (count: number): Record<string, Realm> => ({
   },
 });
 
-test("a directory is connected, synced and monitored in the console", {
+test("after an LDAP directory is added and synced in the console, its users have accounts whose names cannot be edited", {
   skip: needs("chromium-headless-shell", "slapd", "openssl"),
   timeout,
 }, async (t) => {

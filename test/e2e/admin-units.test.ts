@@ -15,7 +15,7 @@ const skip = needs("window");
 const shared = shareHall();
 const consoleOn = shareConsole(shared);
 
-test("a group named on a user's record gets a console page with its display name, members, prices and prints", {
+test("putting a user in a new group creates a console page for that group, which lists its members' prints", {
   skip,
   timeout,
 }, async () => {
@@ -212,7 +212,7 @@ test("a class is put into a group that may never print in colour, and people joi
   assert.equal(rights.find((each) => each.function === "print-color")?.never, true);
 });
 
-test("a department's page updates after a print, and exhausted quotas are two clicks from home", {
+test("a department's open console page shows a member's new print and its cost without a reload", {
   skip,
   timeout,
 }, async () => {

@@ -13,7 +13,7 @@ const skip = needs("chromium-headless-shell");
 const shared = shareHall();
 const consoleOn = shareConsole(shared);
 
-test("unknown import columns are mapped by hand, and next year's import asks about duplicate names", {
+test("a pasted user list with no header row is imported once the administrator says what each column holds", {
   skip,
   timeout,
 }, async () => {

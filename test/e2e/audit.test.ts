@@ -102,7 +102,7 @@ test("an auditor reads each change as a sentence, filters, pages and exports the
   assert.doesNotMatch(sheet, /<f>/);
 });
 
-test("an auditor of one site reads only the changes and refusals of its people, and not the log", async () => {
+test("an auditor limited to one site sees audit entries about that site's users only, and gets 403 for the system log", async () => {
   const { box } = await hall();
   for (const site of ["north", "south"]) {
     const login = `${site}-cashier`;

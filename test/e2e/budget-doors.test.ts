@@ -130,7 +130,7 @@ test("a teacher without credit prints on the department's budget, and as its hea
   await desk.page.getByRole("row", { name: /Sciences.*19,70/ }).waitFor();
 });
 
-test("at a touch screen a teacher sees that the budget pays, and pays herself instead", {
+test("a teacher who changes the payer from her department's budget to herself at the touch screen is charged personally", {
   skip,
   timeout,
 }, async (t) => {

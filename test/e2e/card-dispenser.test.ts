@@ -23,7 +23,7 @@ terminals:
         options: { price: 1.50 }
 `;
 
-test("coins buy a card with an account, and a crash while dispensing sells it once and loses no coin", async (t) => {
+test("a card bought with coins gets one account with the change as credit, even if the box is killed while dispensing it", async (t) => {
   let out = (_card: string): void => undefined;
   const dispenser = await startDispenser(["CAFE0001", "CAFE0002"], (card) => out(card));
   t.after(() => dispenser.close());

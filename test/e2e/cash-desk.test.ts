@@ -43,7 +43,7 @@ async function serve(page: Page, card: string, amount: string): Promise<void> {
   await page.keyboard.press("Enter");
 }
 
-test("a cashier serves a queue of people by card, amount and Enter, undoes one, and counts the till", {
+test("a cashier tops up each customer by card, amount and Enter, and the till's totals include every receipt and reversal", {
   skip,
   timeout,
 }, async (t) => {

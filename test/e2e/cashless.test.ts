@@ -90,7 +90,7 @@ test("a bank card pays for a visitor's print in full or not at all", { skip }, a
   });
 });
 
-test("after a jam a visitor's unused card payment becomes a voucher, or is refunded if nothing printed", {
+test("after a jam, the unspent part of a visitor's bank card payment becomes a voucher; with no page printed it is refunded", {
   skip,
 }, async (t) => {
   const card = new CardOnReader(1_000);

@@ -52,7 +52,7 @@ const drop = (machine: ReturnType<typeof newMachine>, cents: number): Promise<tr
 const tillNow = async (box: TestBox) =>
   (await box.client.call("GET /api/v1/tills", {})).tills.find(({ name }) => name === "coins-hall");
 
-test("a coin becomes credit while its owner is signed in, is given back on demand, and is counted", {
+test("coins inserted by a signed-in user raise their credit, and the change lever pays the coins back out", {
   skip,
 }, async (t) => {
   const { box, machine } = await hallWithCoins(t);

@@ -58,7 +58,7 @@ test("the command line lists and releases a job, whose charge then verifies in t
   assert.equal((await runCommand("ledger", "verify", "--json")).json.ok, true);
 });
 
-test("a top-up stays idempotent after the box is killed and restarted", async () => {
+test("a top-up repeated with the same idempotency key after a crash returns the first response", async () => {
   const topUp = (): Promise<CommandResult> =>
     runCommand("topup", "amelie", "1.00", "--reason", "cash", "--key", "till-17-0042", "--json");
   const first = await topUp();
@@ -71,7 +71,7 @@ test("a top-up stays idempotent after the box is killed and restarted", async ()
   assert.deepEqual([other.code, /already used for something else/.test(other.stderr)], [1, true]);
 });
 
-test("a release stays idempotent after the job has ended and the box has restarted", async () => {
+test("a job release repeated with the same idempotency key after a crash returns the first response and prints nothing", async () => {
   await printJob(box.ready.ipp, buildCalibrationPdf("Once"));
   const number = await waitForPricedJob(box);
   const release = (body: object): Promise<ApiAnswer> =>
@@ -134,7 +134,7 @@ test("a backup holds the people, their credit and their cards; a restore needs a
   await runCommand("sim", "key", "*", "--terminal", "hall");
 });
 
-test("HTTP access needs the token, and the metrics describe this box", async () => {
+test("the HTTP API answers 401 without the API token, and serves users and metrics with it", async () => {
   const token = (await readFile(join(box.data, "secrets", "api-token"), "utf8")).trim();
   const url = box.ready.http;
   assert.equal((await requestApi({ url }, "GET", "/api/v1/users")).status, 401);
@@ -155,7 +155,7 @@ test("HTTP access needs the token, and the metrics describe this box", async () 
   assert.ok(!box.log().includes(token), "the log never holds the token");
 });
 
-test("a terminal session driven through a pipe prints a whole job", async () => {
+test("`quoin terminal --json` reads a card and key presses from stdin and outputs each screen as a line of JSON", async () => {
   await printJob(box.ready.ipp, buildCalibrationPdf("At the terminal"));
   await waitForPricedJob(box);
   const ran = await runQuoin(["terminal", "hall", "--json", "--data", box.data], {

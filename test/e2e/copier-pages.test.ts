@@ -16,7 +16,7 @@ import { openPortalAsAmelie } from "./portal-person.ts";
 const skip = needs("chromium-headless-shell");
 const words = (key: Key, values = {}): string => fill("fr", key, values);
 
-test("a copier is added, tried with three copies and locked; then a card opens it, and copies are charged", {
+test("a copier set up in the console is unlocked by a user's card, and the copies are charged", {
   skip,
   timeout,
 }, async (t) => {

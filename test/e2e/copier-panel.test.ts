@@ -289,7 +289,7 @@ test("the LDAP server answers only an enabled copier, with its own secret, over 
   assert.equal((await renewed.showCard("C0FFEE")).code, 255);
 });
 
-test("a copier reader's different number format is detected, and works once it is selected", {
+test("if a copier sends card numbers reversed or in another base, the box suggests the format that makes it find the user", {
   skip,
 }, async () => {
   const { box, panel } = await freshPanel();

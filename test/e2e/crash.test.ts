@@ -336,7 +336,7 @@ test("a job is charged at most once if the box is killed at any write, sync, rem
 });
 
 if (isSweep)
-  test("a job on a Print-Job-only printer is charged at most once if the box is killed at any send", {
+  test("a job sent by IPP Print-Job is charged at most once, at whichever network write the box is killed", {
     skip,
     timeout: wholeTimeout,
   }, async (t) => {

@@ -143,7 +143,7 @@ test("a delegate can print the owner's non-private jobs until the delegation's l
   assert.equal((await fetchUser(box)).balance, 41_000);
 });
 
-test("an operator prints somebody's document at the terminal after their PIN, and sees none of it by the card alone", async (t) => {
+test("at the terminal an operator can see and print another user's job with card and PIN, but not with the card alone", async (t) => {
   const { box } = await startHall(t);
   await addOdile(box);
   const params = { login: "odile" };

@@ -23,7 +23,7 @@ import {
 
 const run = promisify(execFile);
 
-test("pages on a printer attached to a workstation are counted, and a cheaper printer is offered for a long document", {
+test("a script on a workstation reports the pages printed on its local printer to the box", {
   skip: needsCupsd(),
 }, async (t) => {
   const inkjet: Buffer[] = [];

@@ -277,7 +277,7 @@ test("erasure covers former names, comments, lists, job fields, and encrypted ma
   await box.quoin("ledger", "verify");
 });
 
-test("erasure keeps text that only resembles the person's name", async (t) => {
+test("erasing a user named Martin leaves a cashier and a department that are also called Martin unchanged", async (t) => {
   const { box } = await startHall(t);
   const socketPath = join(box.data, "quoin.sock");
   const office = createSender((...request) => requestApi({ socketPath }, ...request));

@@ -303,7 +303,7 @@ test(`the setup assistant takes a school from an empty box to printing in at mos
   assert.equal((await box.client.call("GET /api/v1/place", {})).zone, "Europe/Paris");
 });
 
-test("setup resumes after a restart or in another browser, lists skipped steps, and is off after a restore", {
+test("the first-run wizard resumes after a restart or in another browser, but is closed on a box restored from a backup", {
   skip,
   timeout,
 }, async (t) => {

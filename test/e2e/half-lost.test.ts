@@ -60,7 +60,7 @@ test("if box.json is lost, the box recovers its identity from the store", async 
   assert.equal((await fetchUser(box)).balance, 60_000);
 });
 
-test("a foreign or invalid box.json is reported, and nothing is changed", async (t) => {
+test("the box refuses to start if its identity file, box.json, is malformed or belongs to another box", async (t) => {
   const { data, id } = await copyStoppedBox(t);
   const file = join(data, "box.json");
   for (const [text, words] of [
@@ -103,7 +103,7 @@ test("a lost store is never silently recreated empty, and a backup restores the 
   assert.equal((await fetchUser(await restartBoxProcess(t, data))).balance, 50_000);
 });
 
-test("the box neither relabels balances after a currency change nor misreads a newer version's state", async (t) => {
+test("the box refuses to start if its data is in another currency than the settings say, or was written by a newer version", async (t) => {
   const { data } = await copyStoppedBox(t);
   const { code, output } = await startExpectingFailure(data, `${hallConfig}currency: CHF\n`);
   assert.deepEqual([code, /currency: CHF\b.*\bEUR\b/.test(output)], [3, true], output);

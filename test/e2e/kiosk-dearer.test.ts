@@ -14,7 +14,7 @@ import { openPortalAsAmelie, tab } from "./portal-person.ts";
 
 const skip = needs("window");
 
-test("the touch screen asks before printing jobs that are cheaper elsewhere, and a second tap confirms", {
+test("automatic release waits for a second card tap if the user's jobs would be cheaper at another printer", {
   skip,
   timeout,
 }, async (t) => {

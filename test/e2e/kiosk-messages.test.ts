@@ -13,7 +13,7 @@ import { openKioskScreen } from "./kiosk-screen.ts";
 
 const skip = needs("chromium-headless-shell");
 
-test("a refund message appears before the job list without swallowing the usual print keys", {
+test("after a card tap the touch screen first says that the user's last job was stopped, and then lists their held jobs", {
   skip,
   timeout,
 }, async (t) => {

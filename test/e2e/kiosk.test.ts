@@ -274,7 +274,7 @@ test("the touch screen explains a jam, offers to wait or cancel, and shows the r
   assert.equal((await fetchUser(box)).reserved, 0);
 });
 
-test("the touch screen pages a long job list, handles partial credit and signs out an idle user", {
+test("with 18 jobs selected and credit for only 16, the touch screen offers to print those 16", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {

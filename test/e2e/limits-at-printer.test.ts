@@ -57,7 +57,7 @@ test("a printer group is set on a printer's page and given rights in the rights 
   );
 });
 
-test("rights set for directory and local groups in the matrix apply to the next print", {
+test("allowing colour for an Active Directory group in the console's rights table gives its members that right", {
   skip: skip || needs("slapd", "openssl"),
   timeout,
 }, async (t) => {
@@ -101,7 +101,10 @@ test("rights set for directory and local groups in the matrix apply to the next 
   );
 });
 
-test("where colour is refused, the same document is offered in black", { skip, timeout }, async (t) => {
+test("the portal offers a user who may not print in colour to print their colour document in black", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await startHall(t);
   await change(box, { groups: ["élèves"] });
   await right(box, "élèves", { ticks: { print: true, "print-color": false } });

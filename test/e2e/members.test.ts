@@ -69,7 +69,7 @@ const waitForRole = (boxes: Boxes, i: number, role: string, voters: number): Pro
     `it is ${role}, one of ${voters} that decide`,
   );
 
-test("a cluster loses no money through recovery, rejoining, promotion and the replacement of a box", {
+test("a user's balance stays correct when a cluster is recovered after losing its quorum, and when a box is replaced", {
   skip,
   timeout: timeoutMs,
 }, async () => {

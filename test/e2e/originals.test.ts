@@ -78,7 +78,7 @@ test("driver output priced at 2 pages that prints 500 is canceled and flagged, a
   assert.deepEqual(await box.quoin("queue", "overruns"), { overruns: [] });
 });
 
-test("the console reports and clears a driver job that printed more than was priced, and users see what conversion loses", {
+test("the console warns that a job printed more pages than it was priced for, until an administrator clears the warning", {
   skip: skip || needs("chromium-headless-shell"),
   timeout: browserTestMs,
 }, async (t) => {

@@ -28,7 +28,7 @@ const candidates = [
   { driver: "number-pad", kind: "keypad" },
 ];
 
-test("one click assigns a newly plugged-in reader to a terminal, where it can learn the card format", {
+test("one click in the console adds a newly plugged-in card reader to a terminal's settings, with no restart needed", {
   skip,
   timeout,
 }, async (t) => {

@@ -89,7 +89,7 @@ test("on a phone a user sees a priced job, changes its copies, prints it and fin
   await accessible();
 });
 
-test("the account page shows usage, sets code and language, and notices a remote sign-out", {
+test("on the portal's account page a user generates a new sign-in code, and picks a language that persists after a reload", {
   skip,
   timeout,
 }, async () => {
@@ -148,7 +148,7 @@ test("the account page shows usage, sets code and language, and notices a remote
   await page.getByText("Ce que vous avez imprimé").waitFor();
 });
 
-test("over TLS the portal uses secure cookies that fail on plain HTTP, and live updates work", {
+test("signing in to the portal over HTTPS sets Secure cookies, which do not sign the user in over plain HTTP", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {

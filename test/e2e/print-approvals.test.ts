@@ -104,7 +104,7 @@ test("a teacher declines and approves colour jobs from her phone, and a direct q
   ]);
 });
 
-test("an approval rule made in the console matches a word in a job's name, and the terminal enforces it", {
+test("a job whose title contains the word set in an approval rule waits at the terminal for a teacher's approval", {
   skip,
   timeout,
 }, async (t) => {

@@ -25,7 +25,10 @@ import { launchOptions } from "./shared-browser.ts";
 const skip = needs("chromium", "certutil");
 const run = promisify(execFile);
 
-test("a print's price is pushed to the device while no page is open", { skip, timeout }, async (t) => {
+test("after a print, the user's browser gets a push notification with the price, even with the portal closed", {
+  skip,
+  timeout,
+}, async (t) => {
   const making = { clock: systemClock, random: systemRandom };
   const authority = await makeAuthority("push services", making);
   const { key, chain: cert } = await issueCertificate(

@@ -19,7 +19,7 @@ test("a job accepted over IPP is immediately visible in the API", async () => {
   }
 });
 
-test("a top-up is immediately visible through every ledger route", async () => {
+test("the API's ledger rows and row count include a top-up as soon as its request has returned", async () => {
   const { box } = await hall();
   const params = { login: "amelie" };
   const topUp = (reason: string) =>

@@ -33,7 +33,7 @@ for (const archive of globSync(join(folder, "data-*.tar.gz")).sort()) {
   const held = JSON.parse(readFileSync(join(folder, `${name}.json`), "utf8")) as ReleasedData;
   const options = { config: releasedConfig, env: timeOf(held) };
 
-  test(`data written by release ${name} opens and works`, {
+  test(`on data written by release ${name}, users still sign in and their held jobs print`, {
     skip: needs("faketime", "tar"),
     timeout,
   }, async (t) => {

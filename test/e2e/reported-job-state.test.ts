@@ -23,7 +23,7 @@ const bothOnOne = [
   attribute("page-ranges", tags.rangeOfInteger, { from: 3, to: 4 }),
 ];
 
-test("two selected pages sent 2-up by a print server print on one side and cost one side", {
+test("a job from CUPS that asks for pages 3 and 4 on one side prints one side and is charged for one", {
   skip: needsCupsd(),
   timeout: 120_000,
 }, async (t) => {
@@ -44,7 +44,7 @@ test("two selected pages sent 2-up by a print server print on one side and cost 
   );
 });
 
-test("two selected pages sent 2-up to a print server's printer also print on one side", {
+test("a job for pages 3 and 4 on one side, released to a printer behind CUPS, prints just those pages for the price of one", {
   skip: needsCupsd() || needs("gs"),
   timeout: 120_000,
 }, async (t) => {

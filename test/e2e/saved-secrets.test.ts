@@ -64,7 +64,7 @@ test("a saved single sign-on secret is not reused for another issuer, even after
   assert.equal((await assertSaved("PUT", path, { kind: "oidc" })).secret, false);
 });
 
-test("a saved payment key is not reused for another URL, but the webhook signing secret is kept", async () => {
+test("changing a payment provider's URL requires entering its API key again, but not its webhook secret", async () => {
   const path = "payment-contracts/cards";
   const key = "sk_test_plainstripe00000000";
   const fields = { key, endpoint: "whsec_plainsigning", address: "https://127.0.0.1:9" };
@@ -91,7 +91,7 @@ test("a saved mail password is not reused for another server, and is deleted wit
   }
 });
 
-test("a saved mail OAuth key is tied to its mailboxes and servers, and is deleted with them", async () => {
+test("changing the mail server, mailbox or provider requires entering the saved OAuth secret again", async () => {
   const setup = { provider: "google", sender: "print@school.example" };
   const secret = "plain-mail-key";
   const assertRefused = async (method: "PUT" | "POST", path: string, body: object): Promise<void> =>

@@ -31,7 +31,7 @@ const tapCard = (box: TestBox, number = "C0FFEE"): Promise<unknown> =>
     body: { number },
   });
 
-test("scans by FTP and mail belong to the terminal's user, and are queued while the file server is down", {
+test("scans received while the file server is down reach the signed-in user's folder once the server is back", {
   skip: needs("curl", "smbd", "smbclient", "root"),
 }, async (t) => {
   await using server = await startFileServer({ password: "secret" });

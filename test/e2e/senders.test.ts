@@ -137,7 +137,7 @@ test("an unauthenticated job on a direct queue is held for a card, despite Relea
   assert.deepEqual([printer.paper.length, (await fetchUser(box)).balance], [3, 47_000]);
 });
 
-test("a job below its queue's authentication level is hidden until an operator assigns it with a reason", async (t) => {
+test("an unauthenticated job on a queue that requires authentication cannot be printed until an operator assigns its owner", async (t) => {
   const { box, printer } = await startHall(t);
   await addQueue(box, "safe", { mode: "pull", least: "proven" });
   const sent = await sendIpp(portOf(box.ready.ipp), print("safe"));
@@ -238,7 +238,7 @@ test("another computer sees only that a job exists, and only its sender can canc
   assert.deepEqual([row?.ended, row?.charged], ["canceled", 0]);
 });
 
-test("Identify-Printer shows at the terminals beside the queue's printers, and a card works there meanwhile", async (t) => {
+test("an IPP Identify-Printer request makes the terminal briefly show which queue prints there", async (t) => {
   const { box } = await startHall(t);
   const port = portOf(box.ready.ipp);
   const rest = await readScreenText(box);
@@ -380,7 +380,7 @@ test("a three-page duplex job sent to a personal print URL from any operating sy
   );
 });
 
-test("domain prefixes and capitals resolve to the same user and queue, and the printer gets the login", async (t) => {
+test("jobs whose sender's name has a domain prefix, a mail suffix or capitals all belong to the same user", async (t) => {
   const { box, printer, ipp, ipps } = await secureHall(t);
   await addQueue(box, "desk", { mode: "pull" });
   for (const user of ["SCHOOL\\amelie", "Amelie@school.example"])

@@ -37,7 +37,7 @@ test("the list of services shows vouchers as enabled once a batch of vouchers ex
   );
 });
 
-test("the mail test sends a mail, and its result stays until the setup changes", async () => {
+test("the mail connection test sends a mail, and its saved result is cleared when a mail setting changes", async () => {
   const server = await startSmtpServer();
   await set({
     "mail.server": "127.0.0.1",

@@ -28,7 +28,7 @@ async function signInAt(page: Page, service: string, user: string): Promise<void
   await page.getByRole("button", { name: "Log in" }).click();
 }
 
-test("CAS: an administrator adds the service, tries it and switches it on; a student signs in on a phone", {
+test("a student signs in to the portal through a CAS server that an administrator added in the console", {
   skip,
   timeout,
 }, async (t) => {

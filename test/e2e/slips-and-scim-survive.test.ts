@@ -12,7 +12,7 @@ import { restartBoxProcess, startHallInOwnProcess } from "./hall.ts";
 import { pushUser } from "./scim-push.ts";
 import { readQrCode, readText } from "./slip-reader.ts";
 
-test("printed initial passwords and SCIM users survive SIGKILL and a restore", {
+test("initial passwords from printed handouts still sign users in after a crash and after restoring a backup", {
   skip: needs("pdftoppm", "zbarimg"),
 }, async (t) => {
   let { box } = await startHallInOwnProcess(t);

@@ -92,7 +92,7 @@ test("CLI commands stop, delete and refund jobs, and the ledger reflects each im
   assert.match(stdout, /stopped +\d+ +Poster +hall +.*jam/i);
 });
 
-test("the portal prints on the chosen printer despite live updates, and the owner can stop the job", {
+test("the portal prints on the printer that the user chose, even if another one becomes cheaper meanwhile", {
   skip,
   timeout,
 }, async (t) => {

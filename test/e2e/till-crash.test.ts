@@ -11,7 +11,7 @@ const rounds = 4;
 const paymentsEach = 6;
 const amount = money(10_000);
 
-test("a box that is killed amid payments at its till keeps each of them once", async (t) => {
+test("till payments resent after the box was killed are each credited once, with no gap in the receipt numbers", async (t) => {
   let box: BoxProcess = await startBoxProcess();
   const { data } = box;
   t.after(async () => {

@@ -138,7 +138,7 @@ test("searching and sorting leak no job title to a technician, outside the depar
   assert.deepEqual(await look(), [[z, a], [printed], [a, z]]);
 });
 
-test("the ledger lists a till's discrepancies, and filters out other sites' payments before paging", async () => {
+test("a cashier limited to one site sees a till's cash shortage in its history, but not the payments of users from elsewhere", async () => {
   const { box } = await getHall();
   const socket = socketOf(box);
   await mustRequest(socket, "PUT tills/desk", {});

@@ -14,7 +14,7 @@ import { password, submitSignIn } from "./console.ts";
 
 const skip = needs("chromium-headless-shell", "certutil");
 
-test("the help page leads from a certificate warning to an installed CA and an installable portal", {
+test("after installing the CA certificate from the box's help page, a browser opens the portal over HTTPS without a warning", {
   skip,
   timeout,
 }, async (t) => {
@@ -72,7 +72,7 @@ test("the help page leads from a certificate warning to an installed CA and an i
   await trusting.page.evaluate("navigator.serviceWorker.ready.then(({ scope }) => scope)");
 });
 
-test("with an untrusted certificate the portal works, and the account page says what is missing", {
+test("over plain HTTP a user can sign in to the portal, and is told that taking photos and installing the app are unavailable", {
   skip,
   timeout,
 }, async (t) => {

@@ -35,7 +35,7 @@ const printJob = `{
 }
 `;
 
-test("a trusted computer's user prints at once and pays; the same name from another address waits for the card", {
+test("a direct queue prints a job from a trusted IP address at once, and holds the same user's job from another address", {
   skip: needs("ipptool") || needs("cupsd"),
 }, async (t) => {
   // Listen on two loopback addresses, so that the clients' source addresses differ.

@@ -114,7 +114,7 @@ test("a keypad terminal warns of an empty budget, and one key lets the teacher p
   assert.equal((await waitForEndedJobs(box, 1))[0]?.charged, 500);
 });
 
-test("the terminal says why its copier stays locked, until the reason is gone", {
+test("the terminal tells a user that their quota is too low to copy, and unlocks the copier once the quota is raised", {
   skip,
   timeout,
 }, async (t) => {

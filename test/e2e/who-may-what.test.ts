@@ -104,7 +104,7 @@ test("a class's ban on colour overrides a club's permission, as a dry run for a 
   await picture("who-may-what-quotas");
 });
 
-test("the rights overview is edited in place, refuses a stale form and is read-only for auditors", {
+test("an administrator edits a group's quota on the rights overview page, where an auditor gets no edit buttons", {
   skip,
   timeout,
 }, async (t) => {
@@ -177,7 +177,7 @@ test("the rights overview is edited in place, refuses a stale form and is read-o
   await reader.assertAccessible();
 });
 
-test("the rights overview adds a class, denies it a printer, makes an exception and lists the changes", {
+test("a printer denied to a class on the rights overview page is refused to that class's pupils", {
   skip,
   timeout,
 }, async (t) => {

@@ -9,7 +9,7 @@ import { systemClock } from "../../daemon/runtime/clock.ts";
 import { requireBuildTime } from "../../image/build-command.ts";
 import { requireReadableByAll } from "../../image/debian-system.ts";
 
-test("a build with fresh packages uses the current time, unless a build time is given", (t) => {
+test("an image build with the latest packages is dated by SOURCE_DATE_EPOCH if that is set, and otherwise by the clock", (t) => {
   t.mock.method(systemClock, "now", () => 1_900_000_000_500);
   process.env["SOURCE_DATE_EPOCH"] = "1700000000";
   assert.equal(requireBuildTime({ fresh: true }), 1_700_000_000);

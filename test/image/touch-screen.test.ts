@@ -15,7 +15,7 @@ const heading =
 const connection = (state: string, user: number): string =>
   `   0: 0100007F:A2C4 0100007F:0050 ${state} 00000000:00000000 00:00000000 00000000  ${user}        0 51515 1 0000000000000000 20 4 30 10 -1\n`;
 
-test("the touch screen launcher does not notify systemd while its page is disconnected", async (t) => {
+test("the touch screen launcher stops pinging systemd's watchdog when its browser loses the connection to the box", async (t) => {
   const folder = await mkdtemp(join(tmpdir(), "quoin-touch-"));
   const table = join(folder, "tcp");
   const notifications = join(folder, "told");

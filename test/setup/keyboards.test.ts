@@ -12,7 +12,7 @@ import { promisify } from "node:util";
 const run = promisify(execFile);
 const script = join(import.meta.dirname, "../../image/debian/keyboards");
 
-test("udev rules reserve the chosen readers for the box, and ignore anything but USB ids", async (t) => {
+test("the udev rule generator writes rules for each valid USB id in the list of card readers, and ignores all other lines", async (t) => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-keyboards-"));
   t.after(() => rm(directory, { recursive: true, force: true }));
   const picked = join(directory, "keyboards");

@@ -29,7 +29,7 @@ for (const plant of Object.keys(plants) as Plant[]) {
   });
 }
 
-test("simulation runs in which nothing happens do not count as passing", () => {
+test("the simulator reports a coverage gap if none of its runs printed a page", () => {
   const tally = new Tally();
   const crashedAt = new Map(stepNames.map((step) => [step, 1]));
   tally.add({ crashes: 1, releases: 1, sides: 0, crashedAt });

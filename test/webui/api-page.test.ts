@@ -69,7 +69,7 @@ test("the API reference's search finds calls by words in any order, ignoring acc
   assert.deepEqual(found("nothing like this"), []);
 });
 
-test("the API reference shows only meaningful minimums and maximums", () => {
+test("the API reference shows a number's range as `1–200` or `≤ 5`, and omits a lone minimum of 0 and huge bounds", () => {
   assert.deepEqual(
     [
       formatRange(1, 200),
@@ -84,7 +84,7 @@ test("the API reference shows only meaningful minimums and maximums", () => {
   );
 });
 
-test("every API example includes its required credentials, for the page's own protocol", () => {
+test("each curl example in the API reference includes the token, cookie or socket that its route requires", () => {
   for (const call of all) {
     for (const origin of ["http://box:8080", "https://box.example:8443"]) {
       const text = buildCurlExample(document, call, origin);

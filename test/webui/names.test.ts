@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sortByName, toPrinterUri, toUrlName } from "../../webui/shared/names.ts";
 
-test("a typed name is made URL-safe, and a safe one is unchanged", () => {
+test("a name typed in the console is made URL-safe by dropping accents and turning spaces into hyphens", () => {
   for (const [typed, name] of [
     ["Salle des profs", "Salle-des-profs"],
     [" Secrétariat, 2e étage ", "Secretariat-2e-etage"],

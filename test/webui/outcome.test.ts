@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { say } from "../../daemon/words/index.ts";
 import { describeUndoFailures } from "../../webui/admin/parts/bulk-result.ts";
 
-test("an undo reports a job that it could not restore, and is silent on success", () => {
+test("undoing an action on several jobs gives a message naming each job for which it failed, and none if all succeeded", () => {
   const words: Parameters<typeof describeUndoFailures>[0] = {
     say: (key, ...values) => say("en", key, ...values),
   };

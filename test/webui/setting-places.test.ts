@@ -69,7 +69,7 @@ const exempt = [
   /^cluster\.box\.(ahead|late)$/,
 ];
 
-test("every text that sends its reader to a setting has a link", () => {
+test("every interface message that tells the user to change a setting has a link to a console page", () => {
   const sending = Object.entries(en)
     .filter(([, text]) => sendsToSetting.test(JSON.stringify(text)) || namesSetting(JSON.stringify(text)))
     .map(([key]) => key)
@@ -91,7 +91,7 @@ test("a warning about a setting links to exactly that setting", () => {
   assert.match(findFix("snmp-anywhere", "")?.at ?? "", /setting=snmp\.networks$/);
 });
 
-test("an error links to the relevant setting by its code or detail, and each hint with such a link is shown on some page", () => {
+test("an API error that a setting can fix gets a link to that setting's console page", () => {
   assert.equal(findRefusalLink("slip-needs-mail", {}), "/admin/mail");
   assert.match(findRefusalLink("bad-input", { detail: "other-port" }) ?? "", /setting=printers\.ports$/);
   assert.equal(findRefusalLink("bad-input", { detail: "missing" }), undefined);

@@ -5,7 +5,7 @@ import { applyPermille, money } from "../../daemon/domain/money/money.ts";
 import { applyFactor, formatFactor, parsePriceFactor } from "../../webui/admin/printers/price-factors.ts";
 import { fc } from "../runner/properties.ts";
 
-test("a paper size's price factor is parsed and shown as people write it", () => {
+test("a paper size's price factor is parsed with a decimal comma or point, and shown with the language's decimal sign", () => {
   assert.deepEqual(
     ["2", "0,5", "1.414", "0", "-1", "0,0001", "many"].map((text) => parsePriceFactor(text)),
     [2000, 500, 1414, ...Array(4).fill(undefined)],
@@ -17,7 +17,7 @@ test("a paper size's price factor is parsed and shown as people write it", () =>
   );
 });
 
-test("the example price for a paper size is rounded as the box rounds it", () => {
+test("the console's price preview for a paper size rounds to the same amount as the server's pricing", () => {
   // Amounts go up to a million currency units, because multiplying that by the largest factor tested, 100,
   // reaches the box's limit.
   fc.assert(

@@ -187,7 +187,7 @@ export function testTransactions(using: WithStore): void {
   );
 
   test(
-    "values up to the limit are kept whole",
+    "database values up to the maximum length are read back unchanged",
     using(async (store) => {
       const values = [1, 4000, 4097, 20_000, storeLimits.valueLength].map((length) => "é".repeat(length));
       await commitWrites(store, ...values.map((value, i) => put(`v${i}`, value)));

@@ -25,7 +25,9 @@ export function testWholeEngine(using: WithStore, histories: number): void {
     }),
   );
 
-  test("the store matches a simple model under random operations", { timeout: 180_000 }, async () => {
+  test("after any sequence of operations and reopenings, the database answers exactly as an in-memory store does", {
+    timeout: 180_000,
+  }, async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(operation, { minLength: 1, maxLength: 40 }), (operations) =>
         using(async (store, { reopen }) => {

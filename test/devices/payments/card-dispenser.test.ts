@@ -7,7 +7,7 @@ import { type DispenserControls, planDevices, startDevices } from "../../../devi
 import { until } from "../../cluster/until.ts";
 import { startDispenser } from "../../fakes/card-dispenser.ts";
 
-test("the card dispenser issues and counts a card, and reports being empty or unreachable", async (t) => {
+test("a card dispenser's counter rises by one when it issues a card, and not when it is empty", async (t) => {
   const played = await startDispenser(["CARD-1"]);
   t.after(() => played.close());
   const events: (boolean | string)[] = [];

@@ -70,7 +70,7 @@ test("a coin hopper that cannot count its coins is never asked to pay", async ()
   assert.deepEqual([desk.fault, desk.controls?.hoppers], ["hopper-no-count", []]);
 });
 
-test("an empty coin hopper stays marked empty across a restart, until refilled and switched on", async () => {
+test("an empty coin hopper is still reported empty after the box restarts, and pays again once refilled and power-cycled", async () => {
   const desk = await startWithHopper(sch2);
   desk.machine.hopper.coins = 2;
   assert.equal(await give(desk, 5), 2);

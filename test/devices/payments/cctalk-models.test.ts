@@ -43,7 +43,7 @@ for (const [name, acceptor] of profiles) {
   });
 }
 
-test("an unanswered ccTalk command is not resent, and a power loss with the slot closed reports no coins", async () => {
+test("after a coin acceptor is power-cycled, the box does not resend the ccTalk commands that it never answered", async () => {
   const desk = await new CoinDesk({ acceptor: bare }, {}).start();
   await desk.admit(true);
   await desk.drop(50);
@@ -58,7 +58,7 @@ test("an unanswered ccTalk command is not resent, and a power loss with the slot
   );
 });
 
-test("a coin acceptor without master inhibit is closed by its coin mask, and is not ready without either", async () => {
+test("a coin acceptor is still usable if it refuses ccTalk's master inhibit command, but not if it refuses per-coin inhibits", async () => {
   for (const [refused, fault] of [
     [228, undefined],
     [231, "cctalk-refuses"],

@@ -24,7 +24,7 @@ test("coins and notes are counted once while the slot is open, and rejected othe
   assert.deepEqual([desk.amounts.length, desk.levers], [3, 1]);
 });
 
-test("coins inserted while the box was down are detected at the next start", async () => {
+test("a coin accepted just after the box was killed is reported once, at the next start", async () => {
   const desk = new CoinDesk();
   await desk.start();
   await desk.admit(true);

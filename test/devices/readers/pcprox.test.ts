@@ -32,7 +32,7 @@ async function plugInReader(
   return { ...box, reader, tap, numbers: () => box.reported.cards.map(([, number]) => number) };
 }
 
-test("a reader in SDK mode is polled: each tap counts once, and its configuration stays as it is", async () => {
+test("polling a card reader in SDK mode reports each tap once, without changing the reader's configuration", async () => {
   const { reader, tap, numbers, states } = await plugInReader();
   await tap(h10301(123, 45_678));
   await tap(h10301(123, 45_678), 20_000);
@@ -48,7 +48,7 @@ test("a card reader's format profile extracts the number printed on the card fro
   assert.deepEqual(numbers(), ["12345678"]);
 });
 
-test("a card counts once even if the reader drops its data and rereads it late", async () => {
+test("a card left on a reader for 15 seconds is reported once, even if the reader forgets and rereads it", async () => {
   const { tap, numbers } = await plugInReader((reader) =>
     Object.assign(reader, { holdMs: 200, lockOutMs: 2_500 }),
   );
@@ -62,7 +62,7 @@ test("a card longer than 64 bits is not mistaken for its truncated number", asyn
   assert.deepEqual([numbers(), reported.dropped], [[], [["hall", "unreadable"]]]);
 });
 
-test("a card that lies on the reader when it is plugged in counts only when it is shown again", async () => {
+test("a card already lying on a reader that is being plugged in is ignored until it is removed and tapped again", async () => {
   const { tap, pass, reader, numbers } = await plugInReader((lying) => lying.hold(h10301(1, 2)));
   await pass(5_000);
   reader.hold(undefined);

@@ -12,7 +12,7 @@ import { ManualClock } from "../../fakes/clock.ts";
 import { cards, type VirtualCard } from "../../fakes/pcscd.ts";
 import { watchDevices } from "../device-fixture.ts";
 
-test("a card's UID is its number, and a random or missing UID is reported", () => {
+test("a card's UID is used as its number, but a random, all-zero or empty UID is rejected with the reason", () => {
   const read = ({ atr, getUid = "6E00" }: VirtualCard) => decodeUid(atr, getUid);
   assert.deepEqual(read(cards.mifareClassic("04A1B2C3")), { id: "04A1B2C3" });
   assert.deepEqual(read(cards.desfire("04112233445566")), { id: "04112233445566" });

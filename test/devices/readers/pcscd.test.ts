@@ -48,7 +48,7 @@ async function boxAt(t: TestContext, readers: readonly string[], ports: Readonly
   return { ...box, pcscd, helperClock, until, areAll };
 }
 
-test("two readers each report their own cards once, and phones and contact cards are flagged", {
+test("with two PC/SC card readers connected, each card is reported once, for the reader that it lies on", {
   skip,
 }, async (t) => {
   const { pcscd, reported, until, areAll } = await boxAt(t, [acr122u, omnikey], {

@@ -32,7 +32,7 @@ test("a TWN4 card reader using the Simple Protocol is polled: each tap counts on
   );
 });
 
-test("two cards in a wallet count once each, and a card at the edge of the field once", async () => {
+test("two cards held to a reader together are each reported once, as is a card that drifts in and out of range", async () => {
   const { reader, pass, tap, numbers } = await plugInReader();
   await tap([mifare("04A1B2C3"), mifare("04112233445566")], 5_000);
   assert.deepEqual(numbers().sort(), ["04112233445566", "04A1B2C3"]);
@@ -43,7 +43,7 @@ test("two cards in a wallet count once each, and a card at the edge of the field
   assert.deepEqual(numbers().slice(2), ["C0FFEE01"]);
 });
 
-test("a phone is reported once as not a card, and a card with random ids is not counted endlessly", async () => {
+test("a phone that shows a card reader random ids yields no card number and a single rejection", async () => {
   const { tap, reported, numbers } = await plugInReader();
   await tap(
     [mifare("08112233"), mifare("08445566"), { type: 0x87, bits: 80, id: "0102030405060708090A" }],
@@ -97,7 +97,7 @@ test("a TWN4 card reader in binary or CRC mode is not ready, and its error repli
   }
 });
 
-test("a reader that falls silent is not ready until it answers again", async () => {
+test("a card reader that stops answering is reported as failed, and as ready once it answers again", async () => {
   const { reader, pass, states } = await plugInReader();
   reader.mode = "silent";
   await pass(2_300);

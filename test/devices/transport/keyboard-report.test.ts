@@ -15,7 +15,7 @@ function usages(...reports: readonly Uint8Array[]): number[] {
 
 const up = report(0, []);
 
-test("a key that stays down counts once, a key pressed again counts again", () => {
+test("a keyboard key held down yields one key press, and a second only after it is released and pressed again", () => {
   assert.deepEqual(usages(report(0, [0x1e]), report(0, [0x1e]), report(0, [0x1e])), [0x1e]);
   assert.deepEqual(usages(report(0, [0x1e]), up, report(0, [0x1e]), up), [0x1e, 0x1e]);
 });

@@ -93,7 +93,7 @@ async function signIn({ ready }: TestBox, login: string, password = domainPasswo
 
 type TrialRequest = NonNullable<ClientInput<Contract["POST /api/v1/sources/trial"]>["body"]>;
 
-test("a school's Active Directory is read whole, and its people sign in", {
+test("users synced from a Samba Active Directory get their groups and sign in with their domain passwords", {
   skip,
   timeout: 480_000,
 }, async (t) => {
@@ -169,11 +169,14 @@ test("a school's Active Directory is read whole, and its people sign in", {
     for (const guess of ["one", "two"]) await signIn(box, "locked", guess);
     assert.equal(await signIn(box, "locked"), "directory-locked");
   });
-  await t.test("the fallback server handles sync and sign-in while the first is down", async () => {
-    first.close();
-    await addPerson(client, "late");
-    await readChanges(box);
-    assert.equal(await signIn(box, "late"), "in");
-  });
+  await t.test(
+    "while the first directory server is down, a new user is synced from the second and signs in",
+    async () => {
+      first.close();
+      await addPerson(client, "late");
+      await readChanges(box);
+      assert.equal(await signIn(box, "late"), "in");
+    },
+  );
   await client.unbind();
 });

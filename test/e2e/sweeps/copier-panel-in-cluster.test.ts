@@ -149,83 +149,87 @@ async function copyWhileCutOff(school: School): Promise<void> {
   );
 }
 
-test("sign-in on a copier's panel works at a non-voting box", options, async (t) => {
-  const copier = await startCopier("kyocera");
-  t.after(() => copier.close());
-  await using scanner = await startEsclScanner(scannedPage);
-  const settings = `${panelConfig}snmp: { port: ${copier.port} }\n`;
-  await using site = await Site.start({ boxes: 2, links: proxyLinks(), settings });
-  const school = await furnishSchool(site, copier);
-  const { voter } = school;
-  await voter.quoin("scan", "scanner", "library", "--escl", scanner.address);
+test(
+  "a user signs in on the panel of a copier attached to a non-voting box, and is charged for their copies",
+  options,
+  async (t) => {
+    const copier = await startCopier("kyocera");
+    t.after(() => copier.close());
+    await using scanner = await startEsclScanner(scannedPage);
+    const settings = `${panelConfig}snmp: { port: ${copier.port} }\n`;
+    await using site = await Site.start({ boxes: 2, links: proxyLinks(), settings });
+    const school = await furnishSchool(site, copier);
+    const { voter } = school;
+    await voter.quoin("scan", "scanner", "library", "--escl", scanner.address);
 
-  await t.test("copies are paid with credit that was set aside at another box", async () => {
-    await holdJob(school, "bruno");
-    await signIn(school, "bruno");
-    await copier.press({ copy: 7 });
-    assert.deepEqual(await waitForRow(school, 7), ["bruno", 3_500, undefined]);
-  });
+    await t.test("copies are paid with credit that was set aside at another box", async () => {
+      await holdJob(school, "bruno");
+      await signIn(school, "bruno");
+      await copier.press({ copy: 7 });
+      assert.deepEqual(await waitForRow(school, 7), ["bruno", 3_500, undefined]);
+    });
 
-  await t.test(
-    "at a copier's panel a card without its PIN prints nothing, and a login prints jobs from other boxes",
-    async () => {
-      const params = { login: "chloe" };
-      await voter.client.call("PATCH /api/v1/users/{login}", { params, body: { release: "automatic" } });
-      await voter.client.call("PUT /api/v1/users/{login}/pin", { params, body: { pin: "7391" } });
-      await holdJob(school, "chloe");
-      await tapCard(site.running(1), cards.chloe);
-      await waitForScreen(site.running(1), /PIN/);
-      await signIn(school, "chloe");
-      assert.equal(site.printer.paper.length, 0);
-      assert.equal((await school.panel.bind("chloe", "7391")).code, 0);
-      assert.deepEqual(await waitForRow(school, 1), ["chloe", 500, undefined]);
-      assert.equal(site.printer.paper.length, 1);
-    },
-  );
+    await t.test(
+      "at a copier's panel a card without its PIN prints nothing, and a login prints jobs from other boxes",
+      async () => {
+        const params = { login: "chloe" };
+        await voter.client.call("PATCH /api/v1/users/{login}", { params, body: { release: "automatic" } });
+        await voter.client.call("PUT /api/v1/users/{login}/pin", { params, body: { pin: "7391" } });
+        await holdJob(school, "chloe");
+        await tapCard(site.running(1), cards.chloe);
+        await waitForScreen(site.running(1), /PIN/);
+        await signIn(school, "chloe");
+        assert.equal(site.printer.paper.length, 0);
+        assert.equal((await school.panel.bind("chloe", "7391")).code, 0);
+        assert.deepEqual(await waitForRow(school, 1), ["chloe", 500, undefined]);
+        assert.equal(site.printer.paper.length, 1);
+      },
+    );
 
-  await t.test(
-    "a scan started at another box's terminal is not charged to the user at the copier's panel",
-    async () => {
-      await signIn(school, "denis");
-      scanner.sheets = 2;
-      assert.equal((await scanAtTerminal(school))["state"], "done");
-      await copier.press({ scan: 4 });
-      assert.deepEqual(await waitForRow(school, 4), [undefined, 0, "copied-by-two"]);
-      assert.equal((await waitForRow(school, 2))[0], "amelie");
-      await systemClock.sleep(settleMs);
-      await copier.press({ scan: 5 });
-      assert.equal((await waitForRow(school, 5))[0], "denis");
-    },
-  );
+    await t.test(
+      "a scan started at another box's terminal is not charged to the user at the copier's panel",
+      async () => {
+        await signIn(school, "denis");
+        scanner.sheets = 2;
+        assert.equal((await scanAtTerminal(school))["state"], "done");
+        await copier.press({ scan: 4 });
+        assert.deepEqual(await waitForRow(school, 4), [undefined, 0, "copied-by-two"]);
+        assert.equal((await waitForRow(school, 2))[0], "amelie");
+        await systemClock.sleep(settleMs);
+        await copier.press({ scan: 5 });
+        assert.equal((await waitForRow(school, 5))[0], "denis");
+      },
+    );
 
-  await t.test("a card blocked at another box cannot unlock the copier", async () => {
-    await signIn(school, "farid");
-    await blockCard(school, "farid");
-    await waitUntilUnknown(school, "farid");
-  });
+    await t.test("a card blocked at another box cannot unlock the copier", async () => {
+      await signIn(school, "farid");
+      await blockCard(school, "farid");
+      await waitUntilUnknown(school, "farid");
+    });
 
-  await t.test(
-    "an offline box allows copies within its offline credit, and books them once after a crash",
-    async () => {
-      const before = await fetchSetAside(site, "box2");
-      await signIn(school, "emma");
-      await until(
-        async () => (await fetchSetAside(site, "box2")) > before,
-        "the sign-in sets credit aside",
-        30_000,
-      );
-      await site.cutOff(1);
-      scanner.sheets = 2;
-      assert.match((await scanAtTerminal(school))["sentence"] ?? "", /boîtier qui compte/);
-      assert.equal(scanner.sheets, 2);
-      await copyWhileCutOff(school);
-      await site.reconnect();
-      assert.deepEqual(await waitForRow(school, 20), ["emma", 10_000, undefined]);
-      await waitUntilUnknown(school, "emma");
-      assert.equal((await school.panel.showCard("C0FFEE")).code, 0);
-      assert.equal((await fetchEndedJobs(voter)).filter(({ login }) => login === "emma").length, 1);
-      for (const box of [voter, site.running(1)])
-        assert.equal((await box.quoin("ledger", "verify"))["ok"], true);
-    },
-  );
-});
+    await t.test(
+      "an offline box allows copies within its offline credit, and books them once after a crash",
+      async () => {
+        const before = await fetchSetAside(site, "box2");
+        await signIn(school, "emma");
+        await until(
+          async () => (await fetchSetAside(site, "box2")) > before,
+          "the sign-in sets credit aside",
+          30_000,
+        );
+        await site.cutOff(1);
+        scanner.sheets = 2;
+        assert.match((await scanAtTerminal(school))["sentence"] ?? "", /boîtier qui compte/);
+        assert.equal(scanner.sheets, 2);
+        await copyWhileCutOff(school);
+        await site.reconnect();
+        assert.deepEqual(await waitForRow(school, 20), ["emma", 10_000, undefined]);
+        await waitUntilUnknown(school, "emma");
+        assert.equal((await school.panel.showCard("C0FFEE")).code, 0);
+        assert.equal((await fetchEndedJobs(voter)).filter(({ login }) => login === "emma").length, 1);
+        for (const box of [voter, site.running(1)])
+          assert.equal((await box.quoin("ledger", "verify"))["ok"], true);
+      },
+    );
+  },
+);

@@ -43,7 +43,7 @@ async function checkScreen(window: Window, name: string): Promise<void> {
 }
 
 test(
-  "a removed box rejoins by token in the console, where its offline payments are credited or dismissed",
+  "after a removed box rejoins the cluster, an administrator credits or dismisses each payment that it took offline",
   options,
   async (t) => {
     const { boxes } = await startSchool(t, 2, 1);

@@ -25,7 +25,7 @@ const timeout = 480_000;
 const cancelJob = 0x0008;
 const notPossible = 0x0404;
 
-test("a jammed job's unprinted pages can be printed at another box, at its own box and during an outage", {
+test("the pages left after a jam can be printed from either box of a cluster, even offline, and each is charged once", {
   skip: needs("etcd"),
   timeout,
 }, async (t) => {

@@ -53,7 +53,7 @@ async function furnish({ client }: TestBox, uri: string): Promise<void> {
   });
 }
 
-test("a university-sized configuration is stored intact, and a job still prints", {
+test("with 100,000 printer permissions and 200 rules, a box loses none in a crash and still prints a job", {
   timeout: 900_000,
 }, async (t) => {
   const hall = await startHallInOwnProcess(t);

@@ -23,7 +23,7 @@ echo "127.0.1.1 $(hostname)" >> /etc/hosts
 ${process.execPath} ${guide} /root/asked > steps 2> errors
 `;
 
-test("the manual's steps take a CUPS server with twenty queues to a charged page, and back", {
+test("following the manual redirects a CUPS server's queues through the box, and undoing it restores printers.conf exactly", {
   skip:
     needs("root", "lp", "bwrap", "etcd", "chromium-headless-shell") ||
     needsCupsd() ||

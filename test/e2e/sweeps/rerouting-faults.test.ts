@@ -78,7 +78,7 @@ async function splitQueues(box: TestBox): Promise<void> {
   await call(box, "PUT queues/reading", { mode: "pull", printers: ["library"] });
 }
 
-test("rerouting works when the request, the printer and the documents are on three different boxes", {
+test("jammed jobs move to another printer even if the request, the printer and the documents are on three different boxes", {
   skip,
   timeout,
 }, async (t) => {
@@ -143,7 +143,7 @@ test("rerouting works when the request, the printer and the documents are on thr
   await asked.quoin("ledger", "verify");
 });
 
-test("an offline box reroutes the jobs that it can print alone, and cancels no others", {
+test("an offline box moves a jammed job to another printer of its queue, but refuses a move to a printer outside the queue", {
   skip,
   timeout,
 }, async (t) => {

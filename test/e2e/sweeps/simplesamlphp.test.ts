@@ -101,7 +101,7 @@ test(
   },
 );
 
-test("a SAML service set up by version 2 keeps working without new metadata at its provider", {
+test("after an upgrade from version 2, users still sign in by SAML without any change at the identity provider", {
   ...options,
   skip: options.skip || needs("tar") || needsSecondRelease(),
 }, async (t) => {

@@ -63,7 +63,7 @@ async function restore(box: BoxProcess, file: string): Promise<void> {
   assert.equal(code, 0, stderr);
 }
 
-test("records split across several keys are restored intact, and cleaned by an erasure", {
+test("queues, quotas and rules too large for one database key are restored intact from a backup", {
   timeout: 600_000,
 }, async (t) => {
   const hall = await startHallInOwnProcess(t);

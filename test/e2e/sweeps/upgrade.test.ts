@@ -10,7 +10,7 @@ import { checkMixedVersions, checkNewFeatures, checkNoDowngrade } from "../../ri
 import { printerName } from "../../rig/workload.ts";
 import { needs } from "../../setup/tools.ts";
 
-test("boxes of two versions share a ledger, and new features start when the last is upgraded", {
+test("a cluster whose boxes run two versions enables the new version's features only once the last box is upgraded", {
   skip: needs("etcd"),
   timeout: 240_000,
 }, async () => {

@@ -72,7 +72,7 @@ async function typePin(box: TestBox, card: string, typed: string): Promise<strin
 }
 
 test(
-  "an offline box locks out guessing but serves valid cards, and later syncs its lockouts",
+  "an offline box locks a login after five wrong passwords, and the cluster adopts the lockout on reconnection",
   options,
   async (t) => {
     const { site, voter } = await startSite(t);

@@ -27,7 +27,7 @@ test("thirty users at three boxes spend exactly a 5.00 budget and none of their 
   assert.ok(livesWithAllFaults > 0, "the budget never ran out in a life with a cut, a crash and a jam");
 });
 
-test("at three boxes each job is charged to the right payer, and no free page is used twice", {
+test("a simulated cluster whose jobs are paid by budgets, personal credit and free pages breaks no accounting rule", {
   timeout,
 }, async () => {
   const used = { fromBudgets: 0, fromCredit: 0, offered: 0 };

@@ -41,7 +41,7 @@ test("under network faults and crashes nothing is overspent, and every transacti
     assert.deepEqual((await new ClusterSimulation({ seed }).run()).violations, [], `life ${seed}`);
 });
 
-test("of two boxes cloned from one disk, one continues and the other is detected", async () => {
+test("when a box and a clone of its disk both run in a cluster, one is quarantined and no accounting rule is broken", async () => {
   let found = 0;
   for (let seed = 1; seed <= fewSeeds; seed++) {
     const { violations, quarantined } = await new ClusterSimulation({ seed, copies: true }).run();
