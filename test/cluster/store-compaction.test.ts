@@ -262,8 +262,13 @@ test("database compaction does not interrupt a running backup", { skip, timeout:
   const { store, upkeep, close } = await openWithUpkeep([etcd]);
   for (let i = 0; i < 4; i++)
     await commitWrites(store, ...Array.from({ length: 300 }, (_, n) => put(`${i}/${n}`, "as it was")));
-  const busy = (changes: number) =>
-    Promise.all(Array.from({ length: changes }, (_, n) => commitWrites(store, put(`0/${n % 300}`, `${n}`))));
+  // In batches, because a request's time limit also runs while it waits behind the others.
+  const busy = async (changes: number): Promise<void> => {
+    for (let first = 0; first < changes; first += 50) {
+      const batch = Array.from({ length: 50 }, (_, i) => first + i);
+      await Promise.all(batch.map((n) => commitWrites(store, put(`0/${n % 300}`, `${n}`))));
+    }
+  };
   await busy(1_100);
   const { revision } = await store.status();
   const lines = dumpStore(store, revision);

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { injectPlannedFaults } from "../rig/faults.ts";
+import type { FaultKind } from "../rig/plan.ts";
 import { proxyLinks } from "../rig/proxies.ts";
 import { runSoak } from "../rig/soak.ts";
 import { needs } from "../setup/tools.ts";
@@ -19,6 +20,7 @@ test("a 45-second stress test with network cuts and killed processes on three bo
   const options = { seed, boxes: 3, places, links: proxyLinks(), say: console.log };
   const { violations, faults, standing } = await runSoak(options, injectPlannedFaults(seed, faultsMs));
   assert.deepEqual(violations, []);
-  assert.ok(faults.has("a box is cut off") && faults.has("every line is cut"));
+  for (const cut of ["a box is cut off", "every network link is cut"] satisfies FaultKind[])
+    assert.ok(faults.has(cut), cut);
   assert.ok(standing !== undefined && standing.acknowledged > 0, "money was moved");
 });
