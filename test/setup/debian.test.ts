@@ -98,7 +98,7 @@ test("every external test tool names its package, and a missing one gives a reas
   }
 });
 
-test("without --install, even root installs nothing and is told what is missing", () => {
+test("test:all names missing Debian packages and installs none without --install, even as root", () => {
   const { made, said: printed, ran } = machine({ root: true, missing: ["socat"] });
   assert.deepEqual(checkDebianPackages({ install: false }, made), ["socat"]);
   assert.deepEqual(ran, []);

@@ -192,7 +192,7 @@ test("a box blocked for running from an outdated disk image can print and sync a
   assert.equal(place.offline.status.quarantine, undefined, "also after the next start");
 });
 
-test("a box declared dead while offline rejoins, with its prints charged to the suspense account and its top-ups credited", async (t) => {
+test("when a box that was written off reconnects, users get their offline top-ups and pay nothing for its offline prints", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   for (const id of ["j1", "j2"]) await place.accept(id);

@@ -53,7 +53,7 @@ test("stopping a print at a long-idle terminal shows its result, but not the own
   assert.equal(life.session.state.name, "idle");
 });
 
-test("a price change after the user has left signs them out and leaves the job held", () => {
+test("a terminal does not ask about a changed price once its user has walked away, and signs them out", () => {
   const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const release = life.lastId;

@@ -107,7 +107,7 @@ test("a request that nobody approves expires after a week", async () => {
   assert.equal((await acts()).length, 1);
 });
 
-test("reusing an idempotency key cannot change the amount that an approver sees", async () => {
+test("repeating an approved top-up's request with a larger amount books only the approved amount", async () => {
   const { it, boss, other, acts, judge } = await startWithApprovalRule();
   await using _it = it;
   const before = await balance(it);

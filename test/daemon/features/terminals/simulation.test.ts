@@ -20,7 +20,7 @@ test("simulation routes refuse and name the setting when simulated devices are o
   }
 });
 
-test("a release terminal's screen can trigger simulated events only on that terminal's printers", async () => {
+test("in the demonstration, a terminal's screen can jam only its own simulated printers", async () => {
   await using it = await startFurnishedApi();
   const hindered: unknown[] = [];
   const simulation: Simulation = {

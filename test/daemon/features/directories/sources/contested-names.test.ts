@@ -87,7 +87,7 @@ test("a synced alias equal to another user's mail address does not divert that u
   assert.deepEqual(findByNameAndMail(), ["omar", "omar"], "an address that she typed herself proves nothing");
 });
 
-test("a manually entered address does not capture mailed jobs of the user who has it as an alias", async (t) => {
+test("giving Ann the mail address that is Omar's directory alias does not give her the jobs that he mails", async (t) => {
   const { sync, must, findByNameAndMail } = await setUp(t);
   await sync("omar", { aliases: [email] });
   await must({ name: "change-user", by, user: ann, change: { email } });
