@@ -58,6 +58,53 @@ test("a quota, a right and a print rule set in the console apply to the next pri
   assert.equal(loads, 0, "a rule opens without reloading the page");
 });
 
+test("the rule form saves each condition as it was chosen, and drops one that was emptied", {
+  skip,
+  timeout,
+}, async (t) => {
+  const { box } = await startHall(t);
+  const { page } = await openConsole(t, box, {}, "/admin/rules");
+  await page.getByRole("button", { name: "Ajouter une règle" }).click();
+  const form = page.getByRole("dialog");
+  for (const [label, text] of [
+    ["Plus de pages que", "9"],
+    ["Plus de pages que", ""],
+    ["Plus de pages couleur que", "0"],
+    ["Nom du document", "facture"],
+    ["Coûte plus de", "1,50"],
+    ["Seulement de", "09:30"],
+    ["Pages restantes", "20"],
+    ["Reste en couleur", "5"],
+    ["Reste du quota", "2"],
+  ] as const)
+    await form.getByLabel(label).fill(text);
+  for (const [name, choice] of [
+    ["Couleurs", "en couleur"],
+    ["Faces", "recto seul"],
+    ["Papier", "A3"],
+    ["Mention", "non confidentiel"],
+  ] as const) {
+    await form.getByRole("combobox", { name }).click();
+    await page.getByRole("option", { name: choice, exact: true }).click();
+  }
+  await form.getByRole("button", { name: "Ajouter une règle" }).click();
+  await form.waitFor({ state: "detached" });
+  const { now } = await box.client.call("GET /api/v1/rules", {});
+  assert.deepEqual(now.rules[0]?.when, {
+    colorPagesOver: 0,
+    title: "*facture*",
+    costOver: 15_000,
+    hours: { from: "09:30", to: "18:00" },
+    pagesLeftUnder: 20,
+    colorPagesLeftUnder: 5,
+    amountLeftUnder: 20_000,
+    color: true,
+    twoSided: false,
+    size: "a3",
+    label: "none",
+  });
+});
+
 test("a student sees their remaining quota, chooses a billing code and prints", {
   skip,
   timeout,

@@ -1,14 +1,15 @@
-// Tests the console's forms for moving a charge, for VAT and for leavers' pay-outs, and what the reports say
-// of budgets and of saved paper after real prints.
+// Tests the console's forms for moving or refunding a charge, for VAT and for leavers' pay-outs, and what the
+// reports say of budgets and of saved paper after real prints.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { fill, say } from "../../daemon/words/index.ts";
 import { pagesPdf } from "../fixtures/pdf-documents.ts";
 import { needs } from "../setup/tools.ts";
 import { addPerson, printJob, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
 import { fetchUser, shareHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
-import { shareConsole } from "./shared-console.ts";
+import { moveTo, shareConsole } from "./shared-console.ts";
 
 const skip = needs("window");
 const shared = shareHall();
@@ -57,6 +58,36 @@ test("moving a job's charge to a budget refunds the user and raises that budget'
   await form.waitFor({ state: "detached" });
   assert.equal((await fetchUser(box)).balance, 50_000);
   assert.deepEqual(await readTotal("costs", "Budget", "Spent", "Left"), [20_000, 0.15, 17_000]);
+});
+
+test("a job's refund form books what was typed, and derives the pages or the amount that were not", {
+  skip,
+  timeout,
+}, async () => {
+  const { box } = await shared();
+  const { page } = await consoleOn("/admin/jobs/ended");
+  // Each job has two black pages at 0.05 and one colour page at 0.20.
+  for (const [typed, amount, pages] of [
+    [{ "Pages à rembourser": "2" }, 1_000, 2],
+    [{ "Pages à rembourser": "1", "Dont en couleur": "1" }, 2_000, 1],
+    [{ "Montant à rembourser": "0,25" }, 2_500, 2],
+  ] as const) {
+    const ended = await waitForEndedJobs(box, 0);
+    await printJob(box.ready.ipp, buildCalibrationPdf(`Essay ${amount}`));
+    const job = (await waitForPricedJobs(box, 1))[0]?.id ?? "";
+    await box.quoin("job", "release", job, "--printer", "hall", "--purse", "credit");
+    await waitForEndedJobs(box, ended.length + 1);
+    await moveTo(page, `/admin/jobs/ended?open=${job}`);
+    await page.getByRole("button", { name: /^Rembourser 0,30/ }).waitFor();
+    for (const [label, text] of Object.entries(typed)) await page.getByLabel(label).fill(text);
+    await page.getByRole("dialog").getByLabel(say("fr", "admin.credit.reason")).fill("Pages tachées");
+    await page.getByRole("button", { name: /^Rembourser 0,/ }).click();
+    const refund = await until("the refund", async () => {
+      const view = await box.client.call("GET /api/v1/jobs/{job}", { params: { job } });
+      return view.givenBack ? view : undefined;
+    });
+    assert.deepEqual([refund.givenBack, refund.pagesGivenBack], [amount, pages]);
+  }
 });
 
 test("the console can make VAT due on payments, at a decimal rate", { skip, timeout }, async () => {

@@ -6,7 +6,7 @@ import type { Page } from "playwright-core";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { printJob, type TestBox } from "./box-process.ts";
+import { printJob, type TestBox, until } from "./box-process.ts";
 import { openBrowser, openWindow, sizes, browserTestMs as timeout } from "./browser.ts";
 import {
   fetchUser,
@@ -237,6 +237,54 @@ async function tabTo(page: Page, name: RegExp): Promise<void> {
   }
   assert.fail(`Tab does not lead to ${name}`);
 }
+
+test("the touch screen offers the documents that the credit covers, at their price", {
+  skip,
+  timeout,
+}, async (t) => {
+  const { box } = await startHall(t);
+  await box.client.call("POST /api/v1/users/{login}/adjustments", {
+    params: { login: "amelie" },
+    once: "paid-out-1",
+    body: { amount: -43_000, reason: "paid out" },
+  });
+  await send(box, "Un", "Deux", "Trois");
+  const { page, press, card } = await openKioskScreen(t, box, { size: medium });
+  await card();
+  await page.getByText("0,30 €").nth(2).waitFor();
+  await press(/Tout imprimer/);
+  await page.getByText(/il manque 0,20/).waitFor();
+  await page.getByText(/suffit pour 2 documents sur 3.*0,60/).waitFor();
+  assert.match((await page.getByRole("button", { name: /Imprimer 2 sur 3/ }).textContent()) ?? "", /0,60/);
+  await press(/Imprimer 2 sur 3/);
+  await page.getByText("6 pages imprimées · 0,60 €").waitFor();
+  await page.getByText("1 document reste à imprimer.").waitFor();
+  assert.equal((await fetchUser(box)).balance, 1_000);
+});
+
+test("the touch screen warns and lists each document if only one of two printed", {
+  skip,
+  timeout,
+}, async (t) => {
+  const { box, printer } = await startHall(t);
+  await send(box, "Un", "Deux");
+  const { page, press, card } = await openKioskScreen(t, box, { size: medium });
+  await card();
+  await page.getByText("0,30 €").nth(1).waitFor();
+  await press(/Tout imprimer/);
+  // A jam holds the first document back while an operator deletes the second.
+  printer.jam(1);
+  await press(/Imprimer 6 pages/);
+  await until("the first page", async () => printer.paper[0]);
+  const job = (await waitForPricedJobs(box, 1))[0]?.id ?? "";
+  await box.client.call("DELETE /api/v1/jobs/{job}", { params: { job }, query: {} });
+  printer.resume();
+  await page.getByText("3 pages imprimées · 0,30 €").waitFor();
+  assert.match((await page.getByRole("heading", { level: 1 }).textContent()) ?? "", /pas été imprimé/);
+  const rows = page.getByRole("listitem").filter({ hasText: /^(Un|Deux)/ });
+  assert.equal(await rows.count(), 2);
+  assert.match((await rows.first().textContent()) ?? "", /0,30\s€3\s\/\s3\spages/);
+});
 
 test("the touch screen explains a jam, offers to wait or cancel, and shows the refund", {
   skip: needs("chromium-headless-shell"),

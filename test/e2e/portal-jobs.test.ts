@@ -97,6 +97,40 @@ test("the portal prints page ranges and several jobs at once, and shows the cred
   );
 });
 
+/** Delays the page's releases until `sendReleases()`, as a slow line would. */
+const delayReleases = `{
+  const send = window.fetch;
+  const allowed = new Promise((resolve) => { window.sendReleases = resolve; });
+  window.fetch = (url, request) =>
+    String(url).endsWith("/release") ? allowed.then(() => send(url, request)) : send(url, request);
+}`;
+
+test("when credit runs out during a bulk print, the portal names the first refused document and keeps the rest chosen", {
+  skip,
+  timeout,
+}, async (t) => {
+  const { box, printer } = await startHall(t);
+  const titles = ["Un", "Deux", "Trois"];
+  for (const title of titles) await printJob(box.ready.ipp, buildCalibrationPdf(title), "amelie", title);
+  await waitForPricedJobs(box, 3);
+  const { page } = await openPortalAsAmelie(t, box, { size: "phone" });
+  await page.addInitScript(delayReleases);
+  await page.reload();
+  for (const title of titles) await page.getByLabel(`Choisir ${title}`, { exact: true }).check();
+  await page.getByRole("button", { name: /Imprimer 3 documents à hall · 0,90/ }).click();
+  await box.client.call("POST /api/v1/users/{login}/adjustments", {
+    params: { login: "amelie" },
+    once: "paid-out-1",
+    body: { amount: -46_000, reason: "paid out" },
+  });
+  await page.evaluate("window.sendReleases()");
+  const bar = page.getByRole("region", { name: "2 documents choisis" });
+  assert.match((await bar.getByText(/^«/).textContent()) ?? "", /^«\sDeux\s»/);
+  await bar.getByText(/il manque 0,50/).waitFor();
+  await waitForEndedJobs(box);
+  assert.deepEqual([printer.paper.length, (await fetchUser(box)).balance], [3, 1_000]);
+});
+
 test("the copy button works on plain HTTP, where the browser withholds the clipboard API", {
   skip: needs("chromium-headless-shell"),
   timeout,

@@ -286,6 +286,18 @@ test("unsupported options are reported and ignored, unless the client demands fi
   assert.equal(service.jobs.size, 1);
 });
 
+test("a client can select single and adjacent pages, in up to 200 ranges", async (context) => {
+  const { service, port } = await startServer(context);
+  const selectPages = async (count: number) => {
+    const further = Array.from({ length: count - 1 }, (_, i) => ({ from: i + 2, to: i + 2 }));
+    const job = [attribute("page-ranges", tags.rangeOfInteger, { from: 1, to: 1 }, ...further)];
+    return service.jobs.get(jobIdOf(await sendIpp(port, print([pdf], { job }))))?.job.ticket.pageRanges;
+  };
+  assert.deepEqual(await selectPages(1), [[1, 1]]);
+  assert.deepEqual((await selectPages(200))?.at(-1), [200, 200]);
+  assert.equal(await selectPages(201), undefined);
+});
+
 test("malformed option values, unordered page ranges and over 999 copies are not accepted", async (context) => {
   const { port } = await startServer(context);
   const wrong = [

@@ -1,8 +1,15 @@
-// Tests VAT rounding, on one receipt and over a month of receipts.
+// Tests VAT rounding, on one receipt and over a month of receipts, and the history of VAT rules.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { money, parseMoney } from "../../../../daemon/domain/money/money.ts";
-import { addVat, type VatTotal, vatIn } from "../../../../daemon/domain/money/vat.ts";
+import {
+  addVat,
+  paymentRateAt,
+  type VatRule,
+  type VatTotal,
+  vatIn,
+  withEarlierRule,
+} from "../../../../daemon/domain/money/vat.ts";
 import { fc } from "../../../runner/properties.ts";
 
 test("at 20 % VAT, 1.20 includes 0.20 of VAT and 0.05 includes 0.0083", () => {
@@ -46,5 +53,28 @@ test("net plus rounded VAT equals the amount paid, and monthly totals match the 
       );
     }),
     { numRuns: 500 },
+  );
+});
+
+const onPayment = (permille: number): VatRule => ({ due: "payment", permille });
+
+test("a payment has the VAT rate of its own time, however often the rule changed since", () => {
+  const first = withEarlierRule(onPayment(55), undefined, 100);
+  const second = withEarlierRule(onPayment(100), first, 200);
+  const third = withEarlierRule(onPayment(200), second, 300);
+  assert.deepEqual(
+    [99, 100, 199, 200, 299, 300].map((at) => paymentRateAt(third, at)),
+    [undefined, 55, 55, 100, 100, 200],
+  );
+  assert.equal(paymentRateAt(undefined, 0), undefined);
+});
+
+test("the history of VAT rules keeps the oldest rule and the 49 latest", () => {
+  let rule = onPayment(0);
+  for (let change = 1; change <= 60; change++) rule = withEarlierRule(onPayment(change), rule, change);
+  assert.equal(rule.earlier?.length, 50);
+  assert.deepEqual(
+    [0, 11, 59, 60].map((at) => paymentRateAt(rule, at)),
+    [0, 11, 59, 60],
   );
 });

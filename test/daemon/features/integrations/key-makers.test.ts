@@ -48,6 +48,14 @@ test("an API key cannot create a longer-lived key or take over another", async (
     (await must(site.boss, "POST /api-keys", { name: "one", scopes: ["administrator"], endsAt })).token,
   );
   assert.equal((await must(key, "POST /api-keys", { name: "two", scopes: ["read"] })).endsAt, endsAt);
+  for (const [name, asked, given] of [
+    ["longer", endsAt + 1, endsAt],
+    ["shorter", endsAt - 1, endsAt - 1],
+  ] as const)
+    assert.equal(
+      (await must(key, "POST /api-keys", { name, scopes: ["read"], endsAt: asked })).endsAt,
+      given,
+    );
   assert.equal((await ask(key, "POST /api-keys/two/takeover")).status, 403);
 });
 

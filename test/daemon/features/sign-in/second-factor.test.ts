@@ -5,7 +5,13 @@ import { defined } from "../../../../daemon/domain/defined.ts";
 import type { User } from "../../../../daemon/domain/people/user.ts";
 import { reauthenticationValidMs } from "../../../../daemon/features/sign-in/recent-reauthentication.ts";
 import { withoutProtectedRoles } from "../../../../daemon/features/sign-in/second-factor.ts";
-import { fromBase32, toBase32, totpCodeAt, totpPeriodAt } from "../../../../daemon/features/sign-in/totp.ts";
+import {
+  findTotpPeriod,
+  fromBase32,
+  toBase32,
+  totpCodeAt,
+  totpPeriodAt,
+} from "../../../../daemon/features/sign-in/totp.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock, testStart } from "../../../fakes/clock.ts";
 import {
@@ -50,6 +56,18 @@ test("one-time codes follow RFC 6238, and a secret round-trips through its reada
   assert.deepEqual([at(59), at(1111111109), at(2000000000)], ["287082", "081804", "279037"]);
   assert.equal(toBase32(secret), "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ");
   assert.deepEqual(Buffer.from(fromBase32(toBase32(secret)) ?? []), secret);
+});
+
+test("a one-time code is accepted one period early or late, and only as six digits", () => {
+  const secret = Buffer.from("12345678901234567890");
+  const periodOf = (code: string): number | undefined => findTotpPeriod(secret, code, 100 * 30_000);
+  assert.deepEqual(
+    [98, 99, 100, 101, 102].map((period) => periodOf(totpCodeAt(secret, period))),
+    [undefined, 99, 100, 101, undefined],
+  );
+  const code = totpCodeAt(secret, 100);
+  for (const malformed of ["", code.slice(1), `${code}0`, "é23456"])
+    assert.equal(periodOf(malformed), undefined);
 });
 
 test("with two-factor sign-in a password alone fails, and each code or recovery code works once", async () => {

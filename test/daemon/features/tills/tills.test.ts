@@ -236,3 +236,14 @@ test("a year's archive can be verified without Quoin, and fails if a row was cha
   writeFileSync(join(folder, "ledger.jsonl"), text.replace('\\"amount\\":50000', '\\"amount\\":60000'));
   assert.match(verify().stderr, /^NOT VERIFIED, row \d+: it was changed/);
 });
+
+test("a deposit takes the given cash or cheques out of a till, and never more than it holds", async () => {
+  await using it = await startFurnishedApi();
+  await requestApi(it.socket, "PUT", "/api/v1/tills/desk", { body: {} });
+  await post(it.socket, "tills/desk/opening", { float: 100_000 });
+  await post(it.socket, "tills/desk/payments", { login: "ann", amount: 50_000, form: "cheque" });
+  const deposit = async (amounts: object) => (await post(it.socket, "tills/desk/deposits", amounts)).json;
+  assert.deepEqual((await deposit({ cash: 30_000 })).held, { cash: 70_000, cheque: 50_000, card: 0 });
+  assert.equal((await deposit({ cash: 70_100 })).code, "bad-input");
+  assert.deepEqual((await deposit({ cash: 70_000, cheque: 50_000 })).held, { cash: 0, cheque: 0, card: 0 });
+});

@@ -131,7 +131,7 @@ test("a printed document is kept for its retention time, but a canceled one is n
     holds: await holdTimes(t, clock),
     clock,
     log: discardingLog,
-    holdMs: () => hour,
+    holdMs: () => 24 * hour,
     keepPrintedMs: () => hour,
     jobs: () => [],
     needed: () => false,

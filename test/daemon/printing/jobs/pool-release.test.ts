@@ -2,9 +2,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { DocumentFacts } from "../../../../daemon/domain/jobs/document.ts";
-import type { JobId, PrinterName } from "../../../../daemon/domain/ids.ts";
+import type { JobId, PriceName, PrinterName } from "../../../../daemon/domain/ids.ts";
 import type { Job } from "../../../../daemon/domain/jobs/job.ts";
 import type { Evidence } from "../../../../daemon/domain/jobs/page-count-evidence.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
 import { isPrinterStalled } from "../../../../daemon/domain/printers/pool.ts";
 import { Arrivals } from "../../../../daemon/printing/jobs/accepted-jobs.ts";
 import { Pools } from "../../../../daemon/printing/jobs/pool-release.ts";
@@ -131,6 +132,30 @@ test("simultaneous jobs in a pool go to different printers", async () => {
   await wait();
   assert.deepEqual(sent, ["j1 hall", "j2 attic"]);
 });
+
+for (const [result, price, printer] of [
+  ["takes the idle, dearer printer if the credit just covers it", 49_500, attic],
+  ["takes the busy, cheaper printer if the credit does not cover the idle one", 49_600, hall],
+] as const)
+  test(`a pool ${result}`, async () => {
+    const printing = Promise.withResolvers<Evidence>();
+    const { act, sent, send, wait } = await setUpPool([hall, attic], () => printing.promise);
+    const profile = { name: "dear" as PriceName, mono: money(price), color: money(price), sizes: {} };
+    await act({ name: "set-price", by: operator, profile });
+    await act({
+      name: "set-printer",
+      by: operator,
+      printer: attic,
+      uri: "folder:/attic",
+      price: profile.name,
+    });
+    send(1);
+    send(2);
+    await wait();
+    printing.resolve(onePagePrinted);
+    await wait();
+    assert.deepEqual(sent, ["j1 hall", `j2 ${printer}`]);
+  });
 
 test("a job is not retried on another printer once any byte was sent", async () => {
   const { accounting, sent, send, wait } = await setUpPool([hall, attic], async () => ({

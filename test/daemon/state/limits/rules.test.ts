@@ -257,6 +257,28 @@ test("a rule refusing jobs by pages, size, colour, title, cost, group or hour re
   }
 });
 
+test("a print rule counts colour pages apart from black ones, over all copies, and needs all its conditions", () => {
+  const cases: readonly (readonly [Rule["when"], boolean])[] = [
+    [{ colorPagesOver: 3 }, true],
+    [{ colorPagesOver: 4 }, false],
+    [{ pagesOver: 9 }, true],
+    [{ pagesOver: 10 }, false],
+    [{ pagesOver: 9, colorPagesOver: 4 }, false],
+    [{ color: true, twoSided: false }, true],
+    [{ color: true, twoSided: true }, false],
+  ];
+  for (const [when, matches] of cases) {
+    const world = setUp();
+    rules(world, { when, action: { do: "refuse" } });
+    send(world, "j1", 3, 2, { copies: 2 });
+    assert.equal(
+      refusedFor(reserve(world, "j1")),
+      matches ? "rule-refuses" : "printed",
+      JSON.stringify(when),
+    );
+  }
+});
+
 test("a closed printer says when it opens, and confidential jobs print only on printers approved for them", () => {
   const world = createSchool(money(1_000_000));
   const open = { hours: [{ from: "10:00", to: "12:00" }], zone: "Europe/Paris" };

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { plainTicket, type Ticket } from "../../../../../daemon/domain/jobs/document.ts";
 import type { Capabilities } from "../../../../../daemon/domain/printers/printer-capabilities.ts";
+import { collection, keyword } from "../../../../../daemon/ipp-protocol/build.ts";
 import { ticketAttributes } from "../../../../../daemon/printing/printers/drivers/ipp-job-attributes.ts";
 
 const everything: Capabilities = {
@@ -70,4 +71,15 @@ test("job options, including defaults, are sent only to a printer that advertise
     ),
     [],
   );
+});
+
+test("a tray and a paper type are sent in media-col, each only if the printer has it", () => {
+  const printer = { ...old, trays: ["tray-2"], paperTypes: ["cardstock"] };
+  const sent = (ticket: Partial<Ticket>) => ticketAttributes({ ...plainTicket, ...ticket }, printer);
+  const tray = keyword("media-source", "tray-2");
+  const type = keyword("media-type", "cardstock");
+  assert.deepEqual(sent({ paperType: "cardstock" }), [collection("media-col", [type])]);
+  assert.deepEqual(sent({ tray: "tray-2", paperType: "cardstock" }), [collection("media-col", [tray, type])]);
+  assert.deepEqual(sent({ tray: "tray-2", paperType: "labels" }), [collection("media-col", [tray])]);
+  assert.deepEqual(sent({ tray: "tray-9", paperType: "labels" }), []);
 });

@@ -49,6 +49,20 @@ test("supply levels are read as percentages with their colours, using the printe
   );
 });
 
+test("a toner is low from its threshold down to empty, and 0 % and 100 % are levels", () => {
+  const supplies = read(
+    names("a", "b", "c", "d"),
+    integer("marker-levels", 0, 20, 21, 100),
+    integer("marker-low-levels", 20, 20, 20, 20),
+  );
+  assert.deepEqual(supplies, [
+    { name: "a", level: 0, low: true, colors: [] },
+    { name: "b", level: 20, low: true, colors: [] },
+    { name: "c", level: 21, colors: [] },
+    { name: "d", level: 100, colors: [] },
+  ]);
+});
+
 test("the special supply levels -1, -2 and -3 are never shown as low or 0 %", () => {
   assert.deepEqual(read(names("a", "b", "c", "d"), integer("marker-levels", -1, -2, -3, 101)), [
     { name: "a", colors: [] },
