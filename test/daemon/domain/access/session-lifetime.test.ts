@@ -1,0 +1,35 @@
+// Tests how long a browser's session lasts.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  type BrowserSession,
+  isSessionExpired,
+  mayChoosePassword,
+} from "../../../../daemon/domain/access/session-lifetime.ts";
+import { dayMs, hourMs } from "../../../../daemon/domain/time-units.ts";
+import { amelie } from "../../state/school.ts";
+import { buildUser } from "../people/user-builder.ts";
+
+const session: BrowserSession = { id: "hash", user: amelie, createdAt: 0, seenAt: 0, address: "", agent: "" };
+
+test("a session ends after twelve idle hours or thirty days, also when the clock is set back", () => {
+  for (const [seenAt, end] of [
+    [hourMs, 13 * hourMs],
+    [30 * dayMs - hourMs, 30 * dayMs],
+  ] as const)
+    assert.deepEqual(
+      [end - 1, end].map((now) => isSessionExpired({ ...session, seenAt }, now)),
+      [false, true],
+    );
+  assert.equal(isSessionExpired(session, -12 * hourMs), true);
+});
+
+test("a browser that showed a slip may choose a password for an hour, while the slip lasts", () => {
+  for (const [endsAt, now, isAllowed] of [
+    [dayMs, hourMs - 1, true],
+    [dayMs, hourMs, false],
+    [dayMs, -hourMs, false],
+    [5, 5, false],
+  ] as const)
+    assert.equal(mayChoosePassword(session, buildUser({ slip: { endsAt } }), now), isAllowed);
+});

@@ -1,0 +1,43 @@
+// Tests how a budget is refilled, and when its head is warned.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  applyDueRefill,
+  type BudgetAccount,
+  postAllocation,
+  type Refill,
+  warningLevelOf,
+} from "../../../../daemon/domain/limits/budget.ts";
+import { budgetAccount } from "../../../../daemon/domain/limits/purse.ts";
+import { openAccount } from "../../../../daemon/domain/money/account.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import { testStart } from "../../../fakes/clock.ts";
+import { owner } from "../../state/school.ts";
+
+const account: BudgetAccount = { ...openAccount(budgetAccount(owner), true), balance: money(30) };
+const monthly: Refill = { way: "add", amount: money(100), span: "month", zone: "UTC" };
+
+test("a refill adds every missed period up to the ceiling, or fills up, and never takes money away", () => {
+  for (const [change, nextRefill, balance, funded] of [
+    [{}, "2026-12-01", 30, undefined],
+    [{}, "2026-11-01", 130, 130],
+    [{}, "2026-09-01", 330, 330],
+    [{ ceiling: money(200) }, "2026-09-01", 200, 200],
+    [{ ceiling: money(20) }, "2026-09-01", 30, undefined],
+    [{ way: "fill-up" }, "2026-09-01", 100, 100],
+  ] as const) {
+    const after = applyDueRefill(
+      { ...account, nextRefill },
+      { ...monthly, ...change },
+      Date.UTC(2026, 10, 1),
+    );
+    assert.deepEqual([after.balance, after.funded, after.nextRefill], [balance, funded, "2026-12-01"]);
+  }
+  assert.equal(applyDueRefill(account, monthly, testStart).balance, 130);
+});
+
+test("the warning level is a tenth of the last funding unless the budget sets its own", () => {
+  assert.equal(warningLevelOf({ owner }, postAllocation(account, money(970))), 100);
+  assert.equal(warningLevelOf({ owner }, { ...account, funded: money(-500) }), 0);
+  assert.equal(warningLevelOf({ owner, warnBelow: money(0) }, { ...account, funded: money(500) }), 0);
+});

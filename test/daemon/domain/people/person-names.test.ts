@@ -1,0 +1,27 @@
+// Tests how names from lists are split and compared.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { splitName, toComparableName } from "../../../../daemon/domain/people/person-names.ts";
+
+test("a comma or capitals mark the surname, whatever order the list uses", () => {
+  for (const [whole, first, last] of [
+    ["Le Gall , Anne", "Anne", "Le Gall"],
+    ["LE GALL Anne Marie", "Anne Marie", "LE GALL"],
+    ["Mme Anne Marie ROY", "Anne Marie", "ROY"],
+    ["Jean de LA FONTAINE", "Jean", "de LA FONTAINE"],
+    ["J. ROY", "J.", "ROY"],
+    ["Anne", "Anne", ""],
+    ["ROY", "", "ROY"],
+  ] as const)
+    for (const isSurnameFirst of [true, false])
+      assert.deepEqual(splitName(whole, isSurnameFirst), { first, last });
+});
+
+test("without such a mark the list's order decides which word is the first name", () => {
+  assert.deepEqual(splitName("LE GALL ANNE", true), { first: "ANNE", last: "LE GALL" });
+  assert.deepEqual(splitName("Anne Le Gall", false), { first: "Anne", last: "Le Gall" });
+});
+
+test("names are compared without case, accents, punctuation or word order", () => {
+  assert.equal(toComparableName(" N’DIAYE, Lætitia-Éva "), "eva laetitia ndiaye");
+});
