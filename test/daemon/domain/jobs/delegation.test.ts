@@ -1,0 +1,22 @@
+// Tests when and what a delegate may release.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { isDelegationActive, isShareable } from "../../../../daemon/domain/jobs/delegation.ts";
+import type { UserId } from "../../../../daemon/domain/ids.ts";
+import { amelie } from "../../state/school.ts";
+
+test("a delegation holds until the millisecond before its end", () => {
+  const delegation = { from: amelie, to: "u-bruno" as UserId, createdAt: 0, endsAt: 100 };
+  assert.equal(isDelegationActive(delegation, 99), true);
+  assert.equal(isDelegationActive(delegation, 100), false);
+  assert.equal(isDelegationActive(undefined, 0), false);
+});
+
+test("a delegate gets no job that is confidential, has a PIN or has no owner", () => {
+  const nobody = { strength: "named", named: "amelie", address: "" } as const;
+  const sender = { ...nobody, user: amelie };
+  assert.equal(isShareable({ sender }), true);
+  assert.equal(isShareable({ sender, confidential: true }), false);
+  assert.equal(isShareable({ sender, pin: "1234" }), false);
+  assert.equal(isShareable({ sender: nobody }), false);
+});

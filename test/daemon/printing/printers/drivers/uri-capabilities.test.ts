@@ -1,0 +1,28 @@
+// Tests the capabilities that a printer's address states.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  applyUriCapabilities,
+  isCapabilityQuery,
+} from "../../../../../daemon/printing/printers/drivers/uri-capabilities.ts";
+import { defaultCapabilities } from "../../../../../daemon/domain/printers/printer-capabilities.ts";
+
+test("an address may name a known language and deny colour or duplex, and nothing else", () => {
+  for (const query of ["", "takes=RAW", "takes=PCL&color=no&duplex=no"])
+    assert.equal(isCapabilityQuery(new URLSearchParams(query)), true, query);
+  for (const query of ["takes=WORD", "takes=PCL&color=yes", "staple=no"])
+    assert.equal(isCapabilityQuery(new URLSearchParams(query)), false, query);
+});
+
+test("each part of an address changes only its own capability", () => {
+  for (const [query, change] of [
+    ["color=no", { color: false }],
+    ["duplex=no", { duplex: false }],
+    ["takes=PCL", { formats: ["application/vnd.hp-PCL"] }],
+    ["takes=RAW", { formats: ["application/octet-stream"] }],
+  ] as const)
+    assert.deepEqual(applyUriCapabilities(defaultCapabilities, new URLSearchParams(query)), {
+      ...defaultCapabilities,
+      ...change,
+    });
+});

@@ -1,0 +1,51 @@
+// Tests how the console words a job's state, title and number.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { loadPlainModule } from "./plain-modules.ts";
+
+const keys = { language: "en", say: (key: string): string => key, away: (): string => "away" };
+interface JobWords {
+  jobStateLabelOf(words: typeof keys, job: object): object;
+  formatJobTitle(words: typeof keys, job: object): string;
+  formatJobNumber(job: object): string;
+}
+const load = (): Promise<JobWords> => loadPlainModule("admin/jobs/job-words.ts");
+const held = { held: true, login: "amelie" };
+
+test("a job's label says what it waits for, or how much of it printed", async () => {
+  const { jobStateLabelOf } = await load();
+  for (const [job, tone, word] of [
+    [{ held: true }, "waiting", "job.unclaimed"],
+    [{ ...held, problem: "document-unreadable" }, "needs", "admin.job.cannot"],
+    [{ ...held, away: {} }, "unknown", "away"],
+    [held, "unknown", "job.checking"],
+    [{ ...held, impressions: 1 }, "held", "job.waiting"],
+    [{ state: "processing", away: {} }, "unknown", "away"],
+    [{ state: "completed", away: {}, endedAt: 1 }, "ready", "job.printed"],
+    [{ state: "completed", review: {} }, "needs", "admin.job.review"],
+    [{ state: "completed", service: "copy" }, "ready", "copier.made.copy"],
+    [{ state: "canceled" }, "unknown", "job.deleted"],
+    [{ state: "canceled", impressions: 1 }, "unknown", "job.partly-printed"],
+    [{ state: "aborted" }, "unknown", "job.not-printed"],
+    [{ state: "aborted", impressions: 1 }, "unknown", "job.partly-printed"],
+    [{ state: "processing-stopped" }, "needs", "job.stopped"],
+    [{ state: "processing" }, "ready", "job.printing"],
+  ] as const)
+    assert.deepEqual(jobStateLabelOf(keys, job), { tone, word });
+});
+
+test("a job without a title says whether it is hidden, erased or was never there", async () => {
+  const { formatJobTitle } = await load();
+  for (const [job, title] of [
+    [{ title: "Essay" }, "Essay"],
+    [{ held: true }, "admin.job.hidden"],
+    [{ state: "canceled" }, "admin.job.title-gone"],
+    [held, "portal.untitled"],
+  ] as const)
+    assert.equal(formatJobTitle(keys, { title: "", ...job }), title);
+});
+
+test("the number of another box's job names that box", async () => {
+  const { formatJobNumber } = await load();
+  assert.deepEqual([{ number: 12 }, { number: 12, box: "north" }].map(formatJobNumber), ["12", "12@north"]);
+});
