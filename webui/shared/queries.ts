@@ -15,6 +15,8 @@ import { routeTable } from "./route-table.ts";
 
 interface ReadOptions<Fetched, Data>
   extends Omit<UseQueryOptions<Fetched, Error, Data>, "queryKey" | "queryFn"> {
+  /** A finished query cannot be spread into the options: its key and request would replace the route's. */
+  readonly queryKey?: never;
   /** Values outside the request that change the answer. The route is asked again when they change. */
   readonly dependsOn?: unknown;
   /** Shows the last answer while that for a new input is on its way. */
@@ -40,12 +42,12 @@ export function apiQuery<N extends RouteName, Data = Answer<N>>(
   const { params, query, body, dependsOn, keepsPrevious, isAbortable, ...rest } = (options ??
     {}) as RequestParts & ReadOptions<Answer<N>, Data>;
   return {
+    ...(keepsPrevious && { placeholderData: keepPreviousData }),
+    ...rest,
     queryKey: [route, { params, query, body, dependsOn }],
     // Reading the signal is what tells the cache that it may abort.
     queryFn: (context) =>
       sendRequest(route, { params, query, body, ...(isAbortable && { signal: context.signal }) }),
-    ...(keepsPrevious && { placeholderData: keepPreviousData }),
-    ...rest,
   };
 }
 

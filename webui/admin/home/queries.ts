@@ -7,15 +7,15 @@ import { usePermissions } from "../parts/permissions.tsx";
 import { slowPollMs } from "../parts/queries.ts";
 import type { FindFix } from "./fixes.ts";
 
-const inboxQuery = apiQuery("GET /api/v1/inbox", {
-  query: { fold: true },
+const inboxPolling = {
   meta: { isCostly: (inbox: InboxView | undefined) => inbox?.isCostly },
   refetchInterval: slowPollMs,
-});
+};
+const inboxQuery = apiQuery("GET /api/v1/inbox", { query: { fold: true }, ...inboxPolling });
 
 /** Fetches all the findings with this code. */
 export const useFindingTasks = (code: string) =>
-  useApi("GET /api/v1/inbox", { query: { finding: code }, ...inboxQuery });
+  useApi("GET /api/v1/inbox", { query: { finding: code }, ...inboxPolling });
 
 /**
  * Returns the operator's tasks, leaving out problems that are fixed on a page which the operator may not
