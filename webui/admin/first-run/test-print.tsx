@@ -3,7 +3,8 @@
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle, IconCircleCheck } from "@tabler/icons-react";
 import { useEffect, useState } from "react";
-import { useApiAction } from "../../shared/actions.ts";
+import { useAction, useApiAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -31,10 +32,13 @@ export function TestPrint({
     enabled: job !== undefined,
     refetchInterval: ({ state }) => (state.data?.endedAt === undefined ? pollMs : false),
   });
-  const release = useApiAction(
-    "POST /api/v1/jobs/{job}/release",
-    (shownPrice: number) => ({ params: { job: job ?? "" }, body: { printer, shown: shownPrice } }),
-    { retries: false },
+  // Each test print is a new job, which must not inherit the key of an unanswered release.
+  const release = useAction((shown: number) =>
+    callApi("POST /api/v1/jobs/{job}/release", {
+      params: { job: job ?? "" },
+      body: { printer, shown },
+      key: `test-print-${currentJob?.id}`,
+    }),
   );
   const { mutate, isIdle } = release;
   const price = currentJob?.held === true ? currentJob.price : undefined;
