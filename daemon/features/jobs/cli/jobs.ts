@@ -105,7 +105,7 @@ export const jobCommands = noun("job", [
 async function listJobs(context: Context, query: Fields<"GET /api/v1/jobs">): Promise<Output> {
   const { client, say, money, date, list, language } = context;
   const hasEnded = query.ended || query.review || query.state;
-  // The jobs that have ended are those of years, so only the newest page of them is read.
+  // Ended jobs pile up for years, so only the newest page of them is read.
   const value = hasEnded
     ? await client.call("GET /api/v1/jobs", { query: { ...query, limit: 1000 } })
     : await readLiveJobs(context, query);
