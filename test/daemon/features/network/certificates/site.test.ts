@@ -9,6 +9,11 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
 import { dayMs } from "../../../../../daemon/domain/time-units.ts";
+import { parseCertificateBundle } from "../../../../../daemon/features/network/certificates/bundle.ts";
+import {
+  type CertificateChoice,
+  CertificateFiles,
+} from "../../../../../daemon/features/network/certificates/certificate-files.ts";
 import { until } from "../../../../e2e/boxes.ts";
 import { host, readShown, SiteBoxes } from "./site-boxes.ts";
 
@@ -51,6 +56,21 @@ test("boxes with a name each keep the certificate of that name", async () => {
     [a, b].flatMap((box) => box.state().inForce?.names),
     boxes.names,
   );
+});
+
+test("after an upgrade, the upload of one box does not end the ACME renewals of another", async () => {
+  await using boxes = new SiteBoxes();
+  const upgrade = async (name: string, choice: CertificateChoice) => {
+    const bundles = (await boxes.buy(90)).map((file) => parseCertificateBundle(file.toString()));
+    await new CertificateFiles(join(boxes.root, name)).saveExternal({ ...choice, bundles });
+    return boxes.start(name);
+  };
+  const settings = { directory: "https://127.0.0.1:1/", email: "print@school.example", names: [host] };
+  await upgrade("a", { source: "uploaded" });
+  await boxes.settle();
+  const b = await upgrade("b", { source: "acme", acme: { settings, failures: 0 } });
+  await b.followSite();
+  assert.deepEqual([b.state().source, b.state().apart], ["acme", true]);
 });
 
 test("one voter orders by ACME for all, whichever box is asked, and another voter renews", {
